@@ -1,3 +1,5 @@
+"""The metrics reference page. Each process is imported in a subprocess, which prints the metrics that it registers."""
+
 from __future__ import annotations
 
 import importlib

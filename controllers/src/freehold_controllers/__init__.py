@@ -1,1 +1,1 @@
-"""The controllers: one process a domain, one reconciler for every Snowflake kind."""
+"""The controllers. Each domain runs in its own process, and all Snowflake kinds share one reconciler."""

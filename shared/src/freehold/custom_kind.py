@@ -28,11 +28,7 @@ class StatementPolicy(Protocol):
 
 @dataclass(frozen=True)
 class AccountReference:
-    """Reference to the resource that represents the account of a custom kind's identities.
-
-    Attributes:
-        get_ref: Maps (spec, namespace) to the reference.
-    """
+    """Reference to the resource that represents a custom kind's account. `get_ref` takes (spec, namespace)."""
 
     path: ResourceType
     get_ref: Callable[[Any, str], ResourceRef]

@@ -81,18 +81,10 @@ class AdmissionValidator:
         disabled_kinds: Collection[str] = (),
         timeout: float = DECISION_TIMEOUT_SECONDS,
     ) -> None:
-        """Initialize the validator.
+        """Initialize the validator. See `Policy` and `LoginPolicy` for the settings.
 
-        Args:
-            store: Provides claims and live reads.
-            cached_get: Reads parents and ProviderConfigs from a cache, which may be stale.
-            allowed_hosts: Hosts that ProviderConfigs may use. See `LoginPolicy`.
-            workload_identity_namespaces: Namespaces that may log in with Freehold's workload identity.
-            allowed_privileged_roles: Privileged roles that resources may use.
-            conflict_detail: How much a conflict message reveals about the owner.
-            statement_policy: Restricts the SQL in SQLStatements. Unrestricted by default.
-            disabled_kinds: Kinds that are disabled in this installation.
-            timeout: Time limit of one decision, in seconds.
+        `store` provides claims and live reads. `cached_get` reads parents and ProviderConfigs and may be stale.
+        `timeout` limits one decision, in seconds. SQLStatements are unrestricted by default.
         """
         self._store = store
         self._cached_get = cached_get

@@ -39,12 +39,7 @@ class WebhookCertificate(ServingCertificate):
         CERTIFICATE_EXPIRY.set_function(lambda: self.expiry.timestamp())  # noqa: PLW0108  # renewal changes it
 
     def verification_error(self, bundle: str, server_name: str) -> str | None:
-        """Return the reason a client would reject this certificate, or None if it would accept it.
-
-        Args:
-            bundle: CA certificates that the client trusts, as PEM.
-            server_name: Name that the client connects to.
-        """
+        """Return the reason a client that trusts the PEM `bundle` would reject this certificate for a name, or None."""
         client = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         try:
             client.load_verify_locations(cadata=bundle)
@@ -81,11 +76,7 @@ _log = logging.getLogger(__name__)
 
 
 class Readiness:
-    """Tracks whether this replica should receive requests.
-
-    Attributes:
-        error: Reason the replica is not ready, or None.
-    """
+    """Tracks whether this replica should receive requests. `error` is the reason it is not ready, or None."""
 
     def __init__(self, kube: KubeClient, configuration: str) -> None:
         """Track the ValidatingWebhookConfiguration named `configuration`."""

@@ -32,8 +32,6 @@ class AdmissionRequest:
     Attributes:
         uid: UID of the review.
         sub_resource: Empty for the object itself.
-        user: Name of the user who sent the request to the API server.
-        dry_run: True if the webhook must not write anything.
         object: The object as it would be stored. None on DELETE.
         old: The currently stored object. None on CREATE.
     """
@@ -104,11 +102,7 @@ class _Review(_WireModel):
 
 
 def parse_review(body: bytes) -> AdmissionRequest:
-    """Parse the request in an AdmissionReview.
-
-    Raises:
-        MalformedReview: The body is not an AdmissionReview.
-    """
+    """Parse the request in an AdmissionReview, or raise `MalformedReview`."""
     try:
         request = _Review.model_validate(orjson.loads(body)).request
     except orjson.JSONDecodeError as error:

@@ -58,8 +58,6 @@ SecretData = Mapping[str, bytes]
 
 @dataclass(frozen=True, slots=True)
 class _KeyPair:
-    """A certificate with its private key."""
-
     certificate: x509.Certificate
     key: ec.EllipticCurvePrivateKey
 
@@ -71,11 +69,7 @@ def rotate(data: SecretData, names: Sequence[str], now: datetime) -> dict[str, b
     """Return the desired Secret data, replacing only entries that are missing, unusable or due for renewal.
 
     A missing leaf certificate is reissued by the same CA. If the CA key is missing, a new CA is created, and the old
-    leaf is served until the API servers trust the new CA.
-
-    Args:
-        data: Current Secret data. Unparsable entries count as missing.
-        names: DNS names and IP addresses that clients connect to.
+    leaf is served until the API servers trust the new CA. `names` are the DNS names and IP addresses to serve.
     """
     trusted = [each for each in _parse_certificates(data.get(CA_BUNDLE)) if each.not_valid_after_utc > now]
     ca = _load_key_pair(trusted[:1], data.get(CA_KEY))
@@ -245,8 +239,7 @@ class SelfSignedCertificates:
     async def sync(self) -> None:
         """Rotate the certificates if they are due, publish the CA bundle, and write the serving files.
 
-        Raises:
-            ApiError: A read or write failed. The current certificate remains in use.
+        After an `ApiError`, the current certificate remains in use.
         """
         configuration = await self._kube.get(VALIDATING_WEBHOOK_CONFIGURATIONS, self._configuration)
         data = await self._sync_secret(sorted({server_name(each["clientConfig"]) for each in _webhooks(configuration)}))

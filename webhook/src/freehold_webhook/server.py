@@ -24,11 +24,7 @@ _log = logging.getLogger(__name__)
 
 
 class AdmissionServer:
-    """Serves admission reviews.
-
-    Attributes:
-        draining: If true, each connection is closed after its next response, so that callers move to other replicas.
-    """
+    """Serves admission reviews. While `draining`, responses close their connections, so that callers move away."""
 
     def __init__(self, admission: AdmissionValidator, *, strict: bool) -> None:
         """Create a server. If `strict` is true, undecided requests are denied."""
@@ -38,14 +34,9 @@ class AdmissionServer:
 
     @asynccontextmanager
     async def serve(self, port: int, certificate: WebhookCertificate, *, host: str | None = None) -> AsyncIterator[int]:
-        """Serve for the duration of the context, and finish in-flight requests on exit.
+        """Serve for the duration of the context and yield the bound port. Finish in-flight requests on exit.
 
-        Args:
-            port: Port to listen on, or 0 for any free port.
-            host: Address to listen on. Defaults to all.
-
-        Yields:
-            The bound port.
+        Port 0 selects any free port. The default `host` is all addresses.
         """
         # A single path needs no router, middleware or signals, which cost a tenth of the response time.
         request_factory = partial(web.BaseRequest, loop=asyncio.get_running_loop(), client_max_size=MAX_REVIEW_BYTES)

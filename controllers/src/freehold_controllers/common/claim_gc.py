@@ -127,6 +127,5 @@ class ClaimCollector:
 
 
 def _needs_claim(resource: Object) -> bool:
-    """Return True if the resource is expected to hold a claim."""
     policies: Mapping[str, object] = resource.spec.get("managementPolicies") or {}
     return not resource.deleting and not policies.get("observeOnly")

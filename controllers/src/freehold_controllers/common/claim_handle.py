@@ -74,8 +74,7 @@ class ClaimHandle:
     async def record_failed_attempt(self, previous: CreateAttempt | None) -> None:
         """Record that the latest attempt created nothing. Earlier attempts with an unknown outcome stay unknown.
 
-        Args:
-            previous: The create attempt that was recorded before `begin_attempt`.
+        `previous` is the create attempt that was recorded before `begin_attempt`.
         """
         attempt = self.spec.create_attempt.attempt if self.spec.create_attempt else 1
         restored = previous or CreateAttempt(attempt=0, outcome="refused")
@@ -122,8 +121,7 @@ class ClaimHandle:
     ) -> None:
         """Record proof of ownership of a Kubernetes or PostgreSQL object, which is identified by a UID.
 
-        Args:
-            created_on: Defaults to the current time, because PostgreSQL has no creation time.
+        `created_on` defaults to the current time, because PostgreSQL has no creation time.
         """
         now = self._store.now()
         proof = OwnershipProof(origin=origin, created_on=created_on or now, role=manager, time=now, uid=uid)
@@ -144,12 +142,7 @@ class ClaimHandle:
             await self._write(ownership=proof.model_copy(update={"value_hashes": [current_hash]}))
 
     async def record_intent(self, statement: Literal["DROP", "RECREATE"], created_on: datetime) -> None:
-        """Record the intent to drop the object before the DROP is sent.
-
-        Args:
-            statement: RECREATE if a CREATE of the same name follows, otherwise DROP.
-            created_on: Identifies the object instance to drop.
-        """
+        """Record the intent to drop an object instance before the DROP is sent. RECREATE means a CREATE follows."""
         await self._write(intent=Intent(statement=statement, created_on=created_on))
 
     async def clear_intent(self) -> None:
@@ -159,11 +152,8 @@ class ClaimHandle:
     async def acquire_related(self, namespace_class: str, parts: tuple[str, ...]) -> ClaimHandle | None:
         """Claim another object in the same account for the same holder, until `release` is called.
 
-        After a crash, the claim can be taken over once the grace period ends, because its holder does not resolve to
-        the object.
-
-        Returns:
-            None if another resource holds the claim or may hold it.
+        Return None if another resource holds the claim or may hold it. After a crash, the claim can be taken over once
+        the grace period ends, because its holder does not resolve to the object.
         """
         account = self.spec.identity.account
         holder = self.spec.holder.model_copy(update={"since": None})

@@ -66,7 +66,6 @@ def _container_key(identity: Identity) -> _ContainerKey:
 
 
 def _parse_claim(stored: Object, kinds: Container[str]) -> tuple[Identity, ClaimSpec] | None:
-    """Parse a claim. Return None if it is invalid or its holder is not of one of `kinds`."""
     try:
         spec = ClaimSpec.model_validate(stored.spec)
         identity = spec.identity.identity

@@ -15,12 +15,7 @@ from freehold_controllers.common.dependencies import DependencyTracker
 
 @dataclass(frozen=True, slots=True)
 class CommonDependencies:
-    """The part of a controller's dependencies that does not depend on its domain.
-
-    Attributes:
-        manager: Field manager, `freehold-<domain>`.
-        conflict_detail: How much a conflict message reveals about the owner.
-    """
+    """Dependencies that the controllers of all domains share. `manager` is the field manager, `freehold-<domain>`."""
 
     kube: KubeClient
     manager: str

@@ -39,11 +39,9 @@ class DependencyTracker:
         self._status_watchers: set[Key] = set()
 
     def track(self, key: Key, dependency: Key, *, any_status_change: bool = False) -> None:
-        """Enqueue `key` when `dependency` changes. Call this before reading the dependency, so that no change is
-        missed.
+        """Enqueue `key` when `dependency` changes. Call this before the read, so that no change is missed.
 
-        Args:
-            any_status_change: Also enqueue on every status change. This applies to all dependencies of `key`.
+        `any_status_change` also enqueues on every status change, and applies to all dependencies of `key`.
         """
         entry = self._by_dependency.get(dependency) or self._by_dependency.setdefault(
             dependency, _Dependency(dependency)

@@ -1,4 +1,7 @@
-"""Finalizers that protect a resource until its object and claims are cleaned up, and a Secret while it is in use."""
+"""Finalizers that protect a resource until its object and claims are cleaned up, and a Secret while it is in use.
+
+Writes raise `Conflict` if the object has changed since it was read.
+"""
 
 from __future__ import annotations
 
@@ -11,23 +14,14 @@ from freehold.kube.objects import Object
 
 
 async def add(kube: KubeClient, path: ResourceType, obj: Object, manager: str, finalizer: str = FINALIZER) -> Object:
-    """Add a finalizer if it is missing, and return the updated object.
-
-    Raises:
-        Conflict: The object has changed since it was read.
-        Invalid: The object is already being deleted.
-    """
+    """Add a finalizer if it is missing, and return the updated object. Raise `Invalid` if it is being deleted."""
     if finalizer in obj.finalizers:
         return obj
     return await _patch_finalizers(kube, path, obj, (*obj.finalizers, finalizer), manager)
 
 
 async def remove(kube: KubeClient, path: ResourceType, obj: Object, manager: str, finalizer: str = FINALIZER) -> Object:
-    """Remove a finalizer if it is present, and return the updated object.
-
-    Raises:
-        Conflict: The object has changed since it was read.
-    """
+    """Remove a finalizer if it is present, and return the updated object."""
     if finalizer not in obj.finalizers:
         return obj
     return await _patch_finalizers(kube, path, obj, [each for each in obj.finalizers if each != finalizer], manager)

@@ -29,12 +29,7 @@ class ResourceMetrics:
     """Counts resources from watch events. Every replica reports the same values."""
 
     def __init__(self, covers: Callable[[str], bool] = lambda _: True, other_reasons: Container[str] = ()) -> None:
-        """Initialize the counts.
-
-        Args:
-            covers: Returns True for the namespaces to count.
-            other_reasons: Kinds whose condition reasons are not members of `Reason`.
-        """
+        """Count the namespaces that `covers` accepts. Kinds in `other_reasons` use reasons outside `Reason`."""
         self._other_reasons = other_reasons
         self._covers = covers
         self._counts: Counter[_LabelValues] = Counter()

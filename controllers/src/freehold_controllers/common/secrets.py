@@ -19,10 +19,8 @@ SECRETS_ROLE_BINDING = "freehold-secrets"
 """Name of the ClusterRole, and of the RoleBinding in each namespace, that lets Freehold read Secrets."""
 
 _SYNC_TIMEOUT_SECONDS = 10.0
-"""Time to wait for the first list of a Secret."""
 
 _EVICTION_INTERVAL_SECONDS = 60.0
-"""Time between checks for Secrets that are no longer referenced."""
 
 _FIELD_SELECTOR_ESCAPES = str.maketrans({each: f"\\{each}" for each in "\\,="})
 """Escapes for field selector values (`EscapeValue` in Kubernetes' apimachinery/pkg/fields)."""
@@ -33,13 +31,7 @@ NamespacedName = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class CachedSecret:
-    """The current state of a Secret. All fields are None if it does not exist.
-
-    Attributes:
-        version: The Secret's resourceVersion.
-        data: Decoded values by key.
-        partial: The Secret with only its metadata.
-    """
+    """A Secret's resourceVersion, decoded data and metadata (`partial`). All are None if it does not exist."""
 
     version: str | None
     data: Mapping[str, bytes] | None = field(repr=False)
@@ -47,10 +39,10 @@ class CachedSecret:
 
 
 class SecretCache:
-    """Watches each Secret from the first time it is requested."""
+    """Watches each Secret from its first request. Methods raise `ApiError` if the API server does not respond."""
 
     def __init__(self, manager: Manager, tracker: DependencyTracker, denied: type[Exception] = PermissionError) -> None:
-        """Initialize the cache. `read` raises `denied` with a message for users if it may not read a Secret."""
+        """`read` raises `denied`, with a message for users, if Freehold may not read a Secret."""
         self._denied = denied
         self._manager = manager
         self._tracker = tracker
@@ -58,20 +50,11 @@ class SecretCache:
         self._unused: set[NamespacedName] = set()
 
     async def track(self, dependent: Key, namespace: str, name: str) -> None:
-        """Enqueue `dependent` whenever the Secret, or Freehold's permission to read it, changes.
-
-        Raises:
-            ApiError: The API server did not respond.
-        """
+        """Enqueue `dependent` whenever the Secret, or Freehold's permission to read it, changes."""
         await self._get_reflector(dependent, namespace, name)
 
     async def read(self, dependent: Key, namespace: str, name: str) -> CachedSecret:
-        """Return a Secret, and enqueue `dependent` when it changes.
-
-        Raises:
-            Exception: The constructor's `denied`, if Freehold is not allowed to read the Secret.
-            ApiError: The API server did not respond.
-        """
+        """Return a Secret, and enqueue `dependent` when it changes."""
         reflector = await self._get_reflector(dependent, namespace, name)
         if isinstance(reflector.failure, Forbidden):
             raise self._denied(

@@ -38,11 +38,7 @@ _ABNORMAL_TRUE = frozenset({DRIFT_DETECTED, DELETE_BLOCKED, STALLED, IN_USE, CIR
 
 @dataclass(frozen=True, slots=True)
 class ConditionUpdate:
-    """The new status, reason and message of a condition.
-
-    Attributes:
-        waiting: The condition is False because work is in progress, not because of a failure.
-    """
+    """The new state of a condition. `waiting` means that it is False because work is in progress."""
 
     status: Literal["True", "False"]
     reason: str
@@ -61,10 +57,7 @@ ConditionUpdates = Mapping[str, ConditionUpdate | None]
 class StatusWriter(Generic[S]):
     """Writes the status and Events of one resource during one reconcile.
 
-    The status is written only if it changes. Writes raise the same errors as `write`.
-
-    Attributes:
-        resource: The resource as last read or written.
+    The status is written only if it changes, with the errors of `write`. `resource` is as last read or written.
     """
 
     leading_conditions: ClassVar[Collection[str]] = (READY, SYNCED)

@@ -1,1 +1,1 @@
-"""The domain `postgres`: clusters and databases, by way of CloudNativePG."""
+"""The `postgres` controller, which manages clusters and databases through CloudNativePG."""

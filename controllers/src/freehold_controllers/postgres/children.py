@@ -26,14 +26,9 @@ from freehold_controllers.common.errors import ReconcileError
 
 @contextmanager
 def translate_write_errors(description: str, reason: str = "Rejected") -> Iterator[None]:
-    """Convert a rejected write into a `ReconcileError`, so that the reconcile can report it and continue.
+    """Raise `ReconcileError` if a write is denied (with `reason`) or an admission webhook does not respond.
 
-    Args:
-        description: Subject of the write, used in the message.
-        reason: Condition reason if the write is denied.
-
-    Raises:
-        ReconcileError: The write was denied, or an admission webhook did not respond.
+    The reconcile can then report it and continue. `description` names the subject of the write.
     """
     try:
         yield
@@ -107,18 +102,17 @@ def child_ownership(owner: ChildOwner) -> OwnershipStrategy:
 
 
 class ChildClient:
-    """Client for child objects. All methods raise `ApiError` if the API server does not respond."""
+    """Client for child objects.
+
+    Methods raise `ApiError`, such as `Conflict` after a concurrent change or `NotServed` for a missing resource type.
+    """
 
     def __init__(self, kube: KubeClient, manager: str) -> None:
         self._kube = kube
         self._manager = manager
 
     async def get(self, resource_type: ResourceType, name: str, namespace: str) -> Object | None:
-        """Return the object from an uncached read, or None if it does not exist.
-
-        Raises:
-            NotServed: The API server does not serve the resource type.
-        """
+        """Return the object from an uncached read, or None if it does not exist."""
         try:
             return await self._kube.get(resource_type, name, namespace)
         except NotFound:
@@ -132,15 +126,10 @@ class ChildClient:
         strategy: OwnershipStrategy,
         live: Object | None = None,
     ) -> EnsureResult:
-        """Create, adopt or patch an object so that it matches `desired`.
-
-        Args:
-            fields: Fields to compare if the object exists.
-            live: The object, if the caller has just read it.
+        """Create, adopt or patch an object so that its `fields` match `desired`. Pass `live` if it was just read.
 
         Raises:
             ReconcileError: The object has another owner or is being deleted, or the write was denied.
-            Conflict: The object changed concurrently.
         """
         name, namespace = desired["metadata"]["name"], desired["metadata"]["namespace"]
         live = live or await self.get(resource_type, name, namespace)
@@ -182,11 +171,7 @@ class ChildClient:
         return EnsureResult(live, operation)
 
     async def patch(self, resource_type: ResourceType, live: Object, patch: Mapping[str, Any]) -> Object:
-        """Apply a merge patch, which must include the expected resourceVersion.
-
-        Raises:
-            Conflict: The object changed concurrently.
-        """
+        """Apply a merge patch, which must include the expected resourceVersion."""
         return await self._kube.patch(resource_type, live.name, live.namespace, patch, field_manager=self._manager)
 
     async def delete(self, resource_type: ResourceType, live: Object) -> None:
@@ -201,8 +186,7 @@ class ChildClient:
     ) -> bool:
         """Delete an object in the owner's namespace if it belongs to the owner. Return True if it did.
 
-        Args:
-            retained: Also delete an object that an earlier resource of the same name retained.
+        With `retained`, also delete an object that an earlier resource of the same name retained.
         """
         live = await self.get(resource_type, name, owner.namespace)
         if live is None or not (

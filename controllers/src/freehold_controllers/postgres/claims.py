@@ -16,14 +16,10 @@ from freehold_controllers.postgres.context import PostgresDependencies
 async def acquire_claim(
     deps: PostgresDependencies, requester: Key, holder: Holder, identity: Identity, account_name: str
 ) -> ClaimHandle:
-    """Return the holder's claim on an identity, acquiring it if necessary.
-
-    Args:
-        requester: On conflict, the key to enqueue when the current holder changes or is deleted.
-        account_name: Display name of the account that contains the object.
+    """Return the holder's claim on an identity, acquiring it if necessary. `account_name` is for display.
 
     Raises:
-        ReconcileError: Another resource holds the claim.
+        ReconcileError: Another resource holds the claim. `requester` is enqueued when that resource changes.
     """
     claim = await deps.store.read(identity.hash)
     if claim is not None and claim.spec.holder.is_same(holder):
@@ -45,14 +41,7 @@ async def acquire_claim(
 
 
 async def release_claims_in_cluster(deps: PostgresDependencies, cluster_uid: str) -> None:
-    """Delete the claims on retained databases and roles of a deleted cluster.
-
-    Args:
-        cluster_uid: UID of the provisioner's deleted cluster object.
-
-    Raises:
-        Conflict: A claim changed concurrently.
-    """
+    """Delete the claims on retained databases and roles, given the UID of the provisioner's deleted cluster."""
     for claim in [
         each async for page in deps.store.pages() for each in page if has_proof_in_cluster(each.spec, cluster_uid)
     ]:

@@ -24,7 +24,6 @@ VALID, INVALID, DELETING = "Valid", "Invalid", "Deleting"
 """Values of `status.phase`."""
 
 _MAX_LISTED_CLUSTERS = 5
-"""Maximum number of blocking clusters listed in a message."""
 
 
 class ClusterClassReconciler:
@@ -34,11 +33,7 @@ class ClusterClassReconciler:
         self._deps = deps
 
     async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
-        """Reconcile one class.
-
-        Raises:
-            ApiError: An API request failed.
-        """
+        """Reconcile one class."""
         deps = self._deps
         try:
             resource = await deps.kube.get(CLUSTER_CLASSES, key.name)

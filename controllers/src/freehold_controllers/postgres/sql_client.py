@@ -35,12 +35,7 @@ _MAX_CONNECTION_SECONDS = 90
 
 @dataclass(frozen=True, slots=True)
 class SuperuserLogin:
-    """Connection parameters for the superuser.
-
-    Attributes:
-        host: DNS name, which must match the server certificate.
-        ca: PEM certificate of the CA that signed the server certificate.
-    """
+    """Superuser connection parameters. The server certificate must match `host` and be signed by `ca` (PEM)."""
 
     host: str
     password: str = field(repr=False)
@@ -49,10 +44,9 @@ class SuperuserLogin:
 
 
 class SqlError(Exception):
-    """A SQL or connection error. The server's message is omitted because it can quote names and values.
+    """A SQL or connection error. `sqlstate` is None if the server did not respond.
 
-    Attributes:
-        sqlstate: The error code, or None if the server did not respond.
+    The server's message is omitted because it can quote names and values.
     """
 
     def __init__(self, sqlstate: str | None) -> None:

@@ -80,9 +80,7 @@ class EventMapper:
     ) -> Iterator[ReconcileRequest]:
         """Yield the keys to enqueue for objects that were deleted while no watch was running.
 
-        Args:
-            namespace: Namespace of the list, or None for all.
-            existing: Keys of all objects in the list.
+        `existing` has the keys of a complete list of `namespace`, or of all namespaces if that is None.
         """
         known = [key for key in self._routes if key.kind == resource_type.kind and namespace in (None, key.namespace)]
         for key in known:
@@ -122,11 +120,7 @@ def reconcile_key(resource_type: ResourceType, obj: Object) -> Key | None:
 
 
 async def list_cluster_databases(kube: KubeClient, cluster: Key) -> list[Object]:
-    """List the PostgresDatabases in all namespaces that reference a cluster.
-
-    Raises:
-        ApiError: An API request failed.
-    """
+    """List the PostgresDatabases in all namespaces that reference a cluster."""
     selector = f"spec.clusterRef.name={cluster.name}"
     # Field selectors have no OR. The reference is immutable, so the two lists cannot miss a resource.
     same_namespace = await _list_with_fallback(kube, DATABASES, selector, cluster.namespace)
@@ -141,11 +135,7 @@ async def list_cluster_databases(kube: KubeClient, cluster: Key) -> list[Object]
 
 
 async def list_class_clusters(kube: KubeClient, class_: str) -> list[Object]:
-    """List the PostgresClusters that reference a class.
-
-    Raises:
-        ApiError: An API request failed.
-    """
+    """List the PostgresClusters that reference a class."""
     clusters = await _list_with_fallback(kube, CLUSTERS, f"spec.class={class_}")
     return [each for each in clusters if each.spec.get("class") == class_]
 

@@ -57,12 +57,7 @@ BackgroundTask = Callable[[], Coroutine[None, None, None]]
 
 
 class Manager:
-    """Runs one controller process.
-
-    Attributes:
-        replica: Shard membership, which decides whether this process may act.
-        reflectors: Caches of the initial watches, by kind.
-    """
+    """Runs one controller process. `reflectors` has the caches of the initial watches, by kind."""
 
     def __init__(
         self,
@@ -133,11 +128,7 @@ class Manager:
         self._running.pop(reflector).cancel()
 
     async def run(self, reconcile: Reconcile, *background: BackgroundTask) -> None:
-        """Run until SIGTERM, SIGINT or `stop`.
-
-        Args:
-            background: Tasks that run on this replica until shutdown begins.
-        """
+        """Run until SIGTERM, SIGINT or `stop`. The `background` tasks run until shutdown begins."""
         loop = asyncio.get_running_loop()
         for signum in (signal.SIGTERM, signal.SIGINT):
             loop.add_signal_handler(signum, self.stop)
@@ -208,7 +199,6 @@ class Manager:
             await asyncio.wait_for(self._needs_full_lists.wait(), _FIRST_PAGE_PAUSE_SECONDS)
 
     async def _has_no_active_peers(self) -> bool:
-        """Return True if no other replica is active."""
         try:
             return not lease_holder(await self._kube.get(LEASES, self._settings.name, self._settings.namespace))
         except ApiError as error:

@@ -146,5 +146,4 @@ def _references_secret(part: object) -> bool:
 
 
 def _user_inputs(resource: Object) -> object:
-    """Return the parts of a resource that users control."""
     return resource.generation, resource.deleting, freehold_entries(resource.annotations)

@@ -63,11 +63,7 @@ class Result:
 
 @dataclass(frozen=True, slots=True)
 class PauseGroup:
-    """Result: the external system is unavailable, so the whole group is paused.
-
-    Attributes:
-        retry_in: Delay until one key of the group is retried.
-    """
+    """Result: the external system is unavailable. The group is paused, and one key is retried after `retry_in`."""
 
     retry_in: timedelta
 
@@ -78,11 +74,7 @@ class Forget:
 
 
 class RetryableError(Exception):
-    """The reconcile did not finish for a reason that may be temporary. It is retried with backoff.
-
-    Attributes:
-        delay_first_retry: True to start with a long delay.
-    """
+    """A possibly temporary failure, retried with backoff. `delay_first_retry` starts with a long delay."""
 
     def __init__(self, message: str, *, delay_first_retry: bool = False) -> None:
         super().__init__(message)
@@ -91,11 +83,7 @@ class RetryableError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class _Failed:
-    """Result: the reconcile failed.
-
-    Attributes:
-        prior_failures: Minimum number of earlier failures to assume for the backoff.
-    """
+    """Result: the reconcile failed. The backoff assumes at least `prior_failures` earlier failures."""
 
     prior_failures: int = 0
 
@@ -113,9 +101,7 @@ causes a retry with backoff.
 async def run_workers(queue: WorkQueue, reconcile: Reconcile, resync: timedelta) -> None:
     """Reconcile each key in its own task until the queue is closed and all tasks have ended.
 
-    Args:
-        queue: Source of keys. It also enforces the concurrency limits.
-        resync: Default interval between reconciles of a key.
+    The queue enforces the concurrency limits. `resync` is the default interval between reconciles of a key.
     """
     async with asyncio.TaskGroup() as workers:
         with suppress(QueueClosed):

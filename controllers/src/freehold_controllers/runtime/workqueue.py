@@ -131,14 +131,7 @@ class WorkQueue:
         group: Callable[[Key], str] = lambda _: "",
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        """Create an empty queue.
-
-        Args:
-            backoff: Delays after consecutive failures of a key.
-            ready: Holds the ready keys and allocates workers.
-            group: Returns the group of a key.
-            clock: Monotonic time in seconds.
-        """
+        """Create an empty queue. `ready` holds the ready keys and allocates workers. `clock` is in monotonic seconds."""
         self._backoff = backoff
         self._ready = ready
         self._group = group
@@ -160,12 +153,7 @@ class WorkQueue:
             _READY.labels(priority.name.lower()).set_function(partial(ready.length, priority))
 
     def add(self, key: Key, priority: Priority = Priority.CHANGE, *, after: float = 0.0) -> None:
-        """Enqueue a key.
-
-        Args:
-            priority: CHANGE and CREATION also reset the key's backoff.
-            after: Delay in seconds.
-        """
+        """Enqueue a key in `after` seconds. The priorities CHANGE and CREATION also reset its backoff."""
         if priority <= Priority.CREATION:
             self._failures.pop(key, None)
         if after > 0:
@@ -175,11 +163,7 @@ class WorkQueue:
             self._make_ready(key, priority)
 
     def add_paced(self, requests: Iterable[tuple[Key, Priority]], resync: timedelta) -> None:
-        """Enqueue keys in bulk. Keys that only need a resync are spread over a window that grows with their number.
-
-        Args:
-            resync: Maximum delay of any key.
-        """
+        """Enqueue keys in bulk. Resyncs are spread over a window that grows with their number, up to `resync`."""
         idle = []
         for key, priority in requests:
             if priority is Priority.RESYNC and key not in self._running:
@@ -216,11 +200,7 @@ class WorkQueue:
         return None
 
     async def get(self) -> WorkItem:
-        """Wait for the next key. The caller owns it until `done`, `failed` or `park`.
-
-        Raises:
-            QueueClosed: The queue was closed.
-        """
+        """Wait for the next key, or raise `QueueClosed`. The caller owns it until `done`, `failed` or `park`."""
         while not self._closed:
             next_due = self._promote_due()
             if taken := self._ready.take():
@@ -232,21 +212,13 @@ class WorkQueue:
         raise QueueClosed
 
     def done(self, key: Key, *, requeue_after: float | None = None) -> None:
-        """Finish a key after a successful reconcile.
-
-        Args:
-            requeue_after: Seconds until the next resync, or None for no resync.
-        """
+        """Finish a key after a successful reconcile. Resync it in `requeue_after` seconds, or never if that is None."""
         self._failures.pop(key, None)
         self._unpark(key)
         self._finish(key, requeue_after, Priority.RESYNC)
 
     def failed(self, key: Key, *, prior_failures: int = 0) -> None:
-        """Finish a key after a failed reconcile and requeue it with backoff.
-
-        Args:
-            prior_failures: Minimum number of earlier consecutive failures to assume.
-        """
+        """Finish a failed key and requeue it with backoff, assuming at least `prior_failures` earlier failures."""
         self._failures[key] = max(self._failures.get(key, 0), prior_failures) + 1
         self._unpark(key)
         self._finish(key, self._backoff.delay(self._failures[key]), Priority.RETRY)
@@ -254,8 +226,7 @@ class WorkQueue:
     def park(self, key: Key, retry_in: float) -> None:
         """Finish a key and park it until another key of its group gets through or `resume_group` is called.
 
-        Args:
-            retry_in: Seconds until the group's probe, its first parked key, is retried.
+        The group's probe, its first parked key, is retried in `retry_in` seconds.
         """
         group = self._running[key]
         if self._parked.group(key) != group:

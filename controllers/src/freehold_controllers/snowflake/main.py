@@ -106,9 +106,7 @@ def start(
 ) -> None:
     """Parse the command line and run the controller of a domain.
 
-    Args:
-        custom_reconcilers: Reconcilers to run in addition to those for the domain's Snowflake kinds.
-        collects_garbage: True for the one controller that garbage-collects claims and lock Leases.
+    `collects_garbage` is True for the one controller that garbage-collects claims and lock Leases.
     """
 
     @with_option_groups
@@ -298,12 +296,7 @@ async def serve(
 def _on_breaker_change(
     manager: Manager, snowflake: SnowflakeClient, provider: str, *, reconciles_configs: bool
 ) -> None:
-    """Update the ProviderConfig's status, and resume its paused resources if the circuit breaker has closed.
-
-    Args:
-        provider: The ProviderConfig, as `<namespace>/<name>`.
-        reconciles_configs: True if this controller reconciles ProviderConfigs.
-    """
+    """Enqueue the ProviderConfig `<namespace>/<name>`, and resume its resources if the circuit breaker has closed."""
     if reconciles_configs:
         manager.enqueue([(Key(PROVIDER_CONFIG.kind, *provider.split("/")), Priority.RETRY)])
     if snowflake.breakers.open_reason(provider) is None:

@@ -54,7 +54,6 @@ class AccountRateLimits:
 
 
 def _account_key(config: Object | None) -> str | None:
-    """Return the key of the account that a ProviderConfig was verified for, or None."""
     account: Mapping[str, str] = (config.status.get("account") if config is not None else None) or {}
     return account.get("key")
 
@@ -68,7 +67,6 @@ def _parse_rate_limit(config: Object) -> RateLimitSettings | None:
 
 
 _MIN_RENEWAL_INTERVAL_SECONDS = 0.2
-"""Minimum time between two early Lease renewals."""
 
 
 class RateLimitSharing:
@@ -157,7 +155,6 @@ def _lease_key(own_lease: Lease) -> Key:
 
 
 def _parse_demand_report(lease: Object) -> DemandReport | None:
-    """Return the demand report of a Lease, or None if it has no valid one."""
     try:
         return DemandReport.model_validate_json(lease.annotations.get(SHARES_ANNOTATION, ""))
     except ValidationError:

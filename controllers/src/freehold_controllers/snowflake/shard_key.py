@@ -57,11 +57,7 @@ def scope_fields(kind: str) -> tuple[str, ...]:
 
 
 def check_shard(resource: Object) -> None:
-    """Check that a freshly read resource belongs to the shard of the current reconcile.
-
-    Raises:
-        NotActive: The resource was recreated in another shard, and the cache does not show that yet.
-    """
+    """Raise `NotActive` if a freshly read resource was recreated in another shard, which the cache may not show yet."""
     token = context.current_fencing_token()
     if token is not None and shard_key(resource) != token.shard:
         raise NotActive(f"{resource.key} was recreated and now belongs to another shard")

@@ -138,7 +138,7 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
 async def access_denial(
     provider: Provider, request: AccessRequest, get: ResourceGetter, policy: Policy
 ) -> AccessDenial | None:
-    """Return the first allowlist violation, or None. Namespace labels are read only if the ProviderConfig uses them."""
+    """Return the first allowlist violation, or None. Read namespace labels only if they are needed."""
     if provider.spec.allowed_namespace_selector and (namespace := await get(NAMESPACES, "", request.namespace)):
         request = replace(request, labels=namespace.labels)
     key = (provider.namespace, provider.name)

@@ -57,7 +57,7 @@ def format_parent_missing(reference: ResourceRef) -> str:
 
 
 async def parent_usable(subject: CustomSubject) -> AsyncIterator[Finding]:
-    """Deny a new resource whose parent is being deleted, and leave any undecided whose parent is unreadable."""
+    """Deny a new resource whose parent is being deleted. An unreadable parent leaves it undecided."""
     spec = subject.spec
     path, reference = parent_of(spec, subject.namespace)
     if (parent := await subject.read(path, reference)) is None:

@@ -29,7 +29,6 @@ WorkloadIdentityNamespaces = Annotated[
     str, typer.Option(help="Comma-separated namespaces that may log in with Freehold's workload identity.")
 ]
 DEFAULT_ALLOWED_HOSTS = ",".join(SNOWFLAKE_HOSTS)
-"""Default value of --allowed-hosts."""
 AllowedPrivilegedRoles = Annotated[str, typer.Option(help="Comma-separated privileged roles that resources may use.")]
 ConflictDetail = Annotated[OwnerDetail, typer.Option(help="How much a conflict message reveals about the owner.")]
 SqlStatements = Annotated[bool, typer.Option("--sql-statements", help="Enable the execution of SQLStatements.")]
@@ -51,10 +50,7 @@ LogFormat = Annotated[logs.Format, typer.Option(help="Log format.")]
 
 
 def with_option_groups(command: Callable[..., None]) -> Callable[..., None]:
-    """Expand the dataclass parameters of a command into one option per field.
-
-    typer has no option groups. Dataclasses let several processes share a set of options.
-    """
+    """Expand each dataclass parameter of a command into one option per field. typer has no option groups."""
     declared = _keyword_parameters(command)
     groups = {
         name: _keyword_parameters(each.annotation) for name, each in declared.items() if is_dataclass(each.annotation)

@@ -39,12 +39,7 @@ class Cause(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class AdmissionResult:
-    """Result of an admission review.
-
-    Attributes:
-        cause: A `Cause`, or the reason from an allowlist check.
-        message: Reason for the denial, or a description of the incomplete check.
-    """
+    """Result of an admission review. `cause` is a `Cause` or the reason from an allowlist check."""
 
     outcome: Outcome
     cause: str = Cause.NONE
@@ -60,10 +55,12 @@ ALLOWED = AdmissionResult(Outcome.ALLOWED)
 
 
 def denied(cause: str, message: str) -> AdmissionResult:
+    """Return a result that rejects the request."""
     return AdmissionResult(Outcome.DENIED, cause, message)
 
 
 def undecided(cause: str, message: str) -> AdmissionResult:
+    """Return a result for a request that could not be checked. Only strict admission rejects it."""
     return AdmissionResult(Outcome.UNDECIDED, cause, message)
 
 

@@ -30,14 +30,7 @@ S = TypeVar("S", bound=Model)
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """Settings of the installation that the checks enforce.
-
-    Attributes:
-        login: Restricts the hosts and identities of ProviderConfigs. None if the caller does not know it.
-        privileged_roles: Privileged roles that resources may use.
-        scripts: Restricts the SQL in SQLStatements.
-        conflict_detail: How much a conflict message reveals about the owner.
-    """
+    """Settings of the installation that the checks enforce. `login` is None if the caller does not know it."""
 
     login: LoginPolicy | None = None
     privileged_roles: frozenset[str] = frozenset()

@@ -4,7 +4,7 @@ The webhook, `freehold plan` and `freehold claims explain` run the whole list wi
 spec and reference checks, because the webhook may be disabled and other resources may have changed since. They acquire
 their claims themselves, after adding the finalizer.
 
-A check may rely on all checks before it. The first finding that blocks ends the run.
+A check may rely on all checks before it. The first finding that blocks ends the run. Failed requests raise `ApiError`.
 """
 
 from __future__ import annotations
@@ -91,14 +91,7 @@ CLAIM_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
 
 
 async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool) -> list[Finding]:
-    """Run all checks, the last of which acquires the claims. Only the last finding can block.
-
-    Args:
-        dry_run: Perform the same reads, but write nothing.
-
-    Raises:
-        ApiError: An API request failed.
-    """
+    """Run all checks, acquiring the claims last. Only the last finding can block. A dry run writes nothing."""
     findings = list(_check_spec(subject, advisory=True))
     if not _blocker(findings):
         findings += await _check_async(REFERENCE_CHECKS, subject, advisory=True)
@@ -113,11 +106,7 @@ def spec_error(subject: AnySubject) -> Finding | None:
 
 
 async def reference_error(subject: AnySubject) -> Finding | None:
-    """Return the finding of the reference checks that blocks a reconcile, or None.
-
-    Raises:
-        ApiError: An API request failed.
-    """
+    """Return the finding of the reference checks that blocks a reconcile, or None."""
     return _blocker(await _check_async(REFERENCE_CHECKS, subject, advisory=False))
 
 

@@ -11,11 +11,7 @@ from pydantic.config import JsonDict
 
 @dataclass(frozen=True, slots=True)
 class Marker:
-    """Metadata of a restricted field.
-
-    Attributes:
-        unsupported: Reason that this release rejects the field.
-    """
+    """Metadata of a restricted field. `unsupported` is the reason that this release rejects it."""
 
     immutable: bool = False
     unsupported: str | None = None

@@ -67,7 +67,6 @@ def nested_model(annotation: Any) -> type[Model] | None:
 
 
 _MAX_LISTED_ERRORS = 5
-"""Validation errors listed in one message. The rest are only counted."""
 _MAX_FORMATTED_ERRORS = 1000
 """Above this count, formatting the errors would take longer than a request may."""
 

@@ -34,12 +34,7 @@ VERSION = "v1alpha1"
 
 @dataclass(frozen=True, slots=True)
 class ResourceType:
-    """A resource type in the Kubernetes API.
-
-    Attributes:
-        group: API group. Empty for the core group.
-        plural: Lowercase plural, as used in URLs.
-    """
+    """A resource type in the Kubernetes API. `group` is empty for the core group."""
 
     group: str
     version: str
@@ -59,13 +54,7 @@ class ResourceType:
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """A CEL validation rule that the API server enforces on a spec.
-
-    Attributes:
-        cel: Expression over `self` and optionally `oldSelf`. True if the spec is valid.
-        message: Error message, including the remedy.
-        field: Spec field that the error is reported on, if any.
-    """
+    """A CEL rule that the API server enforces on a spec. A violation is reported on `field`, if set."""
 
     cel: str
     message: str
@@ -132,13 +121,7 @@ def _join_fields(fields: Sequence[str]) -> str:
 
 @dataclass(frozen=True, slots=True)
 class PrinterColumn:
-    """A printer column of `kubectl get`.
-
-    Attributes:
-        path: JSONPath of the value.
-        type: OpenAPI type: string, integer, boolean or date.
-        priority: 0 to always show the column, 1 to show it only with `-o wide`.
-    """
+    """A printer column of `kubectl get`, with a JSONPath and an OpenAPI type. Priority 1 needs `-o wide`."""
 
     name: str
     path: str

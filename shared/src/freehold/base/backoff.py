@@ -12,12 +12,9 @@ _RANDOM = SystemRandom().random
 
 @dataclass(frozen=True, slots=True)
 class Backoff:
-    """Capped exponential backoff. Each delay is random, between half the current bound and the bound.
+    """Exponential backoff. Each delay is random, between half the current bound and the bound.
 
-    Attributes:
-        initial: Bound of the first delay, in seconds. It doubles with each failure.
-        maximum: Cap on the bound, in seconds.
-        random: Returns a number in [0, 1).
+    The bound starts at `initial` seconds and doubles with each failure, up to `maximum`.
     """
 
     initial: float

@@ -15,12 +15,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True)
 class FencingToken:
-    """One replica's uninterrupted ownership of a shard.
-
-    Attributes:
-        shard: Shard number.
-        epoch: Epoch at which the replica took the shard. See `ShardOwner`.
-    """
+    """One replica's uninterrupted ownership of a shard, taken at `epoch`. See `ShardOwner`."""
 
     shard: int
     epoch: int
@@ -46,12 +41,7 @@ def use_fencing_token(fencing_token: FencingToken) -> Iterator[None]:
 
 @dataclass(slots=True, eq=False)
 class PriorityContext:
-    """Priority and tenant of a unit of work.
-
-    Attributes:
-        rank: Lower ranks are served first. Work of unknown priority has rank 0.
-        tenant: Namespace that the work is done for. Tenants of equal rank are served in rotation.
-    """
+    """Priority of a unit of work. Lower ranks go first, and tenants (namespaces) of equal rank alternate."""
 
     rank: float = 0
     tenant: str = ""

@@ -22,11 +22,7 @@ class InvalidName(ValueError):
 
 
 def validate_name(name: str) -> str:
-    """Return `name` unchanged if it is valid in Snowflake.
-
-    Raises:
-        InvalidName: The name is empty, is longer than 255 characters, or contains NUL or a lone surrogate.
-    """
+    """Return `name`. Raise InvalidName if it is empty or too long, or contains NUL or a lone surrogate."""
     if not name:
         raise InvalidName("name must not be empty")
     if len(name) > MAX_LENGTH:
@@ -51,11 +47,7 @@ def qualified(parts: Iterable[str]) -> str:
 
 
 def split(text: str) -> tuple[str, ...]:
-    """Split a dotted name into exact names. As in Snowflake, unquoted parts are converted to uppercase.
-
-    Raises:
-        InvalidName: `text` is not a dotted name.
-    """
+    """Split a dotted name into exact names, or raise InvalidName. As in Snowflake, unquoted parts become uppercase."""
     parts: list[str] = []
     position = 0
     while match := _PART.match(text, position):
@@ -77,20 +69,12 @@ def split_signature(text: str) -> tuple[str, ...]:
 
 
 def split_in_database(text: str) -> tuple[str, ...]:
-    """Split DATABASE.NAME into its parts. A shorter name is rejected because it would depend on the session.
-
-    Raises:
-        InvalidName: `text` is not a two-part name.
-    """
+    """Split DATABASE.NAME, or raise InvalidName. A shorter name would depend on the session."""
     return _split_exactly(text, "two parts, DATABASE.NAME")
 
 
 def split_in_schema(text: str) -> tuple[str, ...]:
-    """Split DATABASE.SCHEMA.NAME into its parts.
-
-    Raises:
-        InvalidName: `text` is not a three-part name.
-    """
+    """Split DATABASE.SCHEMA.NAME, or raise InvalidName."""
     return _split_exactly(text, "three parts, DATABASE.SCHEMA.NAME")
 
 

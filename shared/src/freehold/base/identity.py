@@ -34,14 +34,10 @@ _NAME = re.compile(rf"{_QUOTED}(?:\.{_QUOTED})*")
 
 @dataclass(frozen=True, slots=True)
 class Name:
-    """Name of an object.
+    """Name of an object. Invalid parts or argument types raise InvalidName.
 
-    Attributes:
-        parts: Exact names, outermost first, of 1 to 255 characters each.
-        arguments: Canonical argument types of a function or procedure. None for other objects.
-
-    Raises:
-        InvalidName: A part is not a valid Snowflake name, or an argument type has a misplaced delimiter.
+    `parts` are exact names, outermost first. Only a function or procedure has `arguments`, its canonical argument
+    types.
     """
 
     parts: tuple[str, ...]
@@ -65,12 +61,8 @@ class Name:
 class Binding:
     """Name of something that is set rather than created, in SQL syntax: `SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`.
 
-    Attributes:
-        elements: Alternating keywords and names, starting with keywords. Keywords are uppercase and separated by single
-            spaces, so all names and only names are quoted.
-
-    Raises:
-        InvalidName: Keywords and names do not alternate, or a keyword is not uppercase.
+    Keywords and names must alternate, starting with keywords, or InvalidName is raised. Keywords are uppercase and
+    separated by single spaces, so all names and only names are quoted.
     """
 
     elements: tuple[str | Name, ...]
@@ -146,11 +138,7 @@ class Identity:
 
     @classmethod
     def parse(cls, account: str, namespace_class: str, fqn: str) -> Self:
-        """Parse the output of `fqn`.
-
-        Raises:
-            InvalidName: `fqn` is malformed.
-        """
+        """Parse the output of `fqn`, or raise InvalidName."""
         elements = tuple(_tokenize(fqn))
         match elements:
             case (Name() as name,):
@@ -183,7 +171,6 @@ def digest(text: str) -> str:
 
 
 def _tokenize(fqn: str) -> Iterator[str | Name]:
-    """Yield the keywords and names of an FQN."""
     position = 0
     while position < len(fqn):
         if keywords := _KEYWORDS.match(fqn, position):
@@ -208,7 +195,6 @@ def _tokenize(fqn: str) -> Iterator[str | Name]:
 
 
 def _find_closing_parenthesis(text: str, opening: int) -> int:
-    """Return the index of the parenthesis that closes the one at `opening`."""
     depth = 0
     for position in range(opening, len(text)):
         depth += (text[position] == "(") - (text[position] == ")")

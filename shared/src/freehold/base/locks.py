@@ -16,11 +16,7 @@ AnnotationCheck = Callable[[str], None]
 
 @dataclass(slots=True)
 class HeldLock:
-    """An acquired lock.
-
-    Attributes:
-        annotation: Value left by the previous holder. Its value at release is stored for the next holder.
-    """
+    """An acquired lock. `annotation` comes from the previous holder and is stored for the next one on release."""
 
     annotation: str
 
@@ -33,12 +29,7 @@ class Locks(Protocol):
         """The current time, on a clock shared by all users of these locks."""
 
     def lock(self, name: str, check: AnnotationCheck) -> AbstractAsyncContextManager[HeldLock]:
-        """Wait for a lock and hold it for the duration of the context.
-
-        Args:
-            name: Name of the lock, using only characters that are valid in a DNS label.
-            check: If it raises, the exception propagates and the lock is not acquired.
-        """
+        """Wait for a lock and hold it for the duration of the context. `name` may use only DNS label characters."""
 
     async def read_annotation(self, name: str) -> str:
         """Return the current annotation of a lock without waiting for the lock, or "" if there is none."""

@@ -26,11 +26,7 @@ _BYTES_PER_UNIT: Mapping[str, int] = {unit: 1024**power for power, unit in enume
 
 
 def parse_quantity(text: str) -> Decimal:
-    """Return the numeric value of a quantity. Sizes are in bytes.
-
-    Raises:
-        ValueError: The quantity is malformed or negative.
-    """
+    """Return the value of a quantity, in bytes for a size. Raise ValueError if it is malformed or negative."""
     match = _QUANTITY.fullmatch(text)
     if match is None:
         raise ValueError(f"invalid quantity {text!r}; use a number with a suffix, such as 50Gi or 500m")
@@ -39,11 +35,7 @@ def parse_quantity(text: str) -> Decimal:
 
 
 def parse_postgres_size(text: str) -> int:
-    """Return a PostgreSQL size in bytes. As in CloudNativePG, a number without a unit means MB.
-
-    Raises:
-        ValueError: The size is malformed.
-    """
+    """Return a PostgreSQL size in bytes, or raise ValueError. As in CloudNativePG, the default unit is MB."""
     match = _SIZE.fullmatch(text)
     if match is None:
         raise ValueError(f"invalid size {text!r}; use a number with a unit, such as 256MB or 4GB")

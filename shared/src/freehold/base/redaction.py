@@ -43,23 +43,16 @@ def collect_secrets(obj: object) -> Iterator[str]:
 
 
 def redact_secrets(message: str, secrets: Collection[str]) -> str:
-    """Mask every complete occurrence of a secret in a message.
-
-    Args:
-        secrets: Every form in which a secret may occur. None may be empty.
-    """
+    """Mask every complete occurrence of a secret. `secrets` lists all their forms, none of which may be empty."""
     for each in sorted(secrets, key=len, reverse=True):
         message = message.replace(each, _MASK)
     return message
 
 
 def redact_quoted_sources(message: str, sources: Collection[str]) -> str:
-    """Mask the parts of a message that quote user-written code, and keep the rest for debugging.
+    """Mask the parts of a message that quote user-written code in any language, and keep the rest for debugging.
 
-    Masked are fragments of the code that follow a quote character, whole lines of the code, and its string literals.
-
-    Args:
-        sources: Programs or queries, in any language.
+    This covers fragments of the code that follow a quote character, whole lines of the code, and its string literals.
     """
     lines = {line.strip() for text in sources for line in text.splitlines()}
     strings = {match["text"] for text in sources for match in _STRING.finditer(text)}

@@ -45,15 +45,7 @@ class Cron:
 
 @dataclass(frozen=True, slots=True)
 class _CronField:
-    """Syntax of one field of a cron expression.
-
-    Attributes:
-        name: Name used in error messages.
-        low: Minimum value.
-        high: Maximum value.
-        aliases: Names for consecutive values, starting at `low`.
-        last: Pattern of the "last of the month" syntax, if the field has one.
-    """
+    """Syntax of one cron field. `aliases` name the values from `low` up. `last` matches "last of the month"."""
 
     name: str
     low: int
@@ -93,11 +85,7 @@ _CRON_FIELDS = (
 
 
 def parse_schedule(text: str) -> Interval | Cron:
-    """Parse a schedule. Equivalent schedules compare equal.
-
-    Raises:
-        InvalidSchedule: The schedule is malformed or out of range.
-    """
+    """Parse a schedule, or raise InvalidSchedule. Equivalent schedules compare equal."""
     if interval := _INTERVAL.fullmatch(text):
         return _parse_interval(interval, text)
     if cron := _CRON.fullmatch(text):
@@ -112,11 +100,7 @@ def parse_schedule(text: str) -> Interval | Cron:
 
 
 def validate_cron(text: str) -> None:
-    """Validate a standard five-field cron expression, which has no "last of the month" syntax.
-
-    Raises:
-        InvalidSchedule: The expression is malformed.
-    """
+    """Raise InvalidSchedule unless `text` is a standard five-field cron expression, without "last of the month"."""
     fields = text.upper().split()
     if len(fields) != len(_CRON_FIELDS):
         raise InvalidSchedule(f"cron expression {text!r} must have {len(_CRON_FIELDS)} fields, but has {len(fields)}")

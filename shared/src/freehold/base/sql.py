@@ -72,11 +72,7 @@ def single_line_literal(value: str) -> Sql:
 
 
 def dollar_quoted(value: str) -> Sql:
-    """Return a $$-quoted string literal, which has no escapes.
-
-    Raises:
-        ValueError: The value would end the literal early.
-    """
+    """Return a $$-quoted string literal, which has no escapes. Raise ValueError if the value would end it early."""
     if "$$" in value or value.endswith("$"):
         raise ValueError("a $$-quoted string must not contain $$ or end with $")
     return keywords(f"$${value}$$")
@@ -89,11 +85,7 @@ def source_literal(text: str) -> Sql:
 
 
 def mark_sensitive(fragment: Sql, *, visible: bool = True) -> Sql:
-    """Mark a user-written fragment so that it is masked where the server quotes it.
-
-    Args:
-        visible: False to mask the fragment in the redacted form too.
-    """
+    """Mask a user-written fragment where the server quotes it, and in the redacted form too unless `visible`."""
     return replace(fragment, redacted=fragment.redacted if visible else MASK, sensitive_sources=(fragment.text,))
 
 
@@ -109,10 +101,12 @@ def like(name: str) -> Sql:
 
 
 def number(value: int) -> Sql:
+    """Return an integer literal."""
     return keywords(str(value))
 
 
 def boolean(value: bool) -> Sql:
+    """Return TRUE or FALSE."""
     return keywords("TRUE" if value else "FALSE")
 
 

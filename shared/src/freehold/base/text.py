@@ -15,11 +15,7 @@ _TAIL_BYTES = 160
 
 
 def truncate_middle(text: str, limit: int) -> str:
-    """Shorten a string by removing its middle.
-
-    Args:
-        limit: Maximum size in UTF-8 bytes, as the API server counts. Must be at least 512.
-    """
+    """Remove the middle of a string to fit `limit` (at least 512) UTF-8 bytes, the unit of the API server."""
     encoded = text.encode()
     if len(encoded) <= limit:
         return text

@@ -18,7 +18,6 @@ _OMITTED_KEYWORDS = frozenset({"title", "additionalProperties", "$defs", "discri
 
 _FORCE_NEW_HINT = f"the {FORCE_NEW_ANNOTATION} annotation, which drops and recreates the object."
 _CHANGE_NOTES = {Change.IDENTITY: "Immutable.", Change.RECREATE: f"Changing it requires {_FORCE_NEW_HINT}"}
-"""Sentences appended to the description of a field that cannot be altered in place."""
 _CONDITIONAL_RECREATE_NOTE = f"Some changes require {_FORCE_NEW_HINT}"
 _IMMUTABLE_HINT = "to change it, create a new resource"
 
@@ -75,7 +74,6 @@ def build_crd(resource: Resource) -> dict[str, Any]:
 
 
 def _build_spec_schema(resource: Resource) -> dict[str, Any]:
-    """Return the spec schema with its declared rules and the rules derived from its fields."""
     spec = structural_schema(resource.spec)
     _add_rules(spec, [*resource.rules, *_derive_rules(resource.spec, spec)])
     return spec

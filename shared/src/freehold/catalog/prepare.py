@@ -50,13 +50,10 @@ class PrepareError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class PreparedSpec:
-    """A spec that is ready for planning.
+    """A spec that is ready for planning, with the names of referenced objects and the values of Secrets filled in.
 
-    Attributes:
-        spec: The spec with the names of referenced objects and the values of Secrets filled in.
-        spec_hash: Hash of the spec as written, because the webhook sees only that form.
-        field_hashes: Value hashes of the resolved fields.
-        detail_queries: Detail queries that a deep observation must run.
+    `spec_hash` covers the spec as written, because the webhook sees only that form. `field_hashes` cover the resolved
+    values.
     """
 
     spec: SnowflakeSpec
@@ -91,7 +88,6 @@ async def prepare_spec(
 
 
 async def _name_parts(ref: ResourceRef, reader: DependencyReader) -> tuple[str, ...]:
-    """Return the exact name parts of a referenced resource's object."""
     kind, resource = KINDS[ref.kind], await reader.read_referenced(ref)
     outcome = await resolve(kind, ref.namespace, kind.spec.model_validate(resource.spec), reader.get)
     if isinstance(outcome, Unresolved):

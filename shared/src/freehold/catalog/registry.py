@@ -29,10 +29,8 @@ DeclaredKind = Kind | CustomKind
 CUSTOM_KINDS: Mapping[str, CustomKind] = MappingProxyType(
     {each.name: each for each in (FIELD_EXPORT, SQL_STATEMENT, CLUSTER_CLASS, CLUSTER, DATABASE)}
 )
-"""Custom kinds by name."""
 
 DECLARED_KINDS: Mapping[str, DeclaredKind] = MappingProxyType({**KINDS, **CUSTOM_KINDS})
-"""Snowflake kinds and custom kinds by name."""
 
 RESOURCES: tuple[Resource, ...] = (
     CLAIM,
@@ -47,11 +45,7 @@ OPTIONAL_KINDS = tuple(name for name, each in DECLARED_KINDS.items() if each.dom
 
 
 def parse_disabled_kinds(text: str) -> frozenset[str]:
-    """Parse a comma-separated list of disabled kinds.
-
-    Raises:
-        ValueError: A kind is unknown or cannot be disabled.
-    """
+    """Parse a comma-separated list of kinds. Raise ValueError if one is unknown or cannot be disabled."""
     kinds = frozenset(filter(None, map(str.strip, text.split(","))))
     if unknown := min(kinds.difference(OPTIONAL_KINDS), default=None):
         suggestions = get_close_matches(unknown, OPTIONAL_KINDS) or OPTIONAL_KINDS

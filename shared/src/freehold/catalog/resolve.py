@@ -1,6 +1,7 @@
 """Resolve a resource to the identities it manages, by reading its parents and its ProviderConfig.
 
-Only names are needed, so a parent must exist but does not have to be ready.
+Only names are needed, so a parent must exist but does not have to be ready. A failed read raises `ApiError`, and a name
+that is invalid in Snowflake raises `InvalidName`.
 """
 
 from __future__ import annotations
@@ -37,11 +38,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class Provider:
-    """The ProviderConfig of a resource.
-
-    Attributes:
-        account: Account verified by a login, or None before the first login.
-    """
+    """The ProviderConfig of a resource. `account` is None until a login has verified it."""
 
     namespace: str
     name: str
@@ -50,11 +47,7 @@ class Provider:
 
     @classmethod
     def from_object(cls, obj: Object) -> Provider:
-        """Parse a ProviderConfig.
-
-        Raises:
-            pydantic.ValidationError: This release cannot parse the spec.
-        """
+        """Parse a ProviderConfig. Raise ValidationError if this release cannot parse the spec."""
         status_account = obj.status.get("account")
         account = Account(key=status_account["key"], name=status_account["name"]) if status_account else None
         # Cache this model, since many resources share it. Parents are too numerous, and their models too large.
@@ -63,11 +56,7 @@ class Provider:
 
 @dataclass(frozen=True, slots=True)
 class Resolved:
-    """A resource whose references were all resolved.
-
-    Attributes:
-        names: Name of the object, or the bindings, that the resource manages.
-    """
+    """A resource whose references were all resolved, with the object name or the bindings that it manages."""
 
     kind: Kind
     provider: Provider
@@ -89,12 +78,7 @@ class Resolved:
 
 @dataclass(frozen=True, slots=True)
 class Unresolved:
-    """A reference that points to a missing or invalid resource.
-
-    Attributes:
-        problem: Description that follows the reference in a message.
-        provider: The resource's ProviderConfig, if it was found.
-    """
+    """A reference to a missing or invalid resource. `provider` is the referrer's ProviderConfig, if found."""
 
     ref: ResourceRef
     problem: str
@@ -111,12 +95,7 @@ class _ResolveError(Exception):
 
 
 async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Resolved | Unresolved:
-    """Resolve the ProviderConfig of a resource and the names that it manages.
-
-    Raises:
-        InvalidName: The resource or a parent has a name that is invalid in Snowflake.
-        ApiError: A read failed.
-    """
+    """Resolve the ProviderConfig of a resource and the names that it manages."""
     provider = None
     try:
         provider = await _get_provider(namespace, spec, get)
@@ -126,14 +105,7 @@ async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Resource
 
 
 async def cross_schema_reference(kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> str | None:
-    """Return an error message if a reference that must stay in the object's schema points to another schema.
-
-    References that cannot be resolved yet are skipped.
-
-    Raises:
-        InvalidName: A name is invalid in Snowflake.
-        ApiError: A read failed.
-    """
+    """Return an error if a same-schema reference points to another schema. Unresolved references are skipped."""
     references = [reference for reference in find_references(spec, namespace) if reference.same_schema]
     own = await resolve(kind, namespace, spec, get) if references else None
     for reference in references:
@@ -151,11 +123,7 @@ async def cross_schema_reference(kind: Kind, namespace: str, spec: SnowflakeSpec
 
 
 async def resolve_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Provider | Unresolved:
-    """Resolve only the ProviderConfig of a resource.
-
-    Raises:
-        ApiError: A read failed.
-    """
+    """Resolve only the ProviderConfig of a resource."""
     try:
         return await _get_provider(namespace, spec, get)
     except _ResolveError as error:
@@ -205,11 +173,7 @@ def _covers(declared: Identity, identity: Identity) -> bool:
 async def resolve_account(
     custom_kind: CustomKind, spec: Model, namespace: str, get: ResourceGetter
 ) -> Account | Unresolved:
-    """Resolve the account that contains the identities of a custom kind's resource.
-
-    Raises:
-        ApiError: A read failed.
-    """
+    """Resolve the account that contains the identities of a custom kind's resource."""
     if custom_kind.account is None:
         return Account(key=KUBERNETES_ACCOUNT_KEY, name="Kubernetes")
     ref = custom_kind.account.get_ref(spec, namespace)

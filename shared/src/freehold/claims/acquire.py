@@ -1,6 +1,7 @@
 """Acquire claims, check whether their holders are live, and garbage-collect unused claims.
 
-Creating the Claim decides ownership. A denial is always based on live reads, and acquiring never lists Claims.
+Creating the Claim decides ownership. A denial is always based on live reads, and acquiring never lists Claims. Only a
+failed request for a Claim itself raises `ApiError`. A dry run performs the same reads but writes nothing.
 """
 
 from __future__ import annotations
@@ -24,14 +25,7 @@ async def check_liveness(store: ClaimStore, claim: Claim) -> Liveness:
 
 
 async def garbage_collect(store: ClaimStore, name: str) -> bool:
-    """Delete a claim if it is free and its holder cannot own the object.
-
-    Returns:
-        True if the claim was deleted. A claim that changed concurrently is kept.
-
-    Raises:
-        ApiError: The Claim itself could not be read or deleted.
-    """
+    """Delete a claim if it is free, unchanged and its holder cannot own the object. Return True if deleted."""
     claim = await store.read(name)
     if claim is None or not is_collectable(claim, await check_liveness(store, claim)):
         return False
@@ -46,7 +40,6 @@ MAX_ACQUIRE_ATTEMPTS = 5
 """Attempts to acquire a claim that keeps changing concurrently."""
 
 MAX_CONCURRENT_CHECKS = 8
-"""Claims that are checked concurrently when several are requested."""
 
 ROLLBACK_TIMEOUT_SECONDS = 1.0
 """Time limit for deleting newly created claims after a partial failure. The caller may already be out of time."""
@@ -62,11 +55,7 @@ class AcquireMode(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Acquired:
-    """The requester holds the claim.
-
-    Attributes:
-        claim: The stored claim. In a dry run, the unmodified claim or the one that would be created.
-    """
+    """The requester holds the claim. In a dry run, `claim` is unmodified or the one that would be created."""
 
     claim: Claim
     mode: AcquireMode
@@ -88,11 +77,7 @@ class ClaimConflict:
 
 @dataclass(frozen=True, slots=True)
 class HolderUnknown:
-    """The liveness of the current holder is unknown, so the claim is not taken.
-
-    Attributes:
-        reason: Explanation of what could not be determined.
-    """
+    """The liveness of the current holder is unknown, so the claim is not taken."""
 
     claim: Claim
     reason: str
@@ -101,15 +86,7 @@ class HolderUnknown:
 async def acquire(
     store: ClaimStore, requested: Claim, *, dry_run: bool = False
 ) -> Acquired | TransferPending | ClaimConflict | HolderUnknown:
-    """Acquire one claim.
-
-    Args:
-        requested: Result of `new_claim`, with the requester as holder.
-        dry_run: Perform the same reads but write nothing.
-
-    Raises:
-        ApiError: The Claim itself could not be read or written.
-    """
+    """Acquire one claim. `requested` comes from `new_claim`, with the requester as holder."""
     existing = requested
     for _ in range(MAX_ACQUIRE_ATTEMPTS):
         try:
@@ -134,11 +111,7 @@ async def acquire_all(
 ) -> tuple[Acquired | TransferPending, ...] | ClaimConflict | HolderUnknown:
     """Acquire all claims of one requester, in sorted order, or none of them.
 
-    Newly created claims are deleted again on a conflict, an API error or cancellation. A dry run performs the same
-    reads but writes nothing.
-
-    Raises:
-        ApiError: A Claim itself could not be read or written.
+    Newly created claims are deleted again on a conflict, an API error or cancellation.
     """
     requested = sorted(requested, key=lambda claim: claim.name)
     if dry_run or len(requested) > 1:

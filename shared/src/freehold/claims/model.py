@@ -247,13 +247,9 @@ CLAIM = Resource(
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """A Claim object.
+    """A Claim object, named by the hash of its identity.
 
-    Attributes:
-        name: Hash of the identity.
-        resource_version: Precondition for compare-and-set. Empty until the Claim is stored.
-        uid: Empty until the Claim is stored.
-        created: Creation time on the API server's clock. None until the Claim is stored.
+    `resource_version`, `uid` and `created` (on the API server's clock) are unset until the Claim is stored.
     """
 
     name: str

@@ -1,4 +1,4 @@
-"""Pure rules for claims: liveness, takeover, transfer and the classification of stale claims."""
+"""Pure rules for claims: liveness, takeover, transfer and stale claims. All times use the API server's clock."""
 
 from __future__ import annotations
 
@@ -26,14 +26,7 @@ class Liveness(Enum):
 
 
 def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_resolves: bool | None) -> Liveness:
-    """Return the liveness of a claim.
-
-    Args:
-        now: Time on the API server's clock.
-        holder_exists: Whether a resource with the holder's kind, namespace and name exists, with any UID. None if
-            unknown.
-        still_resolves: Whether that resource still resolves to the claim's identity. None if unknown.
-    """
+    """Return the liveness of a claim. The flags are those of `HolderState`, where None means unknown."""
     since = claim.held_since
     if since is None or now - since < GRACE_PERIOD:
         return Liveness.LIVE
@@ -48,11 +41,7 @@ def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_r
 
 
 def take_over(claim: Claim, requester: Holder, now: datetime) -> ClaimSpec:
-    """Return the spec of a free claim after a takeover. The proof of ownership is kept only for the same holder.
-
-    Args:
-        now: Time on the API server's clock.
-    """
+    """Return the spec of a free claim after a takeover. The proof of ownership is kept only for the same holder."""
     taken = transfer_claim(claim, requester, now)
     if claim.spec.holder.is_same(requester):
         return taken
@@ -60,10 +49,7 @@ def take_over(claim: Claim, requester: Holder, now: datetime) -> ClaimSpec:
 
 
 def transfer_target(holder: Holder, annotations: Mapping[str, str]) -> Holder | None:
-    """Return the transfer target named in a holder's annotations, with an empty UID.
-
-    Return None unless the value is exactly the namespace/name of another resource.
-    """
+    """Return the transfer target, with an empty UID, if the annotation is another resource's namespace/name."""
     match = _NAMESPACED_NAME.fullmatch(annotations.get(TRANSFER_ANNOTATION, ""))
     if match is None or match[0] == holder.namespaced_name:
         return None
@@ -71,11 +57,7 @@ def transfer_target(holder: Holder, annotations: Mapping[str, str]) -> Holder | 
 
 
 def transfer_claim(claim: Claim, target: Holder, now: datetime) -> ClaimSpec:
-    """Return the spec of a claim after a transfer. Everything recorded about the object is kept.
-
-    Args:
-        now: Time on the API server's clock.
-    """
+    """Return the spec of a claim after a transfer. Everything recorded about the object is kept."""
     return claim.spec.model_copy(update={"holder": target.model_copy(update={"since": now})})
 
 
@@ -100,12 +82,7 @@ class StaleClaims:
 
 
 def find_stale_claims(held: Sequence[Claim], identities: Sequence[Identity]) -> StaleClaims:
-    """Classify the claims of a resource that match none of its current identities.
-
-    Args:
-        held: All claims of the resource.
-        identities: Current identities of the resource, all in one account.
-    """
+    """Classify the claims of a resource that match none of its current identities, which share one account."""
     current, accounts = {each.hash for each in identities}, {each.account for each in identities}
     stale = [each for each in held if each.name not in current]
     owning = [each for each in stale if each.spec.may_own_object]

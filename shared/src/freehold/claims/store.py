@@ -51,12 +51,7 @@ class ClaimStore:
         get: ResourceGetter | None = None,
         now: Callable[[], datetime] | None = None,
     ) -> None:
-        """Create a store.
-
-        Args:
-            get: Reads other resources. Defaults to live reads, which ownership decisions require.
-            now: Returns the API server's time. Defaults to the client's `server_time`.
-        """
+        """Create a store. `get` defaults to live reads, which ownership decisions require. `now` is server time."""
         self._kube = kube
         self._resolver = resolver
         self.get: ResourceGetter = get or live_getter(kube)
@@ -74,28 +69,15 @@ class ClaimStore:
             return None
 
     async def create(self, claim: Claim) -> Claim:
-        """Create a claim. Its name is the identity hash, so etcd decides between concurrent requests.
-
-        Raises:
-            AlreadyExists: The identity is already claimed.
-        """
+        """Create a claim, or raise AlreadyExists. It is named by the identity hash, so etcd decides races."""
         return parse_claim(await self._kube.create(CLAIM.path, _build_body(claim, claim.spec)))
 
     async def replace(self, claim: Claim, spec: ClaimSpec) -> Claim:
-        """Replace the spec of a claim by compare-and-set.
-
-        Raises:
-            Conflict: The claim changed after it was read.
-            NotFound: The claim was deleted.
-        """
+        """Replace the spec of a claim. Raise Conflict if it changed after it was read, or NotFound if it is gone."""
         return parse_claim(await self._kube.replace(CLAIM.path, _build_body(claim, spec)))
 
     async def delete(self, claim: Claim) -> None:
-        """Delete a claim if it is unchanged. A claim that no longer exists is ignored.
-
-        Raises:
-            Conflict: The claim changed after it was read.
-        """
+        """Delete a claim, or raise Conflict if it changed after it was read. A missing claim is ignored."""
         with suppress(NotFound):
             await self._kube.delete(CLAIM.path, claim.name, uid=claim.uid, resource_version=claim.resource_version)
 

@@ -71,12 +71,7 @@ async def with_liveness(store: ClaimStore, claims: Sequence[Claim]) -> list[Clai
 
 
 def print_claims(entries: Sequence[ClaimEntry], now: datetime, output: console.OutputFormat) -> None:
-    """Print claims as a table or as JSON.
-
-    Args:
-        entries: Either all of them have a liveness or none does.
-        now: Current time of the API server.
-    """
+    """Print claims as a table or as JSON, given the API server's time. All entries have a liveness, or none."""
     if output is console.OutputFormat.JSON:
         console.print_json([entry.to_json() for entry in entries])
     elif entries:
@@ -119,13 +114,7 @@ ClassOption = Annotated[
 
 @dataclass(frozen=True, slots=True)
 class ObjectQuery:
-    """Criteria for finding claims by the name of their object.
-
-    Attributes:
-        name: Object name or binding. A name without argument types matches all overloads.
-        account: Account key or name, case-insensitive. None matches all accounts.
-        namespace_class: None matches all classes.
-    """
+    """Criteria for finding claims. None matches everything, and a name without argument types all overloads."""
 
     name: Name | Binding
     account: str | None = None
@@ -148,16 +137,11 @@ class ObjectQuery:
 
 
 def parse_object_query(text: str, account: str | None, namespace_class: str | None) -> ObjectQuery:
-    """Build a query from command-line arguments.
+    """Build a query from command-line arguments, or exit with a usage error.
 
     Args:
-        text: A dotted name with optional argument types, or a binding such as a grant, as shown in claims. Unquoted
-            parts are converted to uppercase, as in Snowflake.
-        account: Account key or name.
+        text: A dotted name with optional argument types, or a binding as shown in claims.
         namespace_class: A class, or a kind in that class. Case-insensitive.
-
-    Raises:
-        Exit: `text` is invalid. The error has already been printed.
     """
     kind = find_kind(namespace_class) if namespace_class else None
     object_class = kind.object_class if kind else namespace_class and namespace_class.upper()

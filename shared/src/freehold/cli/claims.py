@@ -188,7 +188,6 @@ def release(
 
 
 def _parse_claim_argument(text: str, account: str | None, namespace_class: str | None) -> str | ObjectQuery:
-    """Parse the CLAIM argument into a claim name or an object query."""
     return text if _CLAIM_NAME_PATTERN.fullmatch(text) else parse_object_query(text, account, namespace_class)
 
 
@@ -246,7 +245,6 @@ def _request_from_arguments(kind: str, qualified_name: str) -> ExplainRequest:
 
 
 def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
-    """Return the details of a claim as (label, value) pairs."""
     spec = entry.claim.spec
     identity, proof, attempt = spec.identity, spec.ownership, spec.create_attempt
     details = [
@@ -270,7 +268,6 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
 
 
 def _format_release_denial(entry: ClaimEntry) -> str:
-    """Format the reason that a claim cannot be released without --force."""
     holder = entry.claim.spec.holder
     if entry.liveness is Liveness.LIVE:
         return (
@@ -285,7 +282,6 @@ def _format_release_denial(entry: ClaimEntry) -> str:
 
 
 def _release_warnings(entry: ClaimEntry) -> Iterator[str]:
-    """Yield warnings about the consequences of releasing a claim."""
     spec = entry.claim.spec
     if entry.liveness is not Liveness.FREE:
         yield f"{spec.holder} will lose ownership and must adopt the object to manage it again"

@@ -37,16 +37,7 @@ def run_in_cluster(
     reraise: type[ApiError] | tuple[()] = (),
     exit_code: int = console.EXIT_USAGE,
 ) -> T:
-    """Connect to the cluster, run `operation` and return its result.
-
-    Args:
-        context: kubeconfig context. None means the current context.
-        reraise: Error type that is passed on to the caller instead of being printed.
-        exit_code: Exit code on failure.
-
-    Raises:
-        Exit: The operation failed. The error has already been printed.
-    """
+    """Run `operation` in a kubeconfig context. Print any error other than `reraise` and exit with `exit_code`."""
 
     async def run() -> T:
         async with KubeClient.from_environment(context) as kube:

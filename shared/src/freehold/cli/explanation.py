@@ -46,11 +46,7 @@ _RESULTS = {
 
 @dataclass(frozen=True, slots=True)
 class AdmissionFinding:
-    """One row of an explanation, with a message that describes the problem and the remedy.
-
-    Attributes:
-        stalls: True if the update is admitted, but the controller will not reconcile the resource.
-    """
+    """One row of an explanation. `stalls` means that the update is admitted but will not be reconciled."""
 
     verdict: CheckResult
     message: str
@@ -59,12 +55,7 @@ class AdmissionFinding:
 
 @dataclass(frozen=True, slots=True)
 class ExplainRequest:
-    """The resource to explain.
-
-    Attributes:
-        spec: Spec from a manifest. None means the spec of the stored resource.
-        annotations: Annotations from the manifest.
-    """
+    """The resource to explain. `spec` and `annotations` come from a manifest. A spec of None means the stored one."""
 
     kind: DeclaredKind
     namespace: str
@@ -101,11 +92,7 @@ class Explanation:
 
 
 async def explain_resource(store: ClaimStore, request: ExplainRequest) -> Explanation:
-    """Explain why admission would accept or deny a resource. Uses live reads and writes nothing.
-
-    Raises:
-        ApiError: An API request failed.
-    """
+    """Explain why admission would accept or deny a resource. Uses live reads and writes nothing."""
     resource = stored = await store.get(request.kind.resource.path, request.namespace, request.name)
     if request.spec is not None:
         metadata = {"name": request.name, "namespace": request.namespace, "annotations": request.annotations}
@@ -119,11 +106,7 @@ async def explain_resource(store: ClaimStore, request: ExplainRequest) -> Explan
 async def explain_change(
     store: ClaimStore, kind: DeclaredKind, resource: Object, stored: Object | None
 ) -> tuple[AdmissionFinding, ...]:
-    """Return the rows for replacing `stored` with `resource`. `stored` is None if the resource is new.
-
-    Raises:
-        ApiError: An API request failed.
-    """
+    """Return the rows for replacing `stored` with `resource`. `stored` is None if the resource is new."""
     try:
         subject = Subject(kind, resource, resource.parsed(kind.resource.spec), store.get, _POLICY)
         return tuple(dict.fromkeys([each async for each in _explain(store, subject, stored)]))

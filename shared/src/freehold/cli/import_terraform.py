@@ -52,7 +52,6 @@ KINDS_BY_TERRAFORM_TYPE = {
     "snowflake_view": "View",
     "snowflake_warehouse": "Warehouse",
 }
-"""Freehold kind for each supported Terraform resource type."""
 
 _FIELD_NAMES = {
     "account_role_name": "accountRole",
@@ -101,12 +100,7 @@ _cached_schema = cache(structural_schema)
 
 @dataclass(frozen=True)
 class TerraformInstance:
-    """One instance of a Terraform resource.
-
-    Attributes:
-        address: Resource address, as accepted by `terraform state rm`.
-        values: Attribute values.
-    """
+    """One instance of a Terraform resource. `address` has the form that `terraform state rm` accepts."""
 
     address: str
     type: str

@@ -30,14 +30,7 @@ class InvalidManifest(ValueError):
 
 
 def load_manifests(files: Iterable[Path], *extra_resources: Resource) -> list[dict[str, Any]]:
-    """Load the manifests of Snowflake object kinds from files and directories. `-` is standard input.
-
-    Args:
-        extra_resources: Additional resource types to load.
-
-    Raises:
-        ManifestError: A file cannot be read.
-    """
+    """Load manifests of Snowflake kinds and `extra_resources`, or raise ManifestError. `-` is standard input."""
     groups = {each.kind: each.path.group for each in (*(kind.resource for kind in KINDS.values()), *extra_resources)}
     return [each for file in files for each in _read_manifests(file, groups)]
 

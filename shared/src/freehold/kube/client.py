@@ -14,7 +14,6 @@ from freehold.kube.objects import Object, Page, WatchEvent
 from freehold.kube.transport import Body, Query, Transport, build_url
 
 DEFAULT_PAGE_SIZE = 500
-"""Default number of objects per page of a list."""
 
 WATCH_IDLE_TIMEOUT_SECONDS = 90.0
 """Time without data after which a watch is considered dead."""
@@ -24,12 +23,7 @@ class KubeClient(Transport):
     """Client for one API server. Failed requests raise a subclass of `ApiError`."""
 
     async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
-        """Read an object.
-
-        Raises:
-            NotFound: The object does not exist.
-            NotServed: The API server does not serve the resource type.
-        """
+        """Read an object. Raise NotFound if it does not exist, or NotServed if its type is not served."""
         return Object(await self._call("GET", path, namespace, name))
 
     async def list(
@@ -41,15 +35,7 @@ class KubeClient(Transport):
         field_selector: str | None = None,
         limit: int = DEFAULT_PAGE_SIZE,
     ) -> AsyncGenerator[Page, None]:
-        """Yield the pages of a consistent list.
-
-        Args:
-            namespace: Namespace to list, or None for all.
-            limit: Objects per page.
-
-        Raises:
-            Gone: The continue token expired. Restart the list.
-        """
+        """Yield the pages of a consistent list, of all namespaces by default. After `Gone`, restart the list."""
         query = {"labelSelector": label_selector, "fieldSelector": field_selector, "limit": str(limit)}
         token: str | None = None
         while token != "":
@@ -83,20 +69,12 @@ class KubeClient(Transport):
         dry_run: bool = False,
         field_manager: str | None = None,
     ) -> Object:
-        """Create an object.
-
-        Raises:
-            AlreadyExists: An object with this name exists.
-        """
+        """Create an object, or raise AlreadyExists."""
         query = {"dryRun": "All" if dry_run else None, "fieldManager": field_manager}
         return Object(await self._call("POST", path, namespace, query=query, body=body))
 
     async def replace(self, path: ResourceType, body: Mapping[str, Any], *, field_manager: str | None = None) -> Object:
-        """Replace an object by compare-and-set. The body must contain the resourceVersion that was read.
-
-        Raises:
-            Conflict: The object changed after it was read.
-        """
+        """Replace an object, or raise Conflict if it changed. The body must have the resourceVersion that was read."""
         metadata = body["metadata"]
         if not metadata.get("resourceVersion"):
             raise ValueError("metadata.resourceVersion is required to replace an object")
@@ -116,11 +94,7 @@ class KubeClient(Transport):
         force: bool = True,
         subresource: str | None = None,
     ) -> Object:
-        """Set exactly these fields for the field manager, using server-side apply.
-
-        Raises:
-            Conflict: `force` is false and another manager owns one of the fields.
-        """
+        """Set exactly these fields by server-side apply. Without `force`, another manager's field raises Conflict."""
         query = {"fieldManager": field_manager, "force": "true" if force else None}
         return await self._patch(path, name, namespace, body, "application/apply-patch+yaml", subresource, query)
 
@@ -147,15 +121,7 @@ class KubeClient(Transport):
         uid: str | None = None,
         resource_version: str | None = None,
     ) -> None:
-        """Request the deletion of an object. Finalizers may delay it.
-
-        Args:
-            uid: Delete only if the object has this UID.
-            resource_version: Delete only if the object has this version.
-
-        Raises:
-            Conflict: A precondition failed.
-        """
+        """Request a deletion, which finalizers may delay. Raise Conflict if `uid` or `resource_version` differs."""
         preconditions = {"uid": uid, "resourceVersion": resource_version}
         body = {
             "apiVersion": "v1",
@@ -175,17 +141,11 @@ class KubeClient(Transport):
         timeout: float = 300.0,
         idle_timeout: float = WATCH_IDLE_TIMEOUT_SECONDS,
     ) -> AsyncGenerator[WatchEvent, None]:
-        """Yield events, including bookmarks, until the server ends the watch. Failures are not retried.
-
-        Args:
-            namespace: Namespace to watch, or None for all.
-            resource_version: Version to start from, taken from a list, an event or a bookmark.
-            timeout: Seconds after which the server ends the watch.
-            idle_timeout: Seconds without data after which the connection is considered dead.
+        """Yield events, including bookmarks, until the server ends the watch after `timeout` seconds. Never retries.
 
         Raises:
             Gone: The resourceVersion is too old. List again.
-            Unavailable: The connection was lost, timed out or delivered a truncated event.
+            Unavailable: The connection was lost, was silent for `idle_timeout` seconds or delivered a truncated event.
         """
         query = {
             "watch": "true",

@@ -13,7 +13,6 @@ from freehold.base.text import truncate_middle
 from freehold.kube.objects import Object
 
 MAX_MESSAGE_BYTES = 32768
-"""Maximum size of a condition's message."""
 
 STALLED = "Stalled"
 """Condition type that signals to kstatus that user action is required."""
@@ -60,14 +59,7 @@ def build_condition(
     previous: Sequence[Condition],
     now: datetime,
 ) -> Condition:
-    """Build a condition whose lastTransitionTime changes only if its status changes.
-
-    Args:
-        message: Truncated if it is too long.
-        generation: Generation of the spec that the condition is based on.
-        previous: Current conditions of the resource.
-        now: Time to record for a transition. Truncated to seconds, as in the API.
-    """
+    """Build a condition whose lastTransitionTime changes only if its status differs from that in `previous`."""
     before = next((each for each in previous if each.type == type), None)
     since = before.last_transition_time if before and before.status == status else now.replace(microsecond=0)
     return Condition(

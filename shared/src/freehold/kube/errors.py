@@ -9,13 +9,9 @@ import orjson
 
 
 class ApiError(Exception):
-    """A failed API request.
+    """A failed API request, with the reason and details of its Status object.
 
-    Attributes:
-        status: HTTP status code, or 0 if there was no response.
-        reason: Reason from the Status object, such as `AlreadyExists`. May be empty.
-        details: Details from the Status object.
-        retry_after: Seconds that the server asked the client to wait, or None.
+    `status` is the HTTP status code, or 0 if there was no response. `retry_after` is in seconds.
     """
 
     def __init__(
@@ -74,11 +70,7 @@ class TooManyRequests(ApiError):
 
 
 class Unavailable(ApiError):
-    """The server did not respond or returned a 5xx status.
-
-    Attributes:
-        unsent: True if the request certainly did not reach the server.
-    """
+    """No response, or a 5xx status. `unsent` is True if the request certainly did not reach the server."""
 
     unsent: bool = False
 
@@ -95,13 +87,7 @@ _ERROR_BY_STATUS: Mapping[int, type[ApiError]] = {
 
 
 def error_from_response(status: int, body: bytes, retry_after: str | None = None) -> ApiError:
-    """Return the exception for an error response.
-
-    Args:
-        status: HTTP status code, 400 or higher.
-        body: A Status object as JSON, or any text.
-        retry_after: Value of the Retry-After header.
-    """
+    """Return the exception for an error response, whose body is a Status object as JSON or any text."""
     status_object = _parse_status(body)
     message = status_object.get("message") or body[:1024].decode(errors="replace").strip() or f"HTTP status {status}"
     return _error_class(status, status_object)(

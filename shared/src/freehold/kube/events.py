@@ -52,15 +52,7 @@ SeriesKey = tuple[str, str, str]
 
 @dataclass(slots=True)
 class _EventSeries:
-    """State of one Event and its repetitions.
-
-    Attributes:
-        body: The Event as first created.
-        count: Occurrences so far, including those not yet written.
-        last_seen: Time of the latest occurrence.
-        last_queued: Time at which a write was last queued.
-        created: True if the Event may exist on the API server.
-    """
+    """One Event and its repetitions. `count` includes unwritten ones. `created` means that it may exist."""
 
     body: Mapping[str, Any]
     count: int
@@ -80,12 +72,7 @@ class EventRecorder:
         *,
         clock: Callable[[], datetime] = lambda: datetime.now(UTC),
     ) -> None:
-        """Create a recorder.
-
-        Args:
-            controller: Reporting controller, such as `freehold-schema`.
-            instance: Reporting instance, such as the pod name.
-        """
+        """Create a recorder for a controller, such as `freehold-schema`, and an instance, such as the pod name."""
         self._kube = kube
         self._controller = controller
         self._instance = instance
@@ -94,13 +81,7 @@ class EventRecorder:
         self._queue: asyncio.Queue[_EventSeries] = asyncio.Queue(_QUEUE_SIZE)
 
     def record(self, regarding: Object, type: EventType, reason: str, note: str, *, action: str = "Reconcile") -> None:  # noqa: A002
-        """Record an Event about a resource, and log it unless it repeats a recent one.
-
-        Args:
-            reason: Machine-readable reason in CamelCase.
-            note: Message. Truncated if it is too long.
-            action: Operation during which the Event occurred.
-        """
+        """Record an Event about a resource, and log it unless it repeats a recent one. A long note is truncated."""
         now = self._clock()
         note = truncate_middle(note, MAX_NOTE_BYTES)
         similar = self._recent_similar((regarding.uid, type, reason), now)

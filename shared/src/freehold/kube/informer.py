@@ -31,10 +31,7 @@ _StoreKey = tuple[str, str]
 
 
 class CompressedStore(MutableMapping[_StoreKey, Object]):
-    """Objects by (namespace, name), stored as compressed JSON in a fraction of the memory.
-
-    Each read creates a new `Object`, which takes tens of microseconds.
-    """
+    """Objects by (namespace, name), compressed to save memory. Each read takes tens of microseconds to decode."""
 
     def __init__(self) -> None:
         self._compressed: dict[_StoreKey, bytes] = {}
@@ -126,15 +123,11 @@ class Reflector:
         """Create a reflector. The cache is filled by `run`.
 
         Args:
-            namespace: Namespace to watch, or None for all.
             transform: Trims an object for the cache. It must keep name, namespace and resourceVersion.
-            compressed: Use a `CompressedStore` and yield to other tasks within a page. Meant for types with many rarely
-                read objects.
-            on_change: Called after each change is stored. It must not block.
-            on_failure: Called when failures begin, change status or end. It must not block.
+            compressed: Use a `CompressedStore` and yield within a page. Meant for types with many rarely read objects.
+            on_change: Called after each change is stored. Like `on_failure`, it must not block.
             after_first_page: Awaited between the first two pages of the initial list.
             idle_timeout: Seconds without data after which a watch is considered dead.
-            backoff: Delays between attempts that make no progress.
         """
         self.path = path
         self.synced = asyncio.Event()

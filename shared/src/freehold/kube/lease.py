@@ -42,17 +42,9 @@ async def write_lease(
     seconds: int,
     now: datetime | None = None,
 ) -> Object:
-    """Create or replace a Lease by compare-and-set.
+    """Write a Lease by compare-and-set against `before`, or create it if that is None. An empty holder releases it.
 
-    Args:
-        before: The Lease as it was read, or None if it did not exist.
-        metadata: Name, namespace, labels and annotations.
-        holder: New holder, or "" to release the Lease.
-        seconds: Lease duration.
-        now: Renewal time. Defaults to the local time.
-
-    Raises:
-        ApiError: The Lease changed (`STALE_WRITE_ERRORS`), or the outcome is unknown.
+    `STALE_WRITE_ERRORS` mean that the Lease changed. After any other `ApiError`, the outcome is unknown.
     """
     spec = {
         "holderIdentity": holder,
@@ -67,11 +59,7 @@ async def write_lease(
 
 
 async def delete_lease(kube: KubeClient, lease: Object) -> None:
-    """Delete a Lease unless it changed after it was read.
-
-    Raises:
-        ApiError: The outcome is unknown.
-    """
+    """Delete a Lease unless it changed after it was read. After an `ApiError`, the outcome is unknown."""
     with suppress(Conflict, NotFound):
         await kube.delete(LEASES, lease.name, lease.namespace, uid=lease.uid, resource_version=lease.resource_version)
 
@@ -85,11 +73,7 @@ class LeaseObserver:
         self._seen: dict[Key, tuple[str, float]] = {}
 
     def expired(self, lease: Object, *, as_of: float | None = None) -> bool:
-        """Return True if another holder has not renewed a Lease within its duration.
-
-        Args:
-            as_of: Local time at which the Lease was known to be in this state. Defaults to now.
-        """
+        """Return True if another holder's Lease had expired at local time `as_of`, when it was known to be current."""
         now = self._clock()
         version, since = self._seen.get(lease.key, ("", now))
         if lease.resource_version != version:
@@ -147,20 +131,15 @@ class Lease:
         return self._written.resource_version if self._written else ""
 
     async def renew(self) -> None:
-        """Renew the Lease, creating it if necessary.
-
-        Raises:
-            ApiError: The outcome is unknown. `expires` is still valid.
-        """
+        """Renew or create the Lease. After an `ApiError`, the outcome is unknown but `expires` is still valid."""
         started = self.clock()
         self.renewed_version = (await self._write(self.identity)).resource_version
         self.expires = started + self.duration.total_seconds()
 
     async def release(self) -> None:
-        """Clear the holder, then delete the Lease. Peers do not trust a deletion alone, which anyone could perform.
+        """Clear the holder, then delete the Lease. After an `ApiError`, the Lease is left to expire.
 
-        Raises:
-            ApiError: The Lease could not be released and will expire.
+        Peers do not trust a deletion alone, which anyone could perform.
         """
         self.expires = NEVER
         await delete_lease(self._kube, await self._write(""))

@@ -22,10 +22,8 @@ from freehold.kube.lease import delete_lease, lease_duration_seconds, write_leas
 from freehold.kube.objects import LEASES, Object
 
 UNUSED_LEASE_TTL = timedelta(days=1)
-"""Time after which an unused Lease is deleted."""
 
 _POLL_INTERVAL = timedelta(seconds=0.5)
-"""Interval between reads of a Lease that another process holds."""
 
 _log = logging.getLogger(__name__)
 
@@ -34,12 +32,7 @@ class LeaseLock:
     """Implementation of `Locks` that uses Leases."""
 
     def __init__(self, kube: KubeClient, namespace: str, instance: str, duration: timedelta) -> None:
-        """Create locks whose Leases are in `namespace`.
-
-        Args:
-            instance: Display name of this process, such as the pod name.
-            duration: Time until others take over from a crashed holder, in whole seconds.
-        """
+        """Create locks for the process `instance`. A crashed holder is replaced after `duration`, in whole seconds."""
         self._kube = kube
         self._namespace = namespace
         self._identity = f"{instance}_{uuid4().hex[:8]}"
@@ -53,11 +46,7 @@ class LeaseLock:
 
     @asynccontextmanager
     async def lock(self, name: str, check: AnnotationCheck) -> AsyncIterator[HeldLock]:
-        """See `Locks.lock`.
-
-        Raises:
-            ApiError: A request failed and the lock was not acquired.
-        """
+        """See `Locks.lock`. After an `ApiError`, the lock is not held."""
         async with self._local.lock(name, lambda _: None):
             held = HeldLock(_get_annotation(await self._acquire(name, check)))
             renewing = asyncio.create_task(self._renew(name))

@@ -33,12 +33,7 @@ VALIDATING_WEBHOOK_CONFIGURATIONS = ResourceType(
 
 @dataclass(frozen=True, slots=True, order=True)
 class Key:
-    """Unique key of an object.
-
-    Attributes:
-        kind: CamelCase kind. Freehold's kind names are unique across API groups.
-        namespace: Empty for cluster-scoped objects.
-    """
+    """Unique key of an object. Freehold's kind names are unique across API groups."""
 
     kind: str
     namespace: str
@@ -122,11 +117,7 @@ class Object:
         return self.raw.get("spec") or {}
 
     def parsed(self, model: type[M]) -> M:
-        """Return the spec as a model. The result is cached, because long-lived objects are parsed often.
-
-        Raises:
-            pydantic.ValidationError: The spec does not match the model.
-        """
+        """Return the spec as a model, or raise ValidationError. Cached, because long-lived objects are parsed often."""
         if isinstance(self._parsed, model):
             return self._parsed
         parsed = model.model_validate(self.spec)
@@ -153,11 +144,7 @@ class WatchEvent:
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """One page of a list.
-
-    Attributes:
-        resource_version: Version of the whole list, from which a watch can start.
-    """
+    """One page of a list. `resource_version` belongs to the whole list, and a watch can start from it."""
 
     objects: tuple[Object, ...]
     resource_version: str

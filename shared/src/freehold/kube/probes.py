@@ -38,11 +38,7 @@ def service_account_subject(namespace: str, name: str) -> AccessSubject:
 
 
 async def authenticate_token(kube: KubeClient, token: str) -> AccessSubject | None:
-    """Return the subject that a bearer token belongs to, or None if the token is invalid.
-
-    Raises:
-        ApiError: The TokenReview failed.
-    """
+    """Return the subject that a bearer token belongs to, or None if the token is invalid."""
     status = await _create_review(kube, TOKEN_REVIEWS, {"token": token})
     if not status.get("authenticated"):
         return None
@@ -50,14 +46,7 @@ async def authenticate_token(kube: KubeClient, token: str) -> AccessSubject | No
 
 
 async def is_authorized(kube: KubeClient, subject: AccessSubject, **request: str) -> bool:
-    """Return True if the subject is authorized to make a request.
-
-    Args:
-        request: The verb, and either the path or the group, resource, subresource, namespace and name.
-
-    Raises:
-        ApiError: The SubjectAccessReview failed.
-    """
+    """Return True if the subject may make a request, given as a verb and either a path or resource attributes."""
     field = "nonResourceAttributes" if "path" in request else "resourceAttributes"
     return bool((await _create_review(kube, ACCESS_REVIEWS, {**subject, field: request})).get("allowed"))
 
@@ -105,15 +94,9 @@ class Endpoints:
 async def serve_health(
     kube: KubeClient, endpoints: Endpoints, *, alive: HealthCheck, ready: HealthCheck
 ) -> AsyncIterator[None]:
-    """Serve the endpoints for the duration of the context.
+    """Serve the endpoints for the duration of the context. An unusable certificate raises CertificateError.
 
-    Args:
-        kube: Used to authenticate and authorize metrics requests.
-        alive: Check for /healthz. A failure means that only a restart helps.
-        ready: Check for /readyz. A failure means that the process cannot serve at the moment.
-
-    Raises:
-        CertificateError: The metrics certificate is unusable.
+    `alive` (/healthz) fails if only a restart helps. `ready` (/readyz) fails while the process cannot serve.
     """
     routes = {"/healthz": _probe_handler(alive), "/readyz": _probe_handler(ready)}
     metrics = {

@@ -66,12 +66,7 @@ def is_replica_lease(lease: Object, controller: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class ShardOwner:
-    """Owner of a shard.
-
-    Attributes:
-        replica: Holder identity of the replica's Lease.
-        epoch: Epoch of the assignment when the replica took the shard. Higher than that of every earlier owner.
-    """
+    """Holder identity of a shard's replica, and the epoch at which it took the shard. Later owners have higher ones."""
 
     replica: str
     epoch: int
@@ -86,11 +81,9 @@ class _StoredAssignment(BaseModel):
 
 @dataclass(frozen=True, slots=True)
 class ShardAssignment:
-    """Assignment of shards to replicas.
+    """Owners by shard. Missing shards are free.
 
-    Attributes:
-        epoch: Incremented whenever a replica takes shards, so each epoch belongs to one replica.
-        owners: Owner by shard. Missing shards are free.
+    `epoch` is incremented whenever a replica takes shards, so each epoch belongs to one replica.
     """
 
     epoch: int = 0
@@ -98,10 +91,9 @@ class ShardAssignment:
 
     @classmethod
     def from_lease(cls, lease: Object) -> ShardAssignment:
-        """Parse the assignment from a controller's Lease. All shards are free if replicas have never held the Lease.
+        """Parse the assignment in a controller's Lease. Raise ValueError if it was removed or is corrupt.
 
-        Raises:
-            ValueError: The annotation was removed or is corrupt.
+        All shards are free if replicas have never held the Lease.
         """
         default = "" if lease_holder(lease) == SHARED_HOLDER else "{}"
         stored = _StoredAssignment.model_validate_json(lease.annotations.get(ASSIGNMENT_ANNOTATION, default))

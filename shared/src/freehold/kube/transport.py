@@ -167,7 +167,6 @@ async def _expiring_permit(semaphore: asyncio.Semaphore) -> AsyncIterator[None]:
 
 
 MAX_REQUEST_ATTEMPTS = 5
-"""Attempts per request before the error is raised to the caller."""
 
 MAX_RETRY_WAIT_SECONDS = 30.0
 """Longest wait before a retry. If the server asks for more, the error is raised to the caller."""
@@ -207,11 +206,9 @@ class Transport:
     """
 
     def __init__(self, load: Callable[[Configuration], Awaitable[None]], *, timeout: float = 30.0) -> None:
-        """Create a transport without connecting.
+        """Create a transport without connecting. `timeout` is in seconds per attempt and does not apply to watches.
 
-        Args:
-            load: Loads the server, CA and credentials. Called again if the server rejects the credentials.
-            timeout: Seconds per attempt. Does not apply to watches.
+        `load` loads the server, CA and credentials. It is called again if the server rejects the credentials.
         """
         self.fence: Callable[[], None] = lambda: None
         self._load = load
@@ -227,11 +224,7 @@ class Transport:
 
     @classmethod
     def from_environment(cls, context: str | None = None) -> Self:
-        """Configure from $KUBECONFIG, otherwise from the pod's service account, otherwise from ~/.kube/config.
-
-        Args:
-            context: Kubeconfig context, by default the current one. If set, the service account is never used.
-        """
+        """Configure from $KUBECONFIG, else the pod's service account unless `context` is set, else ~/.kube/config."""
         if context is None and in_cluster():
             return cls(_load_in_cluster)
         return cls.from_kubeconfig(os.environ.get("KUBECONFIG") or Path.home() / ".kube" / "config", context)
@@ -386,7 +379,6 @@ class Transport:
                 await self._load(self._configuration)
 
     def _process_headers(self, path: ResourceType, response: aiohttp.ClientResponse) -> None:
-        """Record the server's time and log the warnings from the response headers."""
         if date := response.headers.get("Date"):
             self._server_date, self._server_date_at = date, time.monotonic()
         for warning in response.headers.getall("Warning", ()):
@@ -395,7 +387,6 @@ class Transport:
 
 
 def _kubeconfig_exists(kubeconfig: str | Path) -> bool:
-    """Return True if any file in a kubeconfig path list exists."""
     return any(Path(each).expanduser().exists() for each in str(kubeconfig).split(os.pathsep))
 
 

@@ -1,1 +1,1 @@
-"""PostgreSQL on CloudNativePG: the three kinds, and all that is decided about them. Pure."""
+"""The three PostgreSQL kinds and their decision logic, built on CloudNativePG. Pure."""

@@ -28,11 +28,7 @@ _context_fields: ContextVar[Mapping[str, str]] = ContextVar("freehold_log_fields
 
 @contextmanager
 def with_fields(**fields: str) -> Iterator[None]:
-    """Add fields to every log record of the current task for the duration of the context.
-
-    Args:
-        fields: Names must not collide with LogRecord attributes, such as `name`.
-    """
+    """Add fields to the task's log records within the context. Avoid names of LogRecord attributes, such as `name`."""
     token = _context_fields.set({**_context_fields.get(), **fields})
     try:
         yield
@@ -41,11 +37,7 @@ def with_fields(**fields: str) -> Iterator[None]:
 
 
 def configure(level: str = "info", log_format: Format = Format.JSON, stream: TextIO = sys.stderr) -> None:
-    """Send the records of all loggers to a stream.
-
-    Args:
-        level: Minimum level: debug, info, warning or error.
-    """
+    """Send the records of all loggers to a stream, from `level` (debug, info, warning or error) up."""
     handler = logging.StreamHandler(stream)
     handler.addFilter(_add_fields)
     handler.setFormatter(_JsonFormatter("{message}", style="{") if log_format is Format.JSON else _TextFormatter())

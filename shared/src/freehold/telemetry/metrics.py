@@ -15,11 +15,7 @@ from prometheus_client.registry import Collector
 
 
 class Registry(CollectorRegistry):
-    """A registry that exposes its collectors.
-
-    Attributes:
-        collectors: Collectors in registration order.
-    """
+    """A registry that exposes its `collectors` in registration order."""
 
     def __init__(self) -> None:
         super().__init__()

@@ -25,19 +25,10 @@ class CertificateError(Exception):
 
 
 class ServingCertificate:
-    """The `tls.crt` and `tls.key` in a directory, such as a mounted Secret.
-
-    Attributes:
-        context: Server context whose handshakes use the latest valid pair.
-        expiry: Expiry time of that pair.
-    """
+    """The `tls.crt` and `tls.key` in a directory. `context` and `expiry` follow the latest valid pair."""
 
     def __init__(self, directory: Path) -> None:
-        """Load the initial key pair.
-
-        Raises:
-            CertificateError: The pair is missing or unusable.
-        """
+        """Load the initial key pair. Raise CertificateError if it is missing or unusable."""
         self._paths = (directory / "tls.crt", directory / "tls.key")
         self._last_error = ""
         self._loaded_pair = self._read()

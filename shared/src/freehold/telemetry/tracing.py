@@ -52,11 +52,7 @@ def is_enabled(environment: Mapping[str, str]) -> bool:
 
 @contextmanager
 def export_spans(service: str) -> Iterator[None]:
-    """Export spans to the configured collector, if any, for the duration of the context.
-
-    Args:
-        service: Service name. OTEL_SERVICE_NAME overrides it.
-    """
+    """Export spans to the configured collector, if any, within the context. OTEL_SERVICE_NAME overrides `service`."""
     global _tracer  # noqa: PLW0603  # process-wide, like the environment
     if not is_enabled(os.environ):
         yield
@@ -85,12 +81,7 @@ def export_spans(service: str) -> Iterator[None]:
 
 
 def span(name: str, attributes: Mapping[str, str]) -> AbstractContextManager[Span]:
-    """Return a context manager for a child of the current task's span.
-
-    Args:
-        name: Low-cardinality name of the operation.
-        attributes: Keys should follow the OpenTelemetry semantic conventions where those apply.
-    """
+    """Return a child of the current span. Use a low-cardinality name and OpenTelemetry's conventional keys."""
     if _tracer is None:
         return _NOOP_SPAN
     # Exception messages may contain sensitive data.

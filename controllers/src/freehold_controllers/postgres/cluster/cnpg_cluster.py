@@ -61,11 +61,7 @@ async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
 
 
 async def _require_source(ctx: ClusterReconcileContext) -> None:
-    """Check that the bootstrap source is available. CloudNativePG retries only a few times, then fails permanently.
-
-    Raises:
-        ReconcileError: The source is unavailable or has another major version.
-    """
+    """Check that the bootstrap source is usable. CloudNativePG retries only a few times, then fails permanently."""
     source = ctx.spec.bootstrap_from
     if source and source.archive and not ctx.status.conditions[OBJECT_STORE_READY].is_true:
         raise ReconcileError(
@@ -160,18 +156,14 @@ def _last_write(ctx: ClusterReconcileContext, live: Object) -> ProvisionerWrite:
 
 
 MAX_UPGRADE_HISTORY = 10
-"""Maximum number of major upgrades kept in the status."""
 
 
 def update_upgrade_history(
     before: Sequence[MajorUpgradeStatus], upgrade: MajorVersionChange | None, major: int | None, now: datetime
 ) -> tuple[MajorUpgradeStatus, ...]:
-    """Return the major upgrade history after an observation.
+    """Return the major upgrade history, oldest first, after an observation.
 
-    Args:
-        before: Recorded upgrades, oldest first.
-        upgrade: The pending upgrade, or None if the major version is unchanged.
-        major: Major version of the data, or None if unknown.
+    `upgrade` is the pending upgrade, if any. `major` is the major version of the data, or None if unknown.
     """
     *earlier, last = before or (None,)
     kept = tuple(each for each in earlier if each)

@@ -57,11 +57,7 @@ class ClusterReconcileContext:
 
     @property
     def spec(self) -> PostgresClusterSpec:
-        """The parsed spec.
-
-        Raises:
-            ValidationError: The spec is invalid.
-        """
+        """The parsed spec. Raises `ValidationError` if it is invalid."""
         return self.resource.parsed(PostgresClusterSpec)
 
     @property
@@ -82,11 +78,7 @@ class ClusterReconcileContext:
         return self.live if self.live is not None and ownership.is_owned_by(self.live, self.owner) else None
 
     def require_owned_cluster(self) -> Object:
-        """Return `live` if the claim proves that we own it.
-
-        Raises:
-            ReconcileError: The Cluster does not exist, or its ownership is not proven.
-        """
+        """Return `live`. Raise `ReconcileError` unless it exists and the claim proves that we own it."""
         live = self.owned_cluster
         if live is None or self.owned_uid != live.uid:
             raise ReconcileError(
@@ -108,14 +100,7 @@ class ClusterReconcileContext:
         self.claim, self.owner = claim, replace(self.owner, claim=claim.reference)
 
     async def record_ownership(self, live: Object, *, adopted: bool = False) -> None:
-        """Record in the claim that we own a Cluster that has our owner reference.
-
-        Args:
-            adopted: True if this reconcile adopted the Cluster.
-
-        Raises:
-            Conflict: The claim changed concurrently.
-        """
+        """Record in the claim that we own a Cluster that has our owner reference. `adopted` means by this reconcile."""
         # A Cluster older than the resource was adopted, even if that reconcile crashed before recording it.
         older = live.created and self.resource.created and live.created < self.resource.created
         if self.owned_uid != live.uid:
@@ -124,10 +109,7 @@ class ClusterReconcileContext:
             )
 
     def watch(self, kind: str, name: str, namespace: str | None = None) -> None:
-        """Enqueue the cluster when an object changes. Call this before reading the object.
-
-        The namespace defaults to that of the cluster.
-        """
+        """Enqueue the cluster when an object changes, by default in the same namespace. Call this before the read."""
         dependency = Key(kind, self.resource.namespace if namespace is None else namespace, name)
         self.deps.tracker.track(self.key, dependency)
 

@@ -21,16 +21,12 @@ from freehold_controllers.postgres.cluster.context import ClusterReconcileContex
 from freehold_controllers.postgres.watches import list_cluster_databases
 
 _MAX_LISTED_DATABASES = 5
-"""Maximum number of blocking PostgresDatabases listed in a message."""
 
 
 async def finalize_cluster(ctx: ClusterReconcileContext, provisioner: Provisioner) -> bool:
     """Advance the deletion and return True once the finalizer is removed.
 
-    If this returns False, a watch event triggers the next reconcile.
-
-    Raises:
-        ReconcileError: Deletion is blocked.
+    After False, a watch event triggers the next reconcile. Raise `ReconcileError` if deletion is blocked.
     """
     ctx.status.update(phase="Deleting")
     if ctx.resource.spec.get("paused"):
@@ -62,11 +58,7 @@ async def finalize_cluster(ctx: ClusterReconcileContext, provisioner: Provisione
 
 
 async def _require_unused(ctx: ClusterReconcileContext) -> None:
-    """Block deletion while PostgresDatabases use the cluster, because their data would be deleted with it.
-
-    Raises:
-        ReconcileError: The cluster is in use.
-    """
+    """Block deletion while PostgresDatabases use the cluster, because their data would be deleted with it."""
     resources = await list_cluster_databases(ctx.deps.kube, ctx.key)
     users = [f"{each.namespace}/{each.name}" for each in resources if await _uses_cluster(each, ctx)]
     if users:
@@ -102,9 +94,6 @@ async def _read_cluster(ctx: ClusterReconcileContext, provisioner: Provisioner, 
     """Read the provisioner's cluster object into `ctx.live`. Return False if its type is not served.
 
     An unreadable object is still retained safely, because the claim is its second owner.
-
-    Raises:
-        ReconcileError: The type is not served and `required` is set.
     """
     resource_type = provisioner.resource_type
     ctx.watch(CUSTOM_RESOURCE_DEFINITIONS.kind, resource_type.crd_name, "")

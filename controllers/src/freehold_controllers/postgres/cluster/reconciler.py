@@ -46,12 +46,7 @@ class ClusterReconciler:
         self._children = ChildClient(deps.kube, deps.manager)
 
     async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
-        """Reconcile a cluster and then its databases.
-
-        Raises:
-            RetryableError: A step failed for a possibly transient cause, which the status reports.
-            ApiError: An API request failed.
-        """
+        """Reconcile a cluster and then its databases. Raise `RetryableError` after reporting a transient failure."""
         try:
             result = await self._reconcile_cluster(key)
         except RetryableError:
@@ -105,11 +100,7 @@ class ClusterReconciler:
         return self._summarize(ctx)
 
     async def _prepare(self, ctx: ClusterReconcileContext) -> None:
-        """Resolve the effective spec, add the finalizer, acquire the claim and check ownership.
-
-        Raises:
-            ReconcileError: The resource is invalid, paused or in conflict, or its class or provisioner is missing.
-        """
+        """Resolve the effective spec, add the finalizer, acquire the claim and check ownership."""
         ctx.live = await self._read_cluster(ctx)
         ctx.effective = await self._resolve_effective(ctx)
         if ctx.spec.paused:

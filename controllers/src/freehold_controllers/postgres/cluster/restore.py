@@ -22,11 +22,7 @@ from freehold_controllers.postgres.database.cnpg import CnpgCluster
 
 
 async def record_restore(ctx: ClusterReconcileContext) -> None:
-    """Store the restore source in the status before the Cluster is created, so that a crash cannot skip the sweep.
-
-    Raises:
-        Conflict: The resource changed since it was read.
-    """
+    """Store the restore source in the status before the Cluster is created, so that a crash cannot skip the sweep."""
     source = ctx.spec.bootstrap_from
     if source is not None:
         ctx.status.update(restore=RestoreStatus(source=_build_restore_source(source)))
@@ -51,13 +47,7 @@ _BLOCKER_GRACE_SECONDS = 0.2
 
 
 async def sweep_credentials(ctx: ClusterReconcileContext) -> None:
-    """Run the credential sweep if it is due.
-
-    Repeating it is safe, because no role is requested until its completion is stored.
-
-    Raises:
-        ReconcileError: The primary is unavailable or rejected a statement.
-    """
+    """Run the credential sweep if it is due. Repeating it is safe, as no role is requested until it is recorded."""
     restore = ctx.status.current.restore
     if restore is None:
         return
@@ -72,11 +62,7 @@ async def sweep_credentials(ctx: ClusterReconcileContext) -> None:
 
 
 async def sweep_roles(primary: PrimaryClient) -> None:
-    """Remove the passwords and LOGIN from restored roles and terminate their sessions and any blocking ones.
-
-    Raises:
-        ReconcileError: The primary is unavailable or rejected a statement.
-    """
+    """Remove the passwords and LOGIN from restored roles and terminate their sessions and any blocking ones."""
     if statements := sweep_statements(LoginRole(*each) for each in await primary.query(LOGIN_ROLES_QUERY)):
         task = asyncio.create_task(primary.execute([LOCK_ROLES, *statements]))
         try:

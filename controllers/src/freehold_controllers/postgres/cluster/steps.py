@@ -1,4 +1,7 @@
-"""Reconcile steps for the superuser Secret, poolers, backups, ConfigMap and one-time operations."""
+"""Reconcile steps for the superuser Secret, poolers, backups, ConfigMap and one-time operations.
+
+A step raises `ReconcileError` if one of its objects cannot be written or used, or is not ready.
+"""
 
 from __future__ import annotations
 
@@ -26,11 +29,7 @@ POOLER_READY, BACKUP_READY, CONFIG_MAPS_READY = "PoolerReady", "BackupReady", "C
 
 
 async def reconcile_object_store(ctx: ClusterReconcileContext) -> None:
-    """Reconcile the ObjectStore used for backups and restores. Its CRD comes with the Barman Cloud plugin.
-
-    Raises:
-        ReconcileError: The plugin is missing, or the ObjectStore cannot be written.
-    """
+    """Reconcile the ObjectStore used for backups and restores. Its CRD comes with the Barman Cloud plugin."""
     desired = backups.build_object_store(ctx.desired, ctx.owner)
     ctx.watch(CUSTOM_RESOURCE_DEFINITIONS.kind, OBJECT_STORES.crd_name, "")
     if desired is None:
@@ -53,11 +52,7 @@ async def reconcile_object_store(ctx: ClusterReconcileContext) -> None:
 
 
 async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
-    """Reconcile the Poolers.
-
-    Raises:
-        ReconcileError: A Pooler cannot be written, has failed or is not ready.
-    """
+    """Reconcile the Poolers."""
     live = ctx.require_owned_cluster()
     desired = connectivity.build_poolers(ctx.desired, ctx.owner)
     names = (ctx.names.pooler("rw"), ctx.names.pooler("ro"))
@@ -84,11 +79,7 @@ async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
 
 
 async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
-    """Reconcile the ScheduledBackups.
-
-    Raises:
-        ReconcileError: A schedule cannot be written, the ObjectStore is not ready, or WAL archiving fails.
-    """
+    """Reconcile the ScheduledBackups, and fail if WAL archiving fails."""
     ctx.require_owned_cluster()
     desired = backups.build_schedules(ctx.desired, ctx.owner)
     backends = {each.schedule_name(ctx.names): each.name for each in BACKUP_BACKENDS}
@@ -111,11 +102,7 @@ async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
 
 
 async def reconcile_config_map(ctx: ClusterReconcileContext) -> None:
-    """Reconcile the ConfigMap with the cluster's endpoints.
-
-    Raises:
-        ReconcileError: The ConfigMap cannot be written, or the server certificate does not exist yet.
-    """
+    """Reconcile the ConfigMap with the cluster's endpoints, and wait for the server certificate."""
     desired = connectivity.build_cluster_config_map(
         ctx.desired, ctx.owner, ctx.superuser_secret, ctx.require_owned_cluster()
     )
@@ -138,11 +125,7 @@ async def _ensure_all(
     fields: Struct,
     names: Collection[str],
 ) -> list[Object]:
-    """Ensure the desired objects of one type, and delete our objects with any other name in `names`.
-
-    Raises:
-        ReconcileError: At least one object failed. The others were still processed.
-    """
+    """Ensure all desired objects of one type, even if one fails, and delete our other objects in `names`."""
     ensured, errors = [], []
     for each in desired:
         try:
@@ -169,16 +152,12 @@ _OPERATION_EVENTS = {
     SWITCHOVER_ANNOTATION: ("SwitchoverRequested", "CloudNativePG is promoting {} to primary"),
     BACKUP_ANNOTATION: ("BackupRequested", "CloudNativePG is taking a backup"),
 }
-"""Event reason and message for each annotation."""
 
 
 async def handle_operations(ctx: ClusterReconcileContext) -> None:
     """Start the operations requested by annotations and mark them as handled.
 
     After a crash, an operation that was not marked is started again.
-
-    Raises:
-        ReconcileError: An operation cannot be started.
     """
     errors = []
     for name, value in operations.pending_operations(ctx.resource.annotations, ctx.require_owned_cluster()).items():
@@ -239,11 +218,7 @@ _SUPERUSER_SECRET_FIELDS = Struct({"metadata": METADATA})
 
 
 async def reconcile_superuser_secret(ctx: ClusterReconcileContext) -> None:
-    """Create the superuser Secret, or validate the user-provided one.
-
-    Raises:
-        ReconcileError: The Secret cannot be used.
-    """
+    """Create the superuser Secret, or validate the user-provided one."""
     resources = ctx.status.before.resources or ClusterResources()
     published = resources.super_user_secret_ref
     name = secrets.superuser_secret_name(ctx.spec, published.name if published else None, ctx.names)

@@ -18,11 +18,7 @@ CatalogKey = tuple[str, str]
 
 
 class DatabaseClaims:
-    """The claims of one PostgresDatabase. Writes raise `Conflict` if a claim changed since it was read.
-
-    Attributes:
-        held: The claims on the current cluster.
-    """
+    """The claims of one PostgresDatabase. `held` has those on the current cluster. Writes may raise `Conflict`."""
 
     def __init__(self, cluster: ClusterContext, holder: Holder) -> None:
         self.holder = holder
@@ -62,10 +58,9 @@ class DatabaseClaims:
         )
 
     async def acquire(self, key: CatalogKey) -> None:
-        """Acquire a claim. Admission has already done so, unless it was down or the cluster was created later.
+        """Acquire a claim, or raise `ReconcileError` if another resource holds it.
 
-        Raises:
-            ReconcileError: Another resource holds the claim.
+        Admission has already acquired it, unless it was down or the cluster was created later.
         """
         if key not in self.held and (account := self._account):
             identity = Identity(account.key, key[0], Name((key[1],)))
@@ -112,9 +107,7 @@ class DatabaseClaims:
             await claim.transfer(target)
 
     async def _inherit_proof(self, key: CatalogKey) -> None:
-        """Copy proof of ownership from an earlier cluster. A PostgresCluster that reclaims retained data is a new
-        account.
-        """
+        """Copy proof of ownership from an earlier cluster. One that reclaims retained data is a new account."""
         server = self._cluster.server()
         for claim in self._other_cluster_claims:
             same = _catalog_key(claim) == key and key in self.held

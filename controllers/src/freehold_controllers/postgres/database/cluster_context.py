@@ -37,8 +37,7 @@ _PASSWORD_PROPAGATION_DELAY = timedelta(minutes=2)
 class PrimaryClient:
     """Superuser client for a cluster's primary. Methods raise `ReconcileError` on SQL and connection errors.
 
-    Attributes:
-        password_pending: True if the server may not have the current password yet.
+    `password_pending` is True if the server may not have the current password yet.
     """
 
     deps: PostgresDependencies
@@ -163,19 +162,13 @@ class ClusterContext:
         return self.resource is not None and bool(self.resource.spec.get("paused"))
 
     def server(self) -> ReachableServer:
-        """Return the reachable server.
-
-        Raises:
-            ReconcileError: The server is unreachable.
-        """
+        """Return the server, or raise `ReconcileError` if it is unreachable."""
         if isinstance(self.state, ReconcileError):
             raise self.state
         return self.state
 
     async def load(self) -> None:
-        """Read the CloudNativePG objects and then the catalog, so that the catalog has everything they report as
-        created.
-        """
+        """Read the CloudNativePG objects first, so that the catalog has everything they report as created."""
         await self.cnpg_databases.load(self.deps)
         if self.resource is None:
             return

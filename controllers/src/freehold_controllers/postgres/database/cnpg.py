@@ -28,11 +28,7 @@ from freehold_controllers.postgres.context import PostgresDependencies
 
 @dataclass(slots=True)
 class CnpgCluster:
-    """A CloudNativePG Cluster and its list of managed roles.
-
-    Attributes:
-        live: The Cluster as last read or written.
-    """
+    """A CloudNativePG Cluster, as last read or written, and its list of managed roles."""
 
     children: ChildClient
     live: Object
@@ -83,12 +79,7 @@ class CnpgCluster:
         return build_roles_status(merged, self.live)
 
     async def write_roles(self, merged: MergedRoles) -> None:
-        """Write the role list if it differs.
-
-        Raises:
-            ReconcileError: The write was denied.
-            Conflict: The Cluster changed concurrently.
-        """
+        """Write the role list if it differs. Raise `ReconcileError` if the write is denied."""
         if patch := merged.build_patch(self.live):
             with translate_write_errors("the managed roles"):
                 self.live = await self.children.patch(CNPG_CLUSTERS, self.live, patch)
@@ -100,14 +91,7 @@ class CnpgCluster:
 
 @dataclass(frozen=True, slots=True)
 class TemplateCopy:
-    """A CloudNativePG Database of ours that copies a template database.
-
-    Attributes:
-        request: The CloudNativePG Database as read.
-        requester_uid: UID of the PostgresDatabase.
-        database: Name of the database to create.
-        template: Name of the database to copy.
-    """
+    """A CloudNativePG Database of ours (`request`) that copies `template` to `database` for a PostgresDatabase."""
 
     request: Object
     requester_uid: str
@@ -117,11 +101,7 @@ class TemplateCopy:
 
 @dataclass(slots=True)
 class CnpgDatabases:
-    """All CloudNativePG Databases of a cluster, regardless of owner.
-
-    Attributes:
-        live: The Databases, keyed by `metadata.name`.
-    """
+    """All CloudNativePG Databases of a cluster, regardless of owner, keyed by `metadata.name`."""
 
     children: ChildClient
     cluster: Key
@@ -161,11 +141,7 @@ class CnpgDatabases:
     async def ensure(
         self, entry: DatabaseDefinition, names: DatabaseNames, owner: ChildOwner, *, granted: bool
     ) -> DatabaseProgress:
-        """Create or update the Database and return its progress. See `build_database` for the arguments.
-
-        Raises:
-            ReconcileError: The Database has another owner, or the write was denied.
-        """
+        """Create or update the Database and return its progress. See `build_database` and `ChildClient.ensure`."""
         live = self.live.get(names.cnpg_database)
         desired = database.build_database(entry, names, self.cluster.name, owner, live, granted=granted)
         result = await self.children.ensure(

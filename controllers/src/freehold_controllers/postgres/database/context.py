@@ -70,11 +70,7 @@ class DatabaseResource:
         return {role for each in self.databases if each.entry for role in each.entry.role_fields.values()}
 
     async def checkpoint(self) -> None:
-        """Store the status of the databases before acting on it.
-
-        Raises:
-            Conflict: The resource changed since it was read.
-        """
+        """Store the status of the databases before acting on it."""
         self.status.update(databases=[each.status for each in self.databases] or None)
         await self.status.checkpoint()
 
@@ -170,11 +166,7 @@ class DatabaseContext:
         return await self.cluster.children.get(resource_type, name, namespace)
 
     async def record_retention(self) -> None:
-        """Store the deletion policy in the claim and copy it to the status. The claim is authoritative.
-
-        Raises:
-            Conflict: The claim changed since it was read.
-        """
+        """Store the deletion policy in the claim and copy it to the status. The claim is authoritative."""
         resource, claim = self.parent.resource, self.claims.held.get(self.key)
         if self.entry:
             retention = Retention(
@@ -189,8 +181,7 @@ class DatabaseContext:
     async def resolve_ownership(self) -> dict[CatalogKey, OwnershipState]:
         """Return the ownership state of the database and its roles, and record ownership of newly created ones.
 
-        Raises:
-            ReconcileError: The server is unreachable.
+        The server must be reachable.
         """
         _, *roles = self.catalog_keys
         states = {

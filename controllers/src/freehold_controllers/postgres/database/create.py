@@ -32,11 +32,7 @@ from freehold_controllers.postgres.database.secrets import reconcile_config_map,
 
 
 def require_template_allowed(resource: DatabaseResource, template: str | None) -> None:
-    """Check that the template is marked as a template or owned by the resource.
-
-    Raises:
-        ReconcileError: The resource may not copy the template.
-    """
+    """Raise `ReconcileError` unless the template is marked as a template or owned by the resource."""
     if template is not None and not _may_copy(resource.cluster, resource, template):
         remedy = (
             "ask its owner to set isTemplate, or remove this database from the spec and add it with another template"
@@ -50,11 +46,8 @@ def require_template_allowed(resource: DatabaseResource, template: str | None) -
 async def cancel_forbidden_copies(cluster: ClusterContext, resources: Sequence[DatabaseResource]) -> None:
     """Delete the requests for pending copies that are no longer allowed.
 
-    CloudNativePG would keep retrying them, even if their resource is paused, blocked or deleted.
-
-    Args:
-        cluster: A cluster whose server is reachable.
-        resources: All PostgresDatabases on the cluster.
+    CloudNativePG would keep retrying them, even if their resource is paused, blocked or deleted. The server must be
+    reachable, and `resources` must list all PostgresDatabases on the cluster.
     """
     by_uid = {each.resource.uid: each for each in resources}
     for copy in cluster.cnpg_databases.template_copies():

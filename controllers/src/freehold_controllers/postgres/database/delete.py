@@ -1,7 +1,8 @@
 """Remove a database, or roles that it no longer declares.
 
 The database is dropped first, because its roles own it. The roles follow, then the Secrets and ConfigMap, then the
-claims. Objects without proof of ownership are kept.
+claims. Objects without proof of ownership are kept. Functions raise `ReconcileError` while a removal is blocked or
+still in progress.
 """
 
 from __future__ import annotations
@@ -17,11 +18,7 @@ from freehold_controllers.postgres.database.context import DatabaseContext
 
 
 async def prepare_removal(database: DatabaseContext) -> None:
-    """Drop an undeclared database and request that its roles be dropped, or retain both. Runs before the role sync.
-
-    Raises:
-        ReconcileError: Removal is blocked or still in progress.
-    """
+    """Drop an undeclared database and request that its roles be dropped, or retain both. Runs before the role sync."""
     cluster = database.cluster
     moved = _mark_moved_roles(database, database.roles)
     should_drop = not (_is_retained(database) or cluster.data_gone) and any(
@@ -45,11 +42,7 @@ async def prepare_removal(database: DatabaseContext) -> None:
 
 
 async def finish_removal(database: DatabaseContext) -> None:
-    """Delete or retain the Secrets, ConfigMap and claims once the roles are gone. Runs after the role sync.
-
-    Raises:
-        ReconcileError: Roles remain.
-    """
+    """Delete or retain the Secrets, ConfigMap and claims once the roles are gone. Runs after the role sync."""
     await _release_dropped_roles(database, database.roles)
     retained = _is_retained(database)
     await secrets.remove_connection_objects(database, retained=retained)
@@ -61,13 +54,7 @@ async def finish_removal(database: DatabaseContext) -> None:
 
 
 async def retire_roles(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    """Request the removal of roles that the database no longer declares. Runs before the role sync.
-
-    Their objects are reassigned to the database owner.
-
-    Raises:
-        ReconcileError: The server rejected a statement.
-    """
+    """Request the removal of undeclared roles, whose objects go to the database owner. Runs before the role sync."""
     for role in sorted(database.roles.keys() - entry.role_fields.values()):
         if _mark_moved_roles(database, [role]):
             if await _evict_role(database, entry, role):
@@ -77,11 +64,7 @@ async def retire_roles(database: DatabaseContext, entry: DatabaseDefinition) -> 
 
 
 async def delete_unused_secret(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    """Delete the unused read-only Secret once the retired roles are gone. Runs after the role sync.
-
-    Raises:
-        ReconcileError: Roles remain.
-    """
+    """Delete the unused read-only Secret once the retired roles are gone. Runs after the role sync."""
     await _release_dropped_roles(database, _undeclared_roles(database))
     if entry.ro_role is None:
         await secrets.remove_secrets(database, ["ro"])

@@ -60,17 +60,9 @@ RETRY_INTERVAL = timedelta(seconds=10)
 async def reconcile_databases(
     deps: PostgresDependencies, children: ChildClient, key: Key, result: ReconcileOutcome
 ) -> ReconcileOutcome:
-    """Reconcile the PostgresDatabases that reference a cluster, even if it is terminating or missing.
+    """Reconcile the PostgresDatabases that reference the cluster `key`, even if it is terminating or missing.
 
-    Args:
-        key: Key of the PostgresCluster.
-        result: Result of reconciling the cluster itself.
-
-    Returns:
-        The combined result.
-
-    Raises:
-        ApiError: An API request failed.
+    Return their result combined with `result`, which is that of the cluster itself.
     """
     objs = await list_cluster_databases(deps.kube, key)
     objs = [each for each in objs if not deps.namespaces or each.namespace in deps.namespaces]
@@ -179,7 +171,6 @@ async def _collect_databases(resource: DatabaseResource, spec: PostgresDatabaseS
 
 
 async def _mark_for_removal(resource: DatabaseResource) -> None:
-    """Mark all databases of a deleted resource for removal."""
     annotations = resource.resource.annotations
     # Deleting the CRD uninstalls Freehold and must not delete data.
     definition = await resource.cluster.children.get(CUSTOM_RESOURCE_DEFINITIONS, DATABASES.crd_name, "")
@@ -241,13 +232,9 @@ async def _write_status_or_finalize(resource: DatabaseResource) -> None:
 
 
 async def _sync_roles(server: ReachableServer, resources: Sequence[DatabaseResource]) -> None:
-    """Write the roles of all PostgresDatabases to the Cluster in one patch, and record their owners.
+    """Write the roles of all PostgresDatabases on the cluster in one patch, and record their owners.
 
-    Args:
-        resources: All PostgresDatabases on the cluster. The roles of a blocked resource are left unchanged.
-
-    Raises:
-        Conflict: The role list or the cluster's status changed concurrently.
+    The roles of a blocked resource are left unchanged.
     """
     writer, cnpg = server.status, server.cnpg
     previous = writer.before.managed_roles_status

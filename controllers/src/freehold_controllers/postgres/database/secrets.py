@@ -18,11 +18,7 @@ from freehold_controllers.postgres.database.context import DatabaseContext
 
 
 async def reconcile_secrets(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    """Reconcile the Secrets of all roles of a database.
-
-    Raises:
-        ReconcileError: A user-provided Secret is unusable, or the name of a generated Secret is taken.
-    """
+    """Reconcile the Secrets of a database's roles. Raise `ReconcileError` if one is unusable or its name is taken."""
     for role_type, role in secrets.roles_by_type(entry).items():
         external_name = secrets.external_secret_name(entry, role_type)
         database.secrets[role] = await (
@@ -35,11 +31,7 @@ async def reconcile_secrets(database: DatabaseContext, entry: DatabaseDefinition
 
 
 async def reconcile_config_map(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    """Reconcile the ConfigMap of a database.
-
-    Raises:
-        ReconcileError: The name is taken, or the cluster's endpoints are unknown.
-    """
+    """Reconcile a database's ConfigMap. Raise `ReconcileError` if its name is taken or the endpoints are unknown."""
     cluster = database.cluster
     if not cluster.endpoints:
         raise ReconcileError("ClusterNotReady", f"{cluster.key} has no ConfigMap; see its conditions", waiting=True)

@@ -50,7 +50,6 @@ from freehold_controllers.runtime.sharding.peers import (
 )
 
 _MAX_FAILED_ROUNDS = 3
-"""Failed rounds after which a replica yields its shards."""
 
 
 class ReplicaHealth:
@@ -91,12 +90,7 @@ _log = logging.getLogger(__name__)
 
 
 class Replica:
-    """Membership of this process among the replicas of its controller.
-
-    Attributes:
-        identity: Name of this replica in the assignment.
-        shards: Shards that this replica holds.
-    """
+    """Membership of this process among the replicas of its controller. `identity` is its name in the assignment."""
 
     def __init__(
         self,
@@ -154,10 +148,9 @@ class Replica:
         return self._clock() < self._valid_until
 
     def require_active(self) -> None:
-        """Check the fence. Call this immediately before sending anything, with no await in between.
+        """Raise `NotActive` if another process may be working on the current task's key.
 
-        Raises:
-            NotActive: Another process may be working on the current task's key.
+        Call this fence immediately before sending anything, with no await in between.
         """
         token = context.current_fencing_token()
         if not self.active or (token is not None and not self.shards.holds(token)):
@@ -345,6 +338,5 @@ class Replica:
 
 
 def _rebalance_triggers(lease_object: Object | None) -> object:
-    """Return the parts of a Lease whose change triggers a round."""
     keys = (ASSIGNMENT_ANNOTATION, ASSIGNMENT_UID_ANNOTATION, DRAINING_ANNOTATION)
     return lease_object and (lease_holder(lease_object), [lease_object.annotations.get(each) for each in keys])

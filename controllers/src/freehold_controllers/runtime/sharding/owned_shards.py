@@ -27,19 +27,10 @@ class NotActive(Exception):
 
 
 class OwnedShards:
-    """Shards held by one replica.
-
-    Attributes:
-        held: Epoch of each held shard.
-        open: Held shards in which reconciles may start.
-    """
+    """Shards of one replica. `held` maps each to its epoch, and `open` has those in which reconciles may start."""
 
     def __init__(self, on_drained: Callable[[], None]) -> None:
-        """Create an empty set.
-
-        Args:
-            on_drained: Called when the last reconcile in a closed shard has ended.
-        """
+        """`on_drained` is called when the last reconcile in a closed shard has ended."""
         self.held: Mapping[int, int] = {}
         self.open: frozenset[int] = frozenset()
         self._listeners: list[ShardListener] = []

@@ -201,11 +201,7 @@ class OverlappingInstallations:
         return self.blocker is None
 
     async def find_overlap(self) -> str | None:
-        """Return a message that describes an overlap and its remedy, or None if there is no overlap.
-
-        Raises:
-            ApiError: The Leases could not be listed.
-        """
+        """Return a message that describes an overlap and its remedy, or None. Raises `ApiError`."""
         leases = await self._kube.list_all(LEASES, field_selector=f"metadata.name={self._name}")
         return min(filter(None, map(self._describe_overlap, leases)), default=None)
 

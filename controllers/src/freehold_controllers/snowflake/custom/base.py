@@ -65,11 +65,7 @@ class ReconcileContext:
         return is_abandoned(self.resource.annotations)
 
     def parse_spec(self, model: type[M]) -> M:
-        """Parse the spec.
-
-        Raises:
-            ReconcileError: The spec is invalid.
-        """
+        """Parse the spec, or raise `ReconcileError` if it is invalid."""
         try:
             return model.model_validate(self.resource.spec)
         except ValidationError as error:
@@ -85,11 +81,7 @@ class ReconcileContext:
         _raise_for(await reference_error(Subject(self.custom_kind, self.resource, spec, get, self.deps.policy)))
 
     async def acquire_claims(self, identities: Sequence[Identity], account_name: str) -> HeldClaims:
-        """Add the finalizer, then acquire the claims. In this order, a crash cannot leak a claim.
-
-        Raises:
-            ReconcileError: Another resource holds one of the claims.
-        """
+        """Add the finalizer, then call `acquire_claims`. In this order, a crash cannot leak a claim."""
         deps, path = self.deps, self.custom_kind.resource.path
         if not deps.read_only:
             self.status.resource = await finalizers.add(deps.kube, path, self.resource, deps.manager)

@@ -104,11 +104,7 @@ class _ExportTarget:
         return f"{self._to.kind} {self._namespace}/{self._to.name}"
 
     async def write(self, text: str, origin: str) -> None:
-        """Set the key to `text`.
-
-        Raises:
-            ReconcileError: The key belongs to another field manager or cannot be written.
-        """
+        """Set the key to `text`. Raise if it belongs to another field manager or cannot be written."""
         value = base64.b64encode(text.encode()).decode() if self._path == SECRETS else text
         try:
             obj = await self._get()
@@ -132,11 +128,7 @@ class _ExportTarget:
             raise ReconcileError(Reason.TERMINAL_ERROR, message) from error
 
     async def clear(self) -> None:
-        """Remove the key if this export owns it. Delete the object if it was created for exports and is now empty.
-
-        Raises:
-            ReconcileError: The API server denied the request.
-        """
+        """Remove the key if this export owns it. Delete the object if it was created for exports and is now empty."""
         try:
             obj = await self._get()
             if obj is None:
@@ -187,7 +179,6 @@ class _ExportTarget:
         raise ReconcileError(Reason.CONFLICT_DETECTED, message)
 
     def _covers_key(self, entry: Mapping[str, Mapping[str, Mapping[str, object]]]) -> bool:
-        """Return True if a managedFields entry covers the exported key."""
         return f"f:{self._to.key}" in entry.get("fieldsV1", {}).get("f:data", {})
 
     def _forbidden_error(self, error: Forbidden) -> ReconcileError:

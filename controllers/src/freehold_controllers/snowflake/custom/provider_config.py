@@ -75,11 +75,9 @@ class CredentialProtector:
     """
 
     def __init__(self, kube: KubeClient, manager: str, installation_namespace: str) -> None:
-        """Initialize the protector.
+        """Protect RoleBindings in all namespaces except `installation_namespace`.
 
-        Args:
-            installation_namespace: The RoleBinding in this namespace is never protected. It is uninstalled with the
-                chart, when no controller is left to remove a finalizer.
+        That RoleBinding is uninstalled with the chart, when no controller is left to remove a finalizer.
         """
         self._kube = kube
         self._manager = manager
@@ -87,14 +85,10 @@ class CredentialProtector:
         self._lock = asyncio.Lock()
 
     async def protect(self, config: Object, secret: CachedSecret) -> tuple[Object, CachedSecret]:
-        """Protect a ProviderConfig's Secret and RoleBinding, and release the Secret it used before.
-
-        Returns:
-            The updated ProviderConfig and Secret.
+        """Protect a ProviderConfig's Secret and RoleBinding, release its previous Secret, and return updated copies.
 
         Raises:
             ProtectionError: Permissions or the RoleBinding are missing. This matters only if the namespace is deleted.
-            ApiError: A request to the API server failed.
         """
         async with self._lock:
             current_name = secret.partial.name if secret.partial else None
@@ -111,12 +105,7 @@ class CredentialProtector:
     async def remove_protection(self, config: Object) -> Object:
         """Release the Secret after protection was turned off, even if other ProviderConfigs use it.
 
-        Returns:
-            The updated ProviderConfig.
-
-        Raises:
-            ProtectionError: Freehold is not allowed to remove the Secret's finalizer.
-            ApiError: A request to the API server failed.
+        Return the updated ProviderConfig. Raise `ProtectionError` if Freehold may not release the Secret.
         """
         if not (held := status.parse_status(ProviderConfigStatus, config).held_secret):
             return config
@@ -133,9 +122,7 @@ class CredentialProtector:
     async def finalize(self, config: Object) -> None:
         """Release the Secret and RoleBinding, then the ProviderConfig. In this order, a crash leads to a retry.
 
-        Raises:
-            ProtectionError: Freehold is not allowed to release the Secret.
-            ApiError: A request to the API server failed.
+        Raise `ProtectionError` if Freehold may not release the Secret.
         """
         async with self._lock:
             if held := status.parse_status(ProviderConfigStatus, config).held_secret:
@@ -224,12 +211,7 @@ class ProviderConfigReconciler:
         self._annotation_errors: dict[Key, str | None] = {}
 
     async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
-        """Reconcile one ProviderConfig. `_not_before` is ignored, because no shared observations are used.
-
-        Raises:
-            RetryableError: A retry may succeed. The failure is already reported in the status.
-            ApiError: A request to the API server failed.
-        """
+        """Reconcile one ProviderConfig. Raise `RetryableError` after reporting a failure that a retry may resolve."""
         deps = self._deps
         deps.tracker.forget(key)
         try:

@@ -65,11 +65,7 @@ _log = logging.getLogger(__name__)
 
 @dataclass(frozen=True, slots=True)
 class ScriptRunner:
-    """Runs the scripts of one SQLStatement.
-
-    Attributes:
-        settings: Connection settings with the resource's role and session context.
-    """
+    """Runs the scripts of one SQLStatement. `settings` has the resource's role and session context."""
 
     deps: Dependencies
     settings: ConnectionSettings
@@ -103,11 +99,8 @@ class ScriptRunner:
     ) -> None:
         """Run the remaining statements of a script, recording progress in the claim before each one.
 
-        On return, the claim lists all statements as completed. The caller must record the result and clear the
-        progress.
-
-        Args:
-            effect: Result of `spec.observe` immediately before the run.
+        `effect` must be observed immediately before the run. On return, the claim lists all statements as completed,
+        and the caller must record the result and clear the progress.
 
         Raises:
             ReconcileError: A statement failed or its response was lost.
@@ -166,7 +159,6 @@ def _statement_failed(error: SnowflakeError, description: str) -> Blocked:
 
 
 def _row_matches(row: Row, expected: list[Expectation]) -> bool:
-    """Return True if the row meets all expectations."""
     cells = {name.upper(): value for name, value in row.items()}
     return all(
         each.column.upper() in cells and _normalize_cell(cells[each.column.upper()]) == each.value.casefold()
@@ -175,12 +167,10 @@ def _row_matches(row: Row, expected: list[Expectation]) -> bool:
 
 
 def _normalize_cell(value: object) -> str:
-    """Return a value as a case-folded string for comparison. NULL becomes the empty string."""
     return "" if value is None else str(value).casefold()
 
 
 _MAX_DECISIONS = 8
-"""Maximum number of decisions in one reconcile."""
 
 
 class SQLStatementReconciler(CustomReconciler):
@@ -368,7 +358,6 @@ class SQLStatementReconciler(CustomReconciler):
         purpose: ScriptPurpose,
         login: VerifiedLogin,
     ) -> None:
-        """Record that all statements of a script have run."""
         if purpose == "execute":
             hashes = statement_hashes(spec.execute)
             await handle.record_run(self._build_proof(ctx, login, "created", hashes))

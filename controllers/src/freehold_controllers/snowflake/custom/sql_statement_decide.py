@@ -18,11 +18,7 @@ ScriptPurpose = Literal["execute", "update", "revert"]
 
 @dataclass(frozen=True, slots=True)
 class ObservedEffect:
-    """Result of `spec.observe`.
-
-    Attributes:
-        matched: True if a row shows the script's effect.
-    """
+    """Result of `spec.observe`. `matched` is True if a row shows the script's effect."""
 
     row_count: int
     matched: bool
@@ -75,11 +71,7 @@ class AdoptEffect:
 
 @dataclass(frozen=True, slots=True)
 class ScriptDone:
-    """No action is needed.
-
-    Attributes:
-        drift: Description of uncorrected drift. Empty if there is none.
-    """
+    """No action is needed. `drift` describes uncorrected drift, if there is any."""
 
     drift: str = ""
 
@@ -164,7 +156,6 @@ def _decide_first_run(state: StatementInput, hashes: tuple[str, ...]) -> Stateme
 
 
 def _decide_changed_script(state: StatementInput) -> RevertAndRerun | Blocked:
-    """Decide for a script that has changed since it ran."""
     script_hash, proof = execute_hash(state.spec), state.claim.ownership
     if state.force_new_hash == script_hash and (proof is None or proof.force_new != script_hash):
         return RevertAndRerun()

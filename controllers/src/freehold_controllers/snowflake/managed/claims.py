@@ -156,14 +156,10 @@ async def _prune_claims(deps: Dependencies, managed: Claimant, identities: Seque
 
 
 async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:
-    """Delay an ownership transfer until the resource that manages the object has recorded its ownership.
+    """Delay an ownership transfer by `managed` until the object's own resource has recorded its ownership.
 
     An object that changed owner any earlier would look foreign to that resource. Also warn if the two resources name
-    different owners.
-
-    Args:
-        managed: The resource that transfers ownership.
-        identity: Identity of its binding.
+    different owners. `identity` is that of the transfer's binding.
 
     Raises:
         ReconcileError: Ownership is not recorded yet. The resource is enqueued when that may have changed.
@@ -223,11 +219,7 @@ def _blocked_by_holder(
 
 
 async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:
-    """Release the claims of a resource that has become observe-only. The objects are not changed.
-
-    Returns:
-        True if no claim remains. Unsettled claims are kept.
-    """
+    """Release the settled claims of an observe-only resource, keeping its objects. Return True if none remains."""
     # Read live while the finalizer is set. Once it is removed, a missed claim would never be released.
     has_finalizer = FINALIZER in managed.object.finalizers
     held = await (

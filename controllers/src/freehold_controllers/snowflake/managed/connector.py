@@ -30,12 +30,7 @@ from freehold_controllers.common.secrets import CachedSecret, SecretCache
 
 @dataclass(frozen=True, slots=True)
 class VerifiedLogin:
-    """A login that worked when it was last verified.
-
-    Attributes:
-        account: The verified account.
-        user: Exact name of the Snowflake user.
-    """
+    """A login that worked when it was last verified. `user` is the exact name of the Snowflake user."""
 
     settings: ConnectionSettings
     role: str
@@ -49,12 +44,7 @@ class VerifiedLogin:
 
 @dataclass(frozen=True, slots=True)
 class ResyncIntervals:
-    """Resync intervals set by a ProviderConfig. None means the default.
-
-    Attributes:
-        resync: Time between shallow observations.
-        deep: Time between deep observations.
-    """
+    """Intervals between shallow (`resync`) and deep observations, set by a ProviderConfig. None is the default."""
 
     resync: timedelta | None = None
     deep: timedelta | None = None
@@ -70,12 +60,7 @@ class Connector:
         tracker: DependencyTracker,
         policy: LoginPolicy,
     ) -> None:
-        """Initialize the connector.
-
-        Args:
-            configs: Informer cache of ProviderConfigs, by namespace and name.
-            policy: Hosts and identities that the installation allows for logins.
-        """
+        """`configs` is the informer cache of ProviderConfigs, by namespace and name."""
         self._configs = configs
         self._secrets = secrets
         self._tracker = tracker
@@ -85,11 +70,9 @@ class Connector:
     async def login(self, dependent: Key, namespace: str, name: str, *, deleting: bool = True) -> VerifiedLogin:
         """Return the verified login of a ProviderConfig, and enqueue `dependent` when it changes.
 
-        Args:
-            deleting: True if `dependent` is being deleted. Only then can it use a ProviderConfig that is being deleted.
-
         Raises:
-            ReconcileError: The ProviderConfig is missing, being deleted, not ready or not yet verified.
+            ReconcileError: The ProviderConfig is missing, not ready or not yet verified. Or it is being deleted and
+                `dependent` is not (`deleting`).
         """
         self._tracker.track(dependent, Key(PROVIDER_CONFIG.kind, namespace, name))
         config = self._configs.get((namespace, name))
@@ -133,9 +116,7 @@ class Connector:
     async def settings(self, dependent: Key, config: Object) -> tuple[CachedSecret, ConnectionSettings]:
         """Return the Secret and connection settings of a ProviderConfig, whether or not it is verified.
 
-        Raises:
-            ConfigurationError: The spec or the Secret is unusable.
-            ApiError: The Secret cannot be read at the moment.
+        Raise `ConfigurationError` if the spec or the Secret is unusable.
         """
         try:
             spec = config.parsed(ProviderConfigSpec)
@@ -179,7 +160,6 @@ def _ready_status(config: Object, dependent: Key) -> ProviderConfigStatus:
 
 
 def _unverified_error(config: Object, suffix: str = "") -> ReconcileError:
-    """Return the error for a ProviderConfig that the account controller has yet to verify."""
     return _not_ready_error(
         f"ProviderConfig {config.namespace}/{config.name} is not verified yet{suffix}", suppress_event=True
     )

@@ -40,12 +40,7 @@ from freehold_controllers.snowflake.managed.external import ExternalClient, InFl
 
 @dataclass(frozen=True, slots=True)
 class ManagedResource:
-    """A resource of a Snowflake kind with its parsed spec.
-
-    Attributes:
-        object: The resource as read from the API server.
-        spec: While the resource is being deleted, this has only the fields of the kind's deletion spec.
-    """
+    """A resource of a Snowflake kind. During deletion, `spec` has only the fields of the kind's deletion spec."""
 
     object: Object
     kind: Kind
@@ -53,11 +48,7 @@ class ManagedResource:
 
     @classmethod
     def parse(cls, resource: Object, kind: Kind) -> Self:
-        """Parse and validate a resource.
-
-        Raises:
-            ReconcileError: The spec is invalid or uses fields that this release does not support.
-        """
+        """Parse a resource. Raise `ReconcileError` if the spec is invalid or uses unsupported fields."""
         model: type[SnowflakeSpec] = kind.spec
         manifest: Mapping[str, Any] = resource.spec
         if resource.deleting:
@@ -246,12 +237,7 @@ class CachedRead:
         return obj
 
     async def confirm(self) -> None:
-        """Check the cached reads against the API server.
-
-        Raises:
-            StaleCache: An object has changed or was deleted.
-            ApiError: The API server did not respond.
-        """
+        """Check the cached reads against the API server. Raise `StaleCache` if an object has changed or was deleted."""
         get = live_getter(self._deps.kube)
         for path, cached in self._unconfirmed:
             current = await get(path, cached.namespace, cached.name)

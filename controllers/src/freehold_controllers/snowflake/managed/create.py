@@ -73,19 +73,10 @@ async def create(
 async def _attempt_create(
     client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec, *, window: timedelta, force_new: str | None = None
 ) -> ObservedState:
-    """Try to create the object.
+    """Try to create the object and return the observed state.
 
-    Args:
-        window: Time after the attempt is recorded during which it may still take effect.
-        force_new: Value of the resource's force-new annotation.
-
-    Returns:
-        The observed state. The claim has proof of ownership if the CREATE succeeded, but not if the name was taken.
-
-    Raises:
-        SnowflakeError: The CREATE failed for a reason other than a taken name, or its outcome is unknown. In the latter
-            case the attempt stays pending in the claim.
-        ReconcileError: A precondition such as the parent object is missing, or the created object is not ours.
+    The claim then has proof of ownership if the CREATE succeeded, but not if the name was taken. Any other failure
+    raises. If the outcome is unknown, the attempt stays pending in the claim and may take effect within `window`.
     """
     previous_attempt = handle.spec.create_attempt
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.

@@ -55,11 +55,7 @@ _MAX_DECISIONS = 4
 
 
 async def delete(deps: Dependencies, managed: ManagedResource) -> None:
-    """Drop, release or transfer all objects of the resource. On return, its finalizer can be removed.
-
-    Raises:
-        ReconcileError: An object cannot be dropped yet.
-    """
+    """Drop, release or transfer all objects of the resource. Raise `ReconcileError` to keep its finalizer."""
     # Without the finalizer, either cleanup has finished or no statement was ever sent.
     if FINALIZER not in managed.object.finalizers:
         if not deps.read_only:
@@ -85,12 +81,7 @@ async def _release_unused_claims(deps: Dependencies, managed: ManagedResource) -
 async def remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Claim) -> None:
     """Drop, release or transfer one claim of a deleted resource, or of a binding that was removed from the spec.
 
-    Args:
-        claim: Must come from a live read.
-
-    Raises:
-        ReconcileError: The object or binding cannot be removed yet.
-        SnowflakeError: Snowflake returned an error or did not respond.
+    `claim` must come from a live read. Raise `ReconcileError` if the object or binding cannot be removed yet.
     """
     identity = claim.spec.identity.identity
     handle = ClaimHandle(deps.store, claim)

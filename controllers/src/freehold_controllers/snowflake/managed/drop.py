@@ -55,13 +55,11 @@ from freehold_controllers.snowflake.managed.context import Dependencies, Managed
 from freehold_controllers.snowflake.managed.external import ExternalClient
 
 _MAX_STATUS_WRITE_ATTEMPTS = 10
-"""Maximum number of tries to write a ProviderConfig's status when updates conflict."""
 
 
 _log = logging.getLogger(__name__)
 
 _MAX_TRACKED_CHILDREN = 5
-"""Number of child resources to watch while they block a drop."""
 
 
 async def find_drop_blocker(
@@ -88,11 +86,7 @@ def _lockout_blocker(deps: Dependencies, client: ExternalClient, inputs: Reconci
 async def check_recreatable(
     deps: Dependencies, managed: ManagedResource, identity: Identity, client: ExternalClient, inputs: ReconcileInput
 ) -> None:
-    """Check that an object can be dropped for recreation. The blockers are the same as for deletion.
-
-    Raises:
-        ReconcileError: The drop is blocked.
-    """
+    """Raise `ReconcileError` if an object cannot be dropped for recreation. The blockers are those of deletion."""
     if await crd_terminating(deps, managed.kind.resource.path):
         blocked: Blocked | None = Blocked(
             Reason.DELETE_BLOCKED, f"the CRD of kind {managed.kind.name} is being deleted"
@@ -112,8 +106,7 @@ async def check_recreatable(
 async def crd_terminating(deps: Dependencies, path: ResourceType) -> bool:
     """Return True if the kind's CRD is being deleted. Its resources are then deleted without dropping objects.
 
-    Raises:
-        ReconcileError: The CRD cannot be read.
+    Raise `ReconcileError` if the CRD cannot be read.
     """
     name = path.crd_name
     try:
@@ -138,8 +131,7 @@ async def apply_deletion_settings(
 def child_resources(deps: Dependencies, managed: ManagedResource, identity: Identity) -> list[str]:
     """Describe the resources whose objects are inside this one, and watch the first few for deletion.
 
-    Raises:
-        ReconcileError: The caches of claims and resources have not synced.
+    Raise `ReconcileError` until the caches of claims and resources have synced.
     """
     for kind in (CLAIM.kind, *KINDS):
         if kind not in deps.disabled and not deps.reflectors[kind].complete:
@@ -170,12 +162,9 @@ async def drop(
     observed: Observation,
     statement: Literal["DROP", "RECREATE"] = "DROP",
 ) -> Observation | Absence:
-    """Send a plain DROP and return the state observed afterward.
+    """Send a plain DROP for the instance `observed`, and return the state observed afterward.
 
-    Args:
-        handle: The claim. Its proof of ownership must match `observed`.
-        observed: The object instance to drop.
-        statement: The intent to record. RECREATE if a CREATE of the same name follows.
+    The claim's proof of ownership must match `observed`. `statement` is RECREATE if a CREATE of the same name follows.
 
     Raises:
         ReconcileError: The hourly drop cap is reached, or the statement had no effect.
@@ -291,20 +280,14 @@ async def _cancel_drop(
 
 
 def _drop_cap_blocker(deps: Dependencies, managed: ManagedResource) -> Blocked | None:
-    """Check the drop cap against the cached ProviderConfig. Return None if the drop is allowed or not capped."""
     config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
     return check_drop_limit(config, deps.now) if managed.kind.holds_data and config else None
 
 
 async def _reserve_drop(deps: Dependencies, managed: ManagedResource) -> datetime | None:
-    """Count a DROP against the cap before it is sent. The read is live, because the cap may have just been set.
+    """Count a DROP against the cap before it is sent. Return the recorded time, or None if no cap applies.
 
-    Returns:
-        The recorded time, or None if no cap applies.
-
-    Raises:
-        ReconcileError: The cap is reached.
-        ApiError: A request to the API server failed.
+    The read is live, because the cap may have just been set.
     """
     namespace, name = managed.provider
     if not managed.kind.holds_data:

@@ -51,12 +51,9 @@ _DELAYS_FIRST_RETRY = frozenset({ErrorClass.THROTTLED, ErrorClass.UNKNOWN})
 def blocked_by_error(
     error: SnowflakeError | ConfigurationError, subject: object, cross_namespace_provider: str | None = None
 ) -> Blocked:
-    """Convert an error to the reason and message for a resource's status.
+    """Convert an error to the reason and message for a resource's status. `subject` names the object.
 
-    Args:
-        subject: The object, as named in the message.
-        cross_namespace_provider: Name of the ProviderConfig if it is in another namespace. Login details such as its
-            user and Secret are then hidden.
+    Login details such as the user and Secret are hidden if the ProviderConfig is a `cross_namespace_provider`.
     """
     error_class, trace = (error.error_class, error.trace) if isinstance(error, SnowflakeError) else (None, "")
     if isinstance(error, LoginFailed | ConfigurationError):
@@ -100,13 +97,10 @@ def explain_error(
 
 
 async def run_all(operations: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
-    """Run operations in order and continue after failures.
+    """Run all operations in order, then raise the failure that `merge_failures` selects, if any.
 
     One failing binding must not block the others, because it may depend on one of them. A failed login or an unknown
     outcome ends the run immediately.
-
-    Raises:
-        ReconcileError, SnowflakeError: The failure that `merge_failures` selects.
     """
     results: list[T] = []
     failures: list[ReconcileError | SnowflakeError] = []

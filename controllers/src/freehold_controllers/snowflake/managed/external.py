@@ -75,13 +75,9 @@ class ExternalClient(Observer):
         return hashes.observed_value_hash(self.kind, state) == hashes.observed_value_hash(self.kind, observed)
 
     async def run_steps(self, steps: Sequence[Step], observed: Observation) -> None:
-        """Run the steps of a plan. After a failure, run only the steps that resume suspended objects.
+        """Run the steps of a plan, only on the object instance `observed`.
 
-        Args:
-            observed: The object instance that the plan was made for. No statement is sent to any other instance.
-
-        Raises:
-            ReconcileError, SnowflakeError: The first failure.
+        After a failure, run only the steps that resume suspended objects, then raise the first failure.
         """
         failure: ReconcileError | SnowflakeError | None = None
         sent = False
@@ -120,12 +116,7 @@ class ExternalClient(Observer):
         return True
 
     async def run_step(self, step: Step) -> None:
-        """Execute a step and wait for its effect.
-
-        Raises:
-            ReconcileError: The effect did not appear in time.
-            SnowflakeError: The statement failed or its outcome is unknown.
-        """
+        """Execute a step and wait for its effect. Raise `ReconcileError` if the effect does not appear in time."""
         try:
             await self.execute(step.statement)
         except SnowflakeError as error:
@@ -278,11 +269,7 @@ class NameTakenCache:
         self._entries: dict[str, tuple[Hashable, float]] = {}
 
     def add(self, claim_uid: str, request_key: Hashable) -> None:
-        """Record that CREATE reported the name as taken although SHOW returns no row.
-
-        Args:
-            request_key: Circumstances of the CREATE. The entry is valid only for an equal key.
-        """
+        """Record that CREATE reported the name as taken although SHOW returns no row. Valid only for `request_key`."""
         now = self._clock()
         self._entries = {each: entry for each, entry in self._entries.items() if now < entry[1]}
         self._entries[claim_uid] = request_key, now + NAME_TAKEN_TTL.total_seconds()

@@ -43,15 +43,12 @@ async def resolve_dependencies(
 ) -> PreparedSpec:
     """Resolve the resource's references and Secrets. The resource is enqueued when one of them changes.
 
-    Args:
-        account: ORGANIZATION.ACCOUNT of the resource's object.
-        tracked: Names of the fields that have been applied.
+    `account` is the ORGANIZATION.ACCOUNT of its object. `tracked` names the fields that have been applied.
 
     Raises:
         ReconcileError: A referenced resource is missing, is not Ready for its current generation, is in another
             account, or has a name that is invalid for the field. Or a Secret or key is missing or unusable, in which
             case the values applied earlier stay in effect.
-        ApiError: The API server did not respond.
     """
     reader = _DependencyReader(managed, account, get, secrets)
     try:
@@ -205,11 +202,7 @@ async def check_permission(
 ) -> None:
     """Check the allowlists for an object that the spec may no longer declare.
 
-    Args:
-        dependent: The resource. It is enqueued when the result may change.
-
-    Raises:
-        ReconcileError: The request is denied, or the ProviderConfig does not exist.
+    Raise `ReconcileError` on a denial or a missing ProviderConfig. `dependent` is enqueued when that may change.
     """
     get = deps.getter_for(dependent)
     provider = await resolve_provider(dependent.namespace, spec, get)
@@ -220,11 +213,7 @@ async def check_permission(
 
 
 def verified_identities(resolved: Resolved, login: VerifiedLogin) -> tuple[Identity, ...]:
-    """Return the resolved identities after checking that they belong to the login's account.
-
-    Raises:
-        ReconcileError: The ProviderConfig has changed since the login.
-    """
+    """Return the resolved identities. Raise `ReconcileError` unless they belong to the login's account."""
     provider = f"ProviderConfig {resolved.provider.namespace}/{resolved.provider.name}"
     if not resolved.identities:
         message = f"{provider} no longer has a verified account"

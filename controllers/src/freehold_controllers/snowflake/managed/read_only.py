@@ -43,16 +43,12 @@ async def reconcile_read_only(
     inputs: ReconcileInput,
     state: Observation | Absence,
 ) -> tuple[InSync | ReportDrift, Observation]:
-    """Simulate a reconcile, and return its result if it would write nothing.
+    """Simulate a reconcile from a deep observation, and return its result if it would write nothing.
 
-    Args:
-        inputs: Decision input with the resource's claim, or the claim it would acquire.
-        state: Result of a deep observation.
+    `inputs` has the resource's claim, or the claim it would acquire.
 
     Raises:
-        ReconcileError: The reconcile would be blocked, or it would write. In the latter case the error carries the
-            plan.
-        SnowflakeError: A query for blockers failed.
+        ReconcileError: The reconcile would be blocked, or it would write. The error then carries the plan.
     """
 
     async def check_recreate(simulated: ReconcileInput) -> None:
@@ -75,8 +71,7 @@ async def reconcile_read_only(
 def read_only_result(statements: Sequence[Sql], side_effects: str = "") -> Blocked:
     """Return the result of a reconcile that would have sent statements or recorded ownership.
 
-    Args:
-        side_effects: Message suffix that describes effects which the statements do not show.
+    `side_effects` is a message suffix for effects that the statements do not show.
     """
     detail = "the statements in status.plan are not run" if statements else "ownership of the object is not recorded"
     message = f"ReadOnly mode: {detail}{side_effects}"

@@ -180,10 +180,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
 
     Raises:
         StaleCache: A write is needed, but the cached reads are stale.
-        ReconcileError: The reconcile is blocked.
-        SnowflakeError: Snowflake returned an error or did not respond.
-        ConfigurationError: The ProviderConfig cannot be used to log in.
-        ApiError: A request to the API server failed.
+        ReconcileError: The reconcile is blocked. Snowflake, configuration and API server errors pass through.
     """
     deps, writer, kind = ctx.deps, ctx.writer, KINDS[ctx.writer.resource.kind]
 
@@ -292,7 +289,6 @@ async def _reconcile_object(
     handle: ClaimHandle,
     spec_hash: str,
 ) -> ObjectResult:
-    """Reconcile one object or binding."""
     deps, claim, identity = ctx.deps, handle.spec, handle.spec.identity.identity
     client = client_for(identity.name)
     # Once ownership is recorded, it no longer depends on the owner role.

@@ -48,11 +48,7 @@ _DRIFT_CORRECTIONS = Counter(
 
 @dataclass(frozen=True, slots=True)
 class ObjectResult:
-    """Final state of one object or binding after a reconcile.
-
-    Attributes:
-        observed: The last observation.
-    """
+    """Final decision and last observation of one object or binding after a reconcile."""
 
     target: Target
     decision: InSync | ReportDrift
@@ -212,12 +208,9 @@ def _referencing_resources(deps: Dependencies, managed: ManagedResource, dropped
 
 
 def warn_owner_mismatch(deps: Dependencies, managed: ManagedResource, description: str, holder: Holder) -> None:
-    """Record a warning Event if ownership is transferred to a role other than the one that manages the object.
+    """Record a warning Event if `managed` transfers ownership to a role other than the one that `holder` uses.
 
-    Args:
-        managed: The resource that transfers ownership.
-        description: Names the object and its resource in the message.
-        holder: The resource that manages the object.
+    `description` names the object and its resource in the message.
     """
     reflector = deps.reflectors.get(holder.kind)
     resource = reflector.store.get((holder.namespace, holder.name)) if reflector else None

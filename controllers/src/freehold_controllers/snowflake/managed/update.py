@@ -45,17 +45,13 @@ async def update(
     observed: Observation,
     decision: Update,
 ) -> None:
-    """Send the statements that bring an object in line with its spec.
+    """Send the statements that bring an object in line with its spec. The decision must be based on `observed`.
 
     If the object is dropped just before a CREATE OR ALTER, the statement creates a new instance. Freehold treats that
     instance as foreign and never alters or drops it.
 
-    Args:
-        observed: The observation that the decision was based on.
-
     Raises:
         ReconcileError: The update is blocked, or the object was replaced in the meantime.
-        SnowflakeError: A statement failed or its outcome is unknown.
     """
     async with _suspended_for_transfer(client, handle, managed.spec):
         current_hash = hashes.observed_value_hash(managed.kind, observed)
@@ -151,8 +147,7 @@ def suspended_names(steps: Iterable[Step]) -> tuple[str, ...]:
 async def resume_suspended(client: ExternalClient, handle: ClaimHandle) -> None:
     """Resume the objects that the claim lists as suspended, including those left by a crash or a failed reconcile.
 
-    Raises:
-        SnowflakeError: An object cannot be resumed. The claim still lists it.
+    After a `SnowflakeError`, the claim still lists them.
     """
     if not handle.spec.suspended:
         return
@@ -184,12 +179,7 @@ async def resume_suspended(client: ExternalClient, handle: ClaimHandle) -> None:
 async def _suspended_for_transfer(
     client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec
 ) -> AsyncIterator[None]:
-    """Suspend a running object while its ownership is transferred. Does nothing for other updates.
-
-    Raises:
-        ReconcileError: The new owner could not run the object, or the object cannot be transferred on its own.
-        SnowflakeError: The object cannot be suspended or resumed.
-    """
+    """Suspend a running object while its ownership is transferred. Does nothing for other updates."""
     running = await grants.plan_transfer(client, spec)
     if running is None:
         yield

@@ -69,12 +69,9 @@ async def check_certificates(installation: Installation) -> Findings:
 def evaluate_certificate(
     chain: Sequence[x509.Certificate], bundle: Sequence[x509.Certificate], now: datetime
 ) -> Iterator[tuple[FindingStatus, str]]:
-    """Check the validity period and the issuer of a certificate.
+    """Check the validity period and the issuer of a leaf-first chain, given the API server's time.
 
-    Args:
-        chain: The serving chain, leaf first.
-        bundle: CAs that the API server trusts. An empty bundle is reported by `check_webhook`.
-        now: Current time of the API server.
+    `bundle` holds the CAs that the API server trusts. An empty bundle is reported by `check_webhook`.
     """
     yield _check_validity("the serving certificate", chain[0], now)
     if trusted := [root for root in bundle if any(_is_issued_by(each, root) for each in chain)]:

@@ -35,12 +35,7 @@ _COMPONENT_LABEL = "app.kubernetes.io/component"
 
 @dataclass(frozen=True, slots=True)
 class Installation:
-    """One release of the chart.
-
-    Attributes:
-        name: Name prefix of the release's objects.
-        deployments: Deployments by component.
-    """
+    """One release of the chart. `name` prefixes its objects, and `deployments` is keyed by component."""
 
     kube: KubeClient
     namespace: str

@@ -23,11 +23,7 @@ from freehold.snowflake.sql.query_tag import QueryTag
 
 
 async def check_privileges(installation: Installation, provider: str | None) -> Findings:
-    """Log in with each ProviderConfig and compare the account privileges of its roles with those the kinds need.
-
-    Args:
-        provider: `<namespace>/<name>` of the only ProviderConfig to check. None checks all.
-    """
+    """Check the account privileges of the roles of each ProviderConfig, or only of `provider` (namespace/name)."""
     kinds = [each for each in installation.enabled_kinds if isinstance(each, Kind)]
     configs = {
         f"{each.namespace}/{each.name}": each for each in await installation.list_resources(PROVIDER_CONFIG.path)
@@ -65,15 +61,7 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
 def evaluate_role(
     provider: str, role: str, held: Collection[str], kinds: Collection[Kind], used: Collection[str]
 ) -> Iterator[Finding]:
-    """Report the account privileges that a role is missing.
-
-    Args:
-        provider: Display name of the ProviderConfig.
-        role: Exact name of the role.
-        held: Account privileges of the role.
-        kinds: Enabled kinds.
-        used: Names of the kinds whose resources use the role.
-    """
+    """Report the account privileges that a role is missing. `used` names the kinds whose resources use the role."""
     prefix = f"{provider}: role {role}"
     missing_by_kind = {
         kind.name: missing
@@ -97,7 +85,6 @@ def evaluate_role(
 async def _kinds_by_role(
     installation: Installation, kinds: Collection[Kind], config: Object, default_role: str
 ) -> Mapping[str, set[str]]:
-    """Return the kinds of a ProviderConfig's resources, grouped by the role they use."""
     by_role: dict[str, set[str]] = {default_role: set()}
     for kind in kinds:
         for each in await installation.list_resources(kind.resource.path):

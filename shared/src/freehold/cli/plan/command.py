@@ -96,7 +96,6 @@ def _create_statements(
 def _resolve_offline(
     resolution: Generator[ResourceRef, SnowflakeSpec, T], manifests: Mapping[tuple[str, str, str], Mapping[str, Any]]
 ) -> T:
-    """Run a name resolution, looking up each referenced resource in the manifests."""
     try:
         reference = next(resolution)
         while True:
@@ -117,10 +116,7 @@ def _referenced_spec(
 
 
 EXIT_CHANGES = 2
-"""Exit code for a plan with changes. 0 means no changes, and 1 means a denial or an unknown result.
-
-This matches `terraform plan -detailed-exitcode` (see "Command: plan" in the Terraform documentation).
-"""
+"""Exit code for a plan with changes, as in `terraform plan -detailed-exitcode`."""
 
 
 _POSTGRES_KINDS = tuple(path.kind for path in postgres.PLANNED_TYPES)
@@ -225,7 +221,6 @@ def plan(
 def _snowflake_planner(
     manifests: Sequence[Mapping[str, Any]], allowed_hosts: str, prune: bool, selector: str | None
 ) -> Callable[[KubeClient], Awaitable[Sequence[PlanEntry]]]:
-    """Return a function that plans the Snowflake manifests against a cluster."""
     try:
         # The Snowflake driver is an optional dependency of the CLI.
         from freehold.cli.plan import session  # noqa: PLC0415

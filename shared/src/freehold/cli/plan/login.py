@@ -26,7 +26,6 @@ _CREDENTIAL_VARIABLES = {
     "SNOWFLAKE_TOKEN": "ProgrammaticAccessToken",
     "SNOWFLAKE_PASSWORD": "UsernamePassword",
 }
-"""Environment variables that hold the user's credential, with their authentication types."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,25 +46,14 @@ class PlanLogin:
 
 @dataclass(frozen=True, slots=True)
 class LoginResolver:
-    """Builds the logins for a plan.
-
-    Attributes:
-        get: Reads resources, including Secrets.
-        policy: Restricts the hosts that may be connected to.
-        environment: Environment variables, which may override the user of the ProviderConfig.
-    """
+    """Builds the logins for a plan. Variables in `environment` may override the user of the ProviderConfig."""
 
     get: ResourceGetter
     policy: LoginPolicy
     environment: Mapping[str, str] = field(repr=False)
 
     async def resolve(self, provider: Provider, use_role: str | None) -> PlanLogin:
-        """Return the login for a resource, given its verified ProviderConfig and its useRole.
-
-        Raises:
-            ConfigurationError: No usable login is configured.
-            ApiError: An API request failed.
-        """
+        """Return the login for a verified ProviderConfig and a useRole. Raise ConfigurationError if none is usable."""
         namespace, name = provider.namespace, provider.name
         config = await self.get(PROVIDER_CONFIG.path, namespace, name)
         status = config.status if config else {}
@@ -89,11 +77,7 @@ class LoginResolver:
         )
 
     async def read_secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:
-        """Return the decoded data of a Secret, or None if it does not exist.
-
-        Raises:
-            ConfigurationError: The user cannot read the Secret.
-        """
+        """Return the decoded data of a Secret, or None if it is missing. Raise ConfigurationError if unreadable."""
         try:
             secret = await self.get(SECRETS, namespace, name)
         except ApiError as error:

@@ -25,11 +25,7 @@ def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> R
 async def check_admission(
     store: ClaimStore, resource: Object, stored: Object | None, notes: list[str]
 ) -> PlanEntry | None:
-    """Run the admission checks and append their warnings to `notes`.
-
-    Returns:
-        The only entry of a resource that would be denied or not reconciled. None if its objects can be planned.
-    """
+    """Return the only entry of a resource that is denied or not reconciled, or None. Add warnings to `notes`."""
     rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored)
     notes += [
         each.message for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls

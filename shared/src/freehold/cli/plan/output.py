@@ -38,13 +38,7 @@ class PlanAction(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class ObjectFieldDiff:
-    """A field of a Kubernetes object that differs from its desired value.
-
-    Attributes:
-        name: Path of the field.
-        actual: Current value. None if unset.
-        desired: Desired value. None if the field will be removed.
-    """
+    """A differing field of a Kubernetes object. `name` is its path, and None means unset."""
 
     name: str
     actual: Any
@@ -68,12 +62,10 @@ class PlanEntry:
     """The plan for one object.
 
     Attributes:
-        resource: The resource that manages the object.
         object: Type and name of the object. Empty if unknown.
         differences: Fields to alter or reset, or differences that are reported but not corrected.
         statements: Statements to send, with secrets redacted.
-        reason: Why the resource is denied or the object is left unchanged.
-        notes: Warnings.
+        reason: Reason that the resource is denied or the object is left unchanged.
         manifest: The Kubernetes object to create, if any.
     """
 
@@ -114,7 +106,6 @@ _ACTION_SYMBOLS = {
     PlanAction.NONE: ("=", "dim"),
     PlanAction.DENY: ("!", "red"),
 }
-"""Symbol and style of each action."""
 
 
 def format_summary(entries: Sequence[PlanEntry]) -> str:
@@ -165,7 +156,6 @@ def _print_collapsed(summary: str, language: str, blocks: Sequence[str]) -> None
 
 
 def _format_manifest(entry: PlanEntry) -> str:
-    """Return the object to create as YAML, or an empty string if there is none."""
     return "" if entry.manifest is None else yaml.safe_dump(entry.manifest, sort_keys=False, width=120)
 
 

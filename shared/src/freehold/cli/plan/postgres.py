@@ -1,7 +1,4 @@
-"""Plan the Kubernetes objects of the PostgreSQL kinds.
-
-Uses the same functions as admission and the controller, on live reads. Nothing is written.
-"""
+"""Plan the Kubernetes objects of the PostgreSQL kinds, using the controller's functions on live reads."""
 
 from __future__ import annotations
 
@@ -42,11 +39,7 @@ PLANNED_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
 
 
 async def plan_postgres(kube: KubeClient, manifests: Sequence[Mapping[str, Any]]) -> Sequence[PlanEntry]:
-    """Plan the manifests of PostgreSQL kinds. A class among them adds all clusters of that class to the plan.
-
-    Raises:
-        ApiError: An API request failed.
-    """
+    """Plan the manifests of PostgreSQL kinds. A class among them adds all clusters of that class to the plan."""
     get = live_getter(kube)
     resources: dict[Key, Object] = {}
     stored: dict[Key, Object] = {}
@@ -69,8 +62,6 @@ async def plan_postgres(kube: KubeClient, manifests: Sequence[Mapping[str, Any]]
 
 
 class _PostgresPlanner:
-    """Plans PostgreSQL resources."""
-
     def __init__(self, kube: KubeClient, resources: Mapping[Key, Object], stored: Mapping[Key, Object]) -> None:
         """Take the resources as they would be after applying (`resources`) and as they are now (`stored`)."""
         self._live = live_getter(kube)
@@ -79,7 +70,6 @@ class _PostgresPlanner:
         self._stored = stored
 
     async def plan_resource(self, resource: Object) -> list[PlanEntry]:
-        """Return the plan entries for one resource."""
         notes: list[str] = []
         if entry := await check_admission(self._store, resource, self._stored.get(resource.key), notes):
             return [entry]
@@ -183,7 +173,6 @@ class _PostgresPlanner:
 def _plan_child(
     resource: Key, desired: DesiredObject, existing: Object | None, check: OwnershipCheck | None
 ) -> PlanEntry:
-    """Return the plan entry for one child object."""
     description = f"{desired.resource_type.kind} {desired.name}"
     if existing is None or check is None:
         return PlanEntry(resource, description, PlanAction.CREATE, manifest=_without_owner_references(desired.body))
@@ -230,7 +219,6 @@ def _without_owner_references(body: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def _patch_diffs(patch: Mapping[str, Any], live: Mapping[str, Any], path: str = "") -> Iterator[ObjectFieldDiff]:
-    """Yield each field that a merge patch changes."""
     for name, value in patch.items():
         field_path = f"{path}.{name}" if path else name
         actual = live.get(name) if isinstance(live, Mapping) else None

@@ -25,13 +25,8 @@ async def plan_snowflake(
 ) -> Sequence[PlanEntry]:
     """Plan the manifests of Snowflake kinds and ProviderConfigs, showing progress on standard error.
 
-    Args:
-        policy: Restricts the hosts that may be connected to.
-        prune: Also plan the deletion of resources that no manifest declares.
-        selector: Label selector for pruning. None selects all resources in the namespaces of the manifests.
-
-    Raises:
-        ApiError: An API request failed.
+    `prune` also plans the deletion of undeclared resources in the manifests' namespaces that match the label
+    `selector`.
     """
     get = live_getter(kube)
     resources: dict[Key, Object] = {}

@@ -1,8 +1,4 @@
-"""Plan the changes to Snowflake objects, in dependency order.
-
-Uses the same decision functions as the controllers, on live reads of the cluster and the account. Nothing is written to
-either.
-"""
+"""Plan the changes to Snowflake objects in dependency order, using the controllers' decisions on live reads."""
 
 from __future__ import annotations
 
@@ -81,14 +77,7 @@ class DependencyCycleError(ValueError):
 
 
 def topological_levels(dependencies: Mapping[Key, Iterable[Key]]) -> Iterator[tuple[Key, ...]]:
-    """Yield resources in levels, each of which depends only on earlier levels.
-
-    Args:
-        dependencies: Dependencies of each resource. Those that are not keys of the mapping are ignored.
-
-    Raises:
-        DependencyCycleError: The dependencies contain a cycle.
-    """
+    """Yield resources in dependency levels, or raise DependencyCycleError. Unlisted dependencies are ignored."""
     sorter = TopologicalSorter(
         {key: [each for each in needed if each in dependencies and each != key] for key, needed in dependencies.items()}
     )
@@ -119,11 +108,8 @@ class SnowflakePlanner:
     """Plans the Snowflake manifests of one command.
 
     Attributes:
-        manifests: The resources as they would be after applying.
-        configs: The ProviderConfigs among the manifests, also as applied.
+        manifests: The resources as they would be after applying. `configs` is the same for ProviderConfigs.
         dependencies: For each resource, the resources that it references or that contain its objects.
-        identities: The objects that each resource manages.
-        entries: Entries planned so far.
         drops: Number of planned drops of objects that hold data, by ProviderConfig.
     """
 
@@ -143,11 +129,7 @@ class SnowflakePlanner:
         return overlay_manifests(live_getter(self.kube), {**self.configs, **self.manifests})
 
     async def plan(self, on_progress: Callable[[], None]) -> Sequence[PlanEntry]:
-        """Return the plan entries in dependency order. Call `on_progress` after each resource.
-
-        Raises:
-            ApiError: An API request failed.
-        """
+        """Return the plan entries in dependency order. Call `on_progress` after each resource."""
         for each in self.manifests.values():
             await self._register(each)
         for key, identities in self.identities.items():
@@ -207,7 +189,6 @@ class SnowflakePlanner:
             return (PlanEntry(resource.key, "", PlanAction.DENY, reason=str(error), notes=tuple(notes)),)
 
     async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
-        """Yield the entries of a resource, appending warnings to `notes`."""
         key, kind = resource.key, KINDS[resource.kind]
         stored = await live_getter(self.kube)(kind.resource.path, key.namespace, key.name)
         if entry := await check_admission(ClaimStore(self.kube, resolve_holder, get=self.get), resource, stored, notes):
@@ -395,14 +376,8 @@ async def _plan_reconcile(
 ) -> PlanEntry:
     """Predict the outcome of reconciling a resource that is not being deleted.
 
-    Args:
-        subject: The reconcile input, with the claim that the resource holds or would acquire.
-        login: The identity that the controllers log in with.
-        parent_planned: The object's container is created by the same plan.
-        force: If the object is recreated, drop it with all its contents.
-
-    Raises:
-        SnowflakeError: The object cannot be observed.
+    `parent_planned` means that the same plan creates the object's container. `force` lets a recreation drop the
+    contents.
     """
     if blocked := check_paused(subject.spec):
         return PlanEntry(resource, str(subject), PlanAction.NONE, reason=blocked.message)
@@ -461,18 +436,7 @@ async def _plan_reconcile(
 async def _plan_deletion(
     resource: Key, observer: Observer, subject: ReconcileInput, login: PlanLogin, *, force: bool
 ) -> PlanEntry | None:
-    """Predict the outcome of deleting a resource or removing one of its bindings.
-
-    Return None if there is no statement to send and nothing blocks the deletion.
-
-    Args:
-        subject: The reconcile input, with annotations applied.
-        login: The identity that the controllers log in with.
-        force: Drop the object with all its contents.
-
-    Raises:
-        SnowflakeError: The object cannot be observed.
-    """
+    """Predict a deletion or the removal of a binding. Return None if nothing is sent and nothing blocks it."""
     decision = decide_deletion(subject, None)
     if isinstance(decision, Observe):
         observed = await observer.observe_ignoring_parent(subject.claim.ownership if subject.claim else None)
@@ -515,7 +479,6 @@ async def _check_droppable(
 
 
 async def _future_owner_warnings(observer: Observer) -> tuple[str, ...]:
-    """Return a warning if a future grant would give the new object to another role."""
     owner = await future_owner(observer)
     if owner in (None, observer.role):
         return ()

@@ -27,11 +27,7 @@ RELOAD_LABEL: Mapping[str, str] = {"cnpg.io/reload": "true"}
 
 @dataclass(frozen=True, slots=True)
 class ChildOwner:
-    """The resource that owns a child object.
-
-    Attributes:
-        claim: Owner reference to the claim that the resource holds on its children, or None if there is none.
-    """
+    """The resource that owns a child object. `claim` is an owner reference to its claim on the children, if any."""
 
     resource_type: ResourceType
     namespace: str
@@ -70,12 +66,7 @@ def build_child(
     annotations: Mapping[str, str] | None = None,
     **fields: Any,
 ) -> dict[str, Any]:
-    """Build the manifest of a child object in the owner's namespace.
-
-    Args:
-        labels: Added to the standard labels.
-        fields: Top-level fields such as `spec` or `data`.
-    """
+    """Build the manifest of a child object in the owner's namespace. `fields` are top-level, such as `spec`."""
     metadata: dict[str, Any] = {
         "name": name,
         "namespace": owner.namespace,

@@ -315,10 +315,7 @@ def namespace_denial(spec: PostgresClusterSpec, cluster: Key, namespace: str) ->
 
 
 def cluster_identity(namespace: str, name: str) -> Identity:
-    """Return the identity that a PostgresCluster claims: the CloudNativePG Cluster with the same name.
-
-    No other resource claims this identity. The Cluster's UID is the proof of ownership.
-    """
+    """Return the identity of the CloudNativePG Cluster that only this PostgresCluster claims. Its UID is the proof."""
     return Identity(KUBERNETES_ACCOUNT_KEY, "POSTGRESCLUSTER", Name((namespace, name)))
 
 
@@ -393,12 +390,9 @@ def extension_denial(spec: PostgresClusterSpec, cluster: Key, extensions: Iterab
 def adoption_denial(
     spec: PostgresClusterSpec, cluster: Key, namespace: str, keys: Iterable[tuple[str, str]]
 ) -> str | None:
-    """Return the reason a PostgresDatabase may not adopt these databases and roles, or None.
+    """Return the reason `namespace` may not adopt these (namespace class, name) keys, or None.
 
-    Args:
-        namespace: Namespace of the PostgresDatabase. The cluster's own namespace needs no permission, because it has
-            the superuser password.
-        keys: (namespace class, name) of each database or role.
+    The cluster's own namespace needs no permission, because it has the superuser password.
     """
     allowed = [each for each in spec.allowed_adoptions or () if each.namespace == namespace]
     denied = [

@@ -136,10 +136,7 @@ _RESERVED_SCHEMAS = frozenset({"public", "information_schema"})
 
 
 def role_name_error(name: str) -> str | None:
-    """Return an error if the role name is reserved, otherwise None.
-
-    A single reserved name makes CloudNativePG reject all roles of the cluster.
-    """
+    """Return an error if the role name is reserved, or None. One such name makes CloudNativePG reject all roles."""
     if name in _RESERVED_ROLES:
         return f"role name {name} is reserved by PostgreSQL or CloudNativePG; choose another name"
     prefix = next((each for each in _RESERVED_PREFIXES if name.startswith(each)), None)
@@ -171,11 +168,7 @@ RoleType = Literal["admin", "rw", "ro"]
 
 @dataclass(frozen=True, slots=True)
 class ClusterNames:
-    """Names of a cluster's child objects, which are all in its namespace.
-
-    Attributes:
-        cluster: Name of both the PostgresCluster and the CloudNativePG Cluster.
-    """
+    """Names of a cluster's child objects, all in its namespace. The CloudNativePG Cluster is named `cluster` too."""
 
     namespace: str
     cluster: str
@@ -227,14 +220,10 @@ class ClusterNames:
 
 @dataclass(frozen=True, slots=True)
 class DatabaseNames:
-    """Names of the child objects of one database.
+    """Names of the child objects of one database of the PostgresDatabase `namespace`/`resource`.
 
     CloudNativePG requires the Database and its role Secrets to be in the Cluster's namespace. For a PostgresDatabase in
     another namespace, their names include a hash of that namespace to avoid collisions.
-
-    Attributes:
-        namespace: Namespace of the PostgresDatabase.
-        resource: Name of the PostgresDatabase.
     """
 
     namespace: str

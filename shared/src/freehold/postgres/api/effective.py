@@ -26,15 +26,7 @@ M = TypeVar("M", bound=Model)
 
 @dataclass(frozen=True, slots=True)
 class EffectiveSpec:
-    """A cluster spec merged with its class.
-
-    Attributes:
-        spec: The cluster's own spec.
-        settings: The merged settings. A value is None or empty if neither sets it.
-        class_version: PostgreSQL version of the class.
-        postgresql_metrics: True if Prometheus scrapes the instances.
-        pooler_metrics: True if Prometheus scrapes the poolers.
-    """
+    """A cluster's own `spec`, and its `settings` merged with its class. A setting is None if neither sets it."""
 
     spec: PostgresClusterSpec
     settings: ClusterSettings
@@ -129,7 +121,6 @@ def merge_with_class(class_: PostgresClusterClassSpec, cluster: PostgresClusterS
 
 
 def _overlay(base: M, override: M | None) -> M:
-    """Return `base` with the fields that are set in `override`."""
     return base.model_copy(update={name: value for name, value in override or () if value is not None})
 
 

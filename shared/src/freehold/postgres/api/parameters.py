@@ -1,10 +1,7 @@
 """Validate PostgreSQL parameters and apply them to a CloudNativePG Cluster.
 
-CloudNativePG writes its defaults to the same map. Our parameters use a separate field manager so that each key has one
-writer.
-
-See "PostgreSQL Configuration" in the CloudNativePG documentation and "Server-Side Apply" in the Kubernetes
-documentation.
+CloudNativePG writes its defaults to the same map ("PostgreSQL Configuration" in its documentation). Our parameters use
+a separate field manager so that each key has one writer ("Server-Side Apply" in the Kubernetes documentation).
 """
 
 from __future__ import annotations
@@ -67,12 +64,7 @@ def _iter_parameter_errors(parameters: Mapping[str, str], field_path: str) -> It
 
 @dataclass(frozen=True, slots=True)
 class ParameterConflict:
-    """A parameter that another field manager has set to a different value.
-
-    Attributes:
-        desired: Value in the PostgresCluster.
-        actual: Value in the CloudNativePG Cluster.
-    """
+    """A parameter that another field manager has set to a different value in the CloudNativePG Cluster."""
 
     name: str
     desired: str
@@ -88,12 +80,7 @@ class ParameterConflict:
 
 @dataclass(frozen=True, slots=True)
 class ParameterPlan:
-    """Planned change to the parameters.
-
-    Attributes:
-        apply: The complete set of parameters to force-apply, or None if no write is needed.
-        conflicts: Parameters that are left to another field manager.
-    """
+    """The complete set of parameters to force-apply (None if no write is needed), and those left to other managers."""
 
     apply: Mapping[str, str] | None
     conflicts: tuple[ParameterConflict, ...]

@@ -27,7 +27,6 @@ _TARGET_FORMATS: Mapping[str, tuple[str, str]] = {
     "xid": ("[0-9]{1,10}", "a transaction ID below 2^32"),
     "name": (r"[^\x00-\x1f\x7f]{1,63}", "a restore point name of at most 63 bytes"),
 }
-"""Pattern and description of the valid values for each target type."""
 
 
 class RecoveryTarget(Model):
@@ -62,11 +61,7 @@ class RecoveryTarget(Model):
 
     @property
     def postgres_value(self) -> str:
-        """The value in PostgreSQL's format. Timestamps use a space separator and a numeric offset.
-
-        Raises:
-            ValueError: The timestamp is invalid.
-        """
+        """The value in PostgreSQL's format, with a space and a numeric offset in a timestamp. May raise ValueError."""
         if self.type != "time" or self.value is None:
             return self.value or ""
         time = datetime.fromisoformat(self.value.upper())

@@ -1,4 +1,4 @@
-"""Validation beyond the CRD schema: settings, pg_hba.conf, PgBouncer, extensions and adoptions."""
+"""Validation beyond the CRD schema: settings, pg_hba.conf and PgBouncer parameters."""
 
 from __future__ import annotations
 
@@ -24,10 +24,7 @@ _HBA_OPTION = re.compile(r"[A-Za-z_]+=.*")
 
 
 def hba_line_error(line: str) -> str | None:
-    """Return the syntax error in a pg_hba.conf line, or None.
-
-    See "The pg_hba.conf File" in the PostgreSQL documentation.
-    """
+    """Return the syntax error in a line, or None. See "The pg_hba.conf File" in the PostgreSQL documentation."""
     if "\n" in line or "\r" in line:
         return "a rule must be a single line; use one item per rule"
     fields = _HBA_FIELD.findall(line.split("#", maxsplit=1)[0] if '"' not in line else line)
@@ -90,11 +87,7 @@ _TRUE_VALUES = frozenset({"on", "true", "yes", "1", "t", "tr", "tru", "y", "ye"}
 
 
 def settings_errors(settings: ClusterSettings, field_path: str) -> tuple[str, ...]:
-    """Return the errors in the settings of a class or cluster.
-
-    Args:
-        field_path: Path of the settings in the manifest, such as `spec.config`.
-    """
+    """Return the errors in the settings of a class or cluster at `field_path`, such as `spec.config`."""
     return tuple(_iter_settings_errors(settings, field_path))
 
 
@@ -149,7 +142,6 @@ def _image_errors(image: str, version: str) -> Iterator[str]:
 
 
 def _size_errors(settings: ClusterSettings) -> Iterator[str]:
-    """Yield errors for memory and WAL sizes that are invalid or exceed their bounds."""
     config, field_path = settings.postgresql_config or {}, "spec.postgresqlConfig"
     sizes: dict[str, int] = {}
     for name in ("shared_buffers", "min_wal_size", "max_wal_size"):
@@ -220,9 +212,6 @@ PGBOUNCER_PARAMETERS = frozenset({
 
 
 def pgbouncer_errors(parameters: Iterable[str], field_path: str) -> tuple[str, ...]:
-    """Return errors for the PgBouncer parameters that CloudNativePG would reject.
-
-    See "PgBouncer configuration options" in the CloudNativePG documentation.
-    """
+    """Return errors for parameters that CloudNativePG rejects (see its "PgBouncer configuration options")."""
     unsupported = sorted(set(parameters) - PGBOUNCER_PARAMETERS)
     return tuple(f"{field_path}: CloudNativePG does not allow the parameter {each}; remove it" for each in unsupported)

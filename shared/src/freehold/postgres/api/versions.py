@@ -37,13 +37,7 @@ class UpgradeBlocker(Enum):
 
 @dataclass(frozen=True, slots=True)
 class MajorVersionChange:
-    """A requested change of the major version.
-
-    Attributes:
-        from_: Major version of the data.
-        to: Major version in the spec.
-        blocker: Reason the change is blocked, or None if it proceeds.
-    """
+    """A change from the major version of the data to that of the spec. It proceeds if `blocker` is None."""
 
     from_: int
     to: int
@@ -63,12 +57,7 @@ class MajorVersionChange:
 
 
 def plan_upgrade(current: int | None, desired: int, *, allowed: bool) -> MajorVersionChange | None:
-    """Return the major version change, or None if the version is unchanged or there is no data yet.
-
-    Args:
-        current: Major version of the data, or None if there is no data.
-        allowed: True if the spec allows major upgrades.
-    """
+    """Return the major version change, or None if the version is unchanged or there is no data (`current`) yet."""
     if current is None or current == desired:
         return None
     if desired < current:

@@ -111,7 +111,6 @@ def _streaming_source(origin: ClusterNames) -> dict[str, Any]:
 
 
 INSTANCE_METRICS_PORT, POOLER_METRICS_PORT = 9187, 9127
-"""Ports of the metrics endpoints."""
 
 SCRAPE_ANNOTATIONS = frozenset({"prometheus.io/scrape", "prometheus.io/path", "prometheus.io/port"})
 """Pod annotations that enable Prometheus scraping."""
@@ -226,12 +225,7 @@ ROLE_FIELDS = Struct(
 def build_cluster(
     effective: EffectiveSpec, owner: ChildOwner, superuser_secret: str, live: Object | None = None
 ) -> dict[str, Any]:
-    """Build the Cluster manifest.
-
-    Args:
-        superuser_secret: Name of the Secret with the superuser password.
-        live: The existing Cluster, if any. Its image is kept while a major version change is blocked.
-    """
+    """Build the Cluster manifest. The image of `live` is kept while a major version change is blocked."""
     names = ClusterNames(owner.namespace, owner.name)
     settings, cnpg = effective.settings, effective.cnpg
     hibernated = {HIBERNATION: "on"} if effective.spec.hibernated else None

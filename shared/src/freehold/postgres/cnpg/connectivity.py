@@ -60,7 +60,6 @@ def _build_pooler(access: AccessMode, effective: EffectiveSpec, owner: ChildOwne
 POSTGRES_PORT = 5432
 
 CONFIG_MAP_FIELDS = Struct({"metadata": METADATA, "data": Map()})
-"""Managed fields of an existing ConfigMap."""
 
 
 def ca_secret_name(live: Object) -> str | None:

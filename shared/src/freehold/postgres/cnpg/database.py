@@ -62,14 +62,7 @@ def build_database(
     *,
     granted: bool = False,
 ) -> dict[str, Any]:
-    """Build the Database manifest.
-
-    Args:
-        cluster: Name of the PostgresCluster.
-        live: The existing Database, if any.
-        granted: True once privileges are granted. Granting needs a connection, so `allowConnections: false` is deferred
-            until then.
-    """
+    """Build the Database manifest. Granting needs a connection, so `allowConnections: false` waits for `granted`."""
     extensions, schemas = set(entry.extensions or ()), set(entry.schemas or ())
     spec = omit_none(
         cluster={"name": cluster},
@@ -169,13 +162,7 @@ def _is_generation_observed(live: Object) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class DatabaseProgress:
-    """CloudNativePG's progress on a Database.
-
-    Attributes:
-        done: True if the database matches the spec.
-        message: Reason it is not done, otherwise empty.
-        failed: True if the last attempt failed.
-    """
+    """CloudNativePG's progress on a Database. `failed` refers to the last attempt."""
 
     done: bool
     message: str = ""

@@ -1,7 +1,4 @@
-"""List the desired CloudNativePG objects of a cluster or database, without applying them.
-
-The reconcilers apply the same objects one at a time.
-"""
+"""List the desired CloudNativePG objects of a cluster or database. The reconcilers apply them one at a time."""
 
 from __future__ import annotations
 
@@ -47,11 +44,7 @@ class DesiredObject:
 def desired_cluster_objects(
     effective: EffectiveSpec, owner: ChildOwner, superuser_secret: str, live: Object | None
 ) -> Iterator[DesiredObject]:
-    """Yield the desired children of a cluster, except Secrets and ConfigMaps.
-
-    Args:
-        live: The existing CloudNativePG Cluster, if any.
-    """
+    """Yield the desired children of a cluster, except Secrets and ConfigMaps. `live` is the existing Cluster."""
     body = cluster.build_cluster(effective, owner, superuser_secret, live)
     yield DesiredObject(CNPG_CLUSTERS, _with_parameters(body, effective), cluster.CLUSTER_FIELDS)
     for each in connectivity.build_poolers(effective, owner):
@@ -86,11 +79,6 @@ def optional_children(names: ClusterNames) -> Iterator[tuple[ResourceType, str]]
 def desired_database(
     entry: DatabaseDefinition, names: DatabaseNames, cluster: str, owner: ChildOwner, live: Object | None
 ) -> DesiredObject:
-    """Return the desired CloudNativePG Database.
-
-    Args:
-        cluster: Name of the PostgresCluster.
-        live: The existing Database, if any.
-    """
+    """Return the desired CloudNativePG Database. `live` is the existing one, if any."""
     body = database.build_database(entry, names, cluster, owner, live, granted=live is not None)
     return DesiredObject(CNPG_DATABASES, body, database.DATABASE_FIELDS)

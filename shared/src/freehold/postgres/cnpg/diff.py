@@ -17,8 +17,7 @@ from freehold.kube.objects import Object
 from freehold.postgres.api import versions
 
 
-class _Unchanged:
-    """Sentinel type for "no difference"."""
+class _Unchanged: ...
 
 
 UNCHANGED: Final = _Unchanged()
@@ -58,11 +57,7 @@ def normalize_quantity(value: Any) -> Any:
 
 @dataclass(frozen=True, slots=True)
 class Leaf:
-    """A value that is replaced as a whole.
-
-    Attributes:
-        default: Value assumed if the field is unset.
-    """
+    """A value that is replaced as a whole. An unset field counts as `default`."""
 
     normalize: Callable[[Any], Any] = as_is
     default: Any = None
@@ -114,11 +109,7 @@ class Map:
 
 @dataclass(frozen=True, slots=True)
 class PartialMap:
-    """A map in which we manage only some keys.
-
-    Attributes:
-        managed: Keys that are compared even if they are not desired. Desired keys are always compared.
-    """
+    """A map in which we manage only the desired keys and those in `managed`."""
 
     managed: frozenset[str] = frozenset()
 
@@ -203,11 +194,7 @@ class Superset:
 
 @dataclass(frozen=True, slots=True)
 class SharedList:
-    """A list of ours to which another controller prepends items.
-
-    Attributes:
-        foreign: Names of the other controller's items.
-    """
+    """A list of ours to which another controller prepends the items named in `foreign`."""
 
     foreign: frozenset[str]
 

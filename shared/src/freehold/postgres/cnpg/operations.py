@@ -27,21 +27,13 @@ _SWITCHOVER_PHASE = "Switchover in progress"
 
 
 def pending_operations(annotations: Mapping[str, str], live: Object) -> dict[str, str | None]:
-    """Return the annotations whose value differs from the last handled one. A removed annotation maps to None.
-
-    Args:
-        annotations: Annotations of the PostgresCluster.
-        live: The CloudNativePG Cluster.
-    """
+    """Return the PostgresCluster annotations that differ from the Cluster's record. Removed ones map to None."""
     requested = {name: annotations.get(name) for name in OPERATION_ANNOTATIONS}
     return {name: value for name, value in requested.items() if value != live.annotations.get(name)}
 
 
 def mark_handled(name: str, value: str | None, live: Object) -> dict[str, Any]:
-    """Return the Cluster patch that records an annotation value as handled. For a restart, it also triggers it.
-
-    A value of None removes the record.
-    """
+    """Return the Cluster patch that records a value as handled, or clears it for None. It also triggers a restart."""
     annotations = {name: value}
     if name == RESTART_ANNOTATION and value is not None:
         annotations[RESTARTED_AT] = value
@@ -60,10 +52,7 @@ def switchover_blocker(live: Object, instance: str) -> str | None:
 
 
 def switchover_patch(live: Object, instance: str, now: datetime) -> dict[str, Any] | None:
-    """Return the status patch that promotes an instance, as `kubectl cnpg promote` does.
-
-    Returns None if the instance is already the current or target primary.
-    """
+    """Return the status patch of `kubectl cnpg promote`, or None if the instance is the current or target primary."""
     if instance in (live.status.get("targetPrimary"), live.status.get("currentPrimary")):
         return None
     return {
@@ -78,12 +67,7 @@ def switchover_patch(live: Object, instance: str, now: datetime) -> dict[str, An
 
 
 def build_backups(effective: EffectiveSpec, owner: ChildOwner, live: Object, value: str) -> tuple[dict[str, Any], ...]:
-    """Build one on-demand Backup for each enabled method. The Backups are not owned by the PostgresCluster.
-
-    Args:
-        live: The CloudNativePG Cluster.
-        value: Annotation value, which makes the Backup names unique.
-    """
+    """Build one on-demand Backup per enabled method, owned by the Cluster. `value` makes the names unique."""
     names = ClusterNames(owner.namespace, owner.name)
     cluster = {"apiVersion": CNPG_CLUSTERS.api_version, "kind": CNPG_CLUSTERS.kind, "name": live.name, "uid": live.uid}
     manifests = []

@@ -35,11 +35,7 @@ class Ownership(Enum):
 
 @dataclass(frozen=True, slots=True)
 class OwnershipCheck:
-    """Result of an ownership check.
-
-    Attributes:
-        message: Cause and remedy if the object must not be modified, otherwise empty.
-    """
+    """Result of an ownership check. `message` has the cause and remedy if the object must not be modified."""
 
     ownership: Ownership
     message: str = ""
@@ -48,12 +44,9 @@ class OwnershipCheck:
 def check_cluster_ownership(
     live: Object, owner: ChildOwner, owned_uid: str | None, *, adopt: bool, restore_pending: bool = False
 ) -> OwnershipCheck:
-    """Check the ownership of an existing CloudNativePG Cluster.
+    """Check the ownership of an existing CloudNativePG Cluster. `owned_uid` is the UID recorded in the claim.
 
-    Args:
-        owned_uid: UID recorded in the claim, or None.
-        adopt: True if the spec allows adopting an unowned Cluster.
-        restore_pending: True if the Cluster must be created from `bootstrapFrom`, which rules out an existing one.
+    A pending restore must create the Cluster from `bootstrapFrom`, which rules out an unowned one.
     """
     if controller := controller_of(live):
         return OwnershipCheck(Ownership.OWNED) if is_owned_by(live, owner) else _owned_by_other(live, controller)
@@ -95,11 +88,7 @@ def _foreign(live: Object, problem: str) -> OwnershipCheck:
 
 
 def is_restore_pending(cluster: Object, live: Object | None) -> bool:
-    """Return True if a PostgresCluster has `bootstrapFrom` and its Cluster has not been created from it yet.
-
-    Args:
-        live: The CloudNativePG Cluster with the same name, if any. It may be the result of the restore.
-    """
+    """Return True if a PostgresCluster has `bootstrapFrom` and its Cluster `live` was not created from it."""
     provisioned_uid = (cluster.status.get("provisionerRef") or {}).get("uid")
     return "bootstrapFrom" in cluster.spec and (live is None or live.uid != provisioned_uid)
 
@@ -158,13 +147,7 @@ def build_child_in_namespace(
     annotations: Mapping[str, str] | None = None,
     **fields: Any,
 ) -> dict[str, Any]:
-    """Build the manifest of a child object in any namespace.
-
-    Outside the owner's namespace, the owner label and annotation replace the owner references.
-
-    Args:
-        fields: Top-level fields such as `spec` or `data`.
-    """
+    """Like `build_child`, in any namespace. Outside the owner's, a label and annotation replace owner references."""
     if namespace == owner.namespace:
         return build_child(resource_type, name, owner, labels=labels, annotations=annotations, **fields)
     body = build_child(

@@ -167,11 +167,7 @@ class ClusterHealth:
 
 
 def cluster_health(live: Object, desired_instances: int, last_write: LastWrite | None, now: datetime) -> ClusterHealth:
-    """Return the health of a CloudNativePG Cluster.
-
-    Args:
-        last_write: Our last write, or None if CloudNativePG has applied all known writes.
-    """
+    """Return the health of a CloudNativePG Cluster. `last_write` is None once all known writes are applied."""
     cnpg_phase = str(live.status.get("phase", ""))
     mapping = PHASE_MAPPINGS.get(cnpg_phase, UNKNOWN_PHASE)
     available = is_available(live)

@@ -39,12 +39,7 @@ class RoleIntent:
 
 @dataclass(frozen=True, slots=True)
 class RoleRequester:
-    """A PostgresDatabase and its role requests.
-
-    Attributes:
-        intents: The requests, or None if they are unknown. A role that is no longer requested is released but not
-            dropped.
-    """
+    """A PostgresDatabase and its role requests (None if unknown). An unrequested role is released, not dropped."""
 
     owner: RoleOwner
     created: datetime
@@ -88,10 +83,8 @@ class RoleState:
 class MergedRoles:
     """Result of merging role requests.
 
-    Attributes:
-        items: The desired role list, sorted by name. Foreign items are preserved.
-        conflicts: Requests for roles that another resource owns.
-        rejected: Error message for each role that no resource gets.
+    `items` is the desired role list, sorted and with foreign items preserved. `rejected` has an error for each role
+    that no resource gets.
     """
 
     items: tuple[Mapping[str, Any], ...]
@@ -256,11 +249,7 @@ class RoleReadiness:
 
 
 def role_readiness(owner: RoleOwner, roles: Collection[str], status: ManagedRolesStatus | None) -> RoleReadiness:
-    """Return the readiness of a PostgresDatabase's roles. Roles of other resources are ignored.
-
-    Args:
-        status: The cluster's role status, or None if it has none yet.
-    """
+    """Return the readiness of a PostgresDatabase's roles from the cluster's status. Other roles are ignored."""
     reported = status or ManagedRolesStatus()
     conflicts = [
         _format_conflict(each)

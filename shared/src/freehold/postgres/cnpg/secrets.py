@@ -27,11 +27,7 @@ PASSWORD_LENGTH, PASSWORD_DIGITS = 32, 8
 
 
 def superuser_secret_name(spec: PostgresClusterSpec, published: str | None, names: ClusterNames) -> str:
-    """Return the name of the superuser Secret: the user-provided one, else the published one, else the default.
-
-    Args:
-        published: Name in the cluster's status, if any.
-    """
+    """Return the name of the superuser Secret: the user-provided one, else that in the status, else the default."""
     if spec.password_config:
         return spec.password_config.superuser_external_secret_ref.name
     return published or names.superuser_secret
@@ -136,10 +132,7 @@ def external_secret_name(entry: DatabaseDefinition, role_type: RoleType) -> str 
 
 
 def cnpg_secret_name(entry: DatabaseDefinition, names: DatabaseNames, role_type: RoleType) -> str:
-    """Return the name of the Secret that CloudNativePG reads in the cluster's namespace.
-
-    For a user-provided Secret in another namespace, this is the name of its copy.
-    """
+    """Return the name of the Secret that CloudNativePG reads. It is a copy if the user's is in another namespace."""
     external_name = external_secret_name(entry, role_type)
     return names.role_secret(role_type) if external_name is None or names.cross_namespace else external_name
 
@@ -153,13 +146,10 @@ def build_role_secret(
     *,
     rotation_token: str | None = None,
 ) -> dict[str, Any]:
-    """Build the role Secret that CloudNativePG reads.
+    """Build the role Secret that CloudNativePG reads. `rotation_token` is the value of `ROTATE_ANNOTATION`.
 
     The password is used only if the Secret is created. If a lost Secret is recreated, CloudNativePG applies the new
-    password.
-
-    Args:
-        rotation_token: Value of the PostgresDatabase's `ROTATE_ANNOTATION`.
+    one.
     """
     return build_child_in_namespace(
         SECRETS,

@@ -76,11 +76,9 @@ SELECT 'EXTENSION', '', '', extname, NULL, false, 1 FROM pg_catalog.pg_extension
 
 
 def build_privileges_query(schemas: Iterable[str]) -> Sql:
-    """Build the query that returns `PrivilegeRow` columns.
+    """Build the query that returns `PrivilegeRow` columns for public and `schemas`.
 
-    Args:
-        schemas: Schemas to include in addition to public. Others are excluded, because an owner could create enough of
-            them to exhaust the controller's memory.
+    Other schemas are excluded, because an owner could create enough of them to exhaust the controller's memory.
     """
     # In an E'' string a backslash is always an escape, whatever settings the database owner has preset.
     names = (sql("E{name}", name=literal(each)) for each in ("", "public", *schemas))
@@ -110,12 +108,7 @@ class PrivilegeRow:
 
 @dataclass(frozen=True, slots=True)
 class PrivilegeTarget:
-    """The objects that a grant applies to.
-
-    Attributes:
-        schema: The schema itself or the one containing the objects. Empty for the database.
-        creator: The creating role for default privileges, otherwise empty.
-    """
+    """The objects of a grant. `schema` is empty for the database. Only default privileges have a `creator`."""
 
     scope: PrivilegeScope
     schema: str = ""
@@ -222,13 +215,9 @@ def has_proof_in_cluster(claim: ClaimSpec, cluster_uid: str) -> bool:
 def classify_ownership(
     claim: ClaimSpec | None, observed: CatalogObject | None, cluster_uid: str, *, requested: bool
 ) -> OwnershipState:
-    """Return the ownership state of a database or role.
+    """Return the ownership state of a database or role. Proof from another provisioner's cluster is ignored.
 
-    Args:
-        claim: The resource's claim, or None if it holds none.
-        observed: The catalog entry with that name, if any.
-        cluster_uid: UID of the provisioner's cluster. Proof from another cluster is ignored.
-        requested: True if the object appears to have been created by the provisioner at our request.
+    `requested` means that the provisioner appears to have created the object at our request.
     """
     proof = claim.ownership.uid if claim and claim.ownership else None
     was_owned = claim is not None and has_proof_in_cluster(claim, cluster_uid)

@@ -24,14 +24,7 @@ _NO_PRIVILEGES: frozenset[str] = frozenset()
 
 @dataclass(frozen=True, slots=True)
 class DatabaseAccess:
-    """The declared roles and schemas of a database.
-
-    Attributes:
-        admin: The owner role.
-        rw: The read-write role.
-        ro: The read-only role, or None.
-        schemas: Schemas that the roles may use in addition to public.
-    """
+    """The declared owner, read-write and read-only roles of a database, and its schemas in addition to public."""
 
     database: str
     admin: str
@@ -100,11 +93,7 @@ _FUTURE_OBJECT_TYPES = {PrivilegeScope.FUTURE_TABLES: "TABLES", PrivilegeScope.F
 
 @dataclass(frozen=True, slots=True)
 class _PrivilegeRule:
-    """The privileges that a role must and may have on a target.
-
-    Attributes:
-        allowed: Upper bound on the privileges, or None for no limit.
-    """
+    """The privileges that a role must and may have on a target. An `allowed` of None means no limit."""
 
     target: PrivilegeTarget
     role: str

@@ -76,12 +76,10 @@ def infer_sqlstate(message: str) -> str | None:
 
 
 def classify_sqlstate(sqlstate: str | None, *, password_pending: bool) -> SqlFailure:
-    """Return the remedy and message for an error.
+    """Return the remedy and message for an error code, which is None if there was no response.
 
-    Args:
-        sqlstate: The error code, or None if there was no response, as after a timeout.
-        password_pending: True if a new password may not have reached the server or the cluster has not settled. A
-            failed login is then retried.
+    A failed login is retried if `password_pending`, because a new password may not have reached the server yet or the
+    cluster has not settled.
     """
     if not sqlstate:
         return SqlFailure(SqlRemedy.RETRY, _NO_RESPONSE_MESSAGE)

@@ -34,15 +34,10 @@ def roles_owned_by(owner: RoleOwner, roles: Collection[str], status: ManagedRole
 
 
 def unlisted_retention(last: Retention | None, uid: str, generation: int) -> Retention:
-    """Return the retention record for a database that the spec no longer lists.
+    """Return the retention record for a database that the spec no longer lists, given the claim's `last` record.
 
-    The policy is Retain if a generation was missed, because it may have set Retain. It is also Retain if this resource
-    was never observed to list the database.
-
-    Args:
-        last: The record in the claim, if any.
-        uid: UID of the resource.
-        generation: Current generation of the spec.
+    The policy is Retain if a generation was missed, because it may have set Retain. It is also Retain if the resource
+    with this UID was never observed to list the database.
     """
     if last is None or last.uid != uid or last.generation not in (None, generation - 1):
         return Retention(uid=uid, deletion_policy="Retain")
@@ -50,13 +45,7 @@ def unlisted_retention(last: Retention | None, uid: str, generation: int) -> Ret
 
 
 def drop_database_statements(database: str, *, template: bool) -> Iterator[Sql]:
-    """Yield the statements that drop a database and terminate its sessions.
-
-    Run each one separately, from another database.
-
-    Args:
-        template: True if the database is a template. PostgreSQL does not drop templates.
-    """
+    """Yield the statements that drop a database and end its sessions. Run each separately, from another database."""
     name = identifier(database)
     if template:
         yield sql.sql("ALTER DATABASE {name} WITH IS_TEMPLATE false", name=name)
@@ -107,12 +96,7 @@ class LoginRole:
 
 
 def is_sweep_due(marker: CredentialSweep | None, uid: str) -> bool:
-    """Return True if a cluster needs a credential sweep.
-
-    Args:
-        marker: Sweep status, or None if the cluster was not restored.
-        uid: UID of the CloudNativePG Cluster. A recreated Cluster restores the roles again.
-    """
+    """Return True if a restored Cluster, which has a marker, needs a sweep. A new UID means another restore."""
     return marker is not None and not (marker.completed and marker.cluster_uid == uid)
 
 

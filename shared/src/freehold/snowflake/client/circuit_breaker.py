@@ -51,13 +51,7 @@ class CircuitBreaker:
     """The circuit breaker of one login, shared by all its roles."""
 
     def __init__(self, on_change: Callable[[], None], clock: Callable[[], float], random: Callable[[], float]) -> None:
-        """Create a closed breaker.
-
-        Args:
-            on_change: Called when the breaker leaves or returns to the closed state.
-            clock: Returns monotonic seconds.
-            random: Returns a number in [0, 1).
-        """
+        """Start closed. `on_change` is called when the breaker leaves or returns to the closed state."""
         self._on_change = on_change
         self._clock = clock
         self._random = random
@@ -87,23 +81,16 @@ class CircuitBreaker:
         )
 
     def check(self) -> None:
-        """Check that a statement would be allowed now.
-
-        Raises:
-            CircuitOpen: The breaker is open, or a probe is in flight.
-        """
+        """Raise CircuitOpen if the breaker is open or a probe is in flight."""
         wait = self._open_until - self._clock()
         if self.open_reason and (wait > 0 or self._probing):
             raise CircuitOpen(self.open_reason, retry_in=wait if wait > 0 else INITIAL_OPEN_SECONDS)
 
     @contextmanager
     def attempt(self) -> Iterator[None]:
-        """Allow one statement and record its outcome.
+        """Allow one statement and record its outcome, or raise CircuitOpen.
 
         Cancellation, rejected credentials and logins that were never attempted count as neither success nor failure.
-
-        Raises:
-            CircuitOpen: The statement must not be sent.
         """
         self.check()
         generation, self._probing = self._generation, self.state is BreakerState.HALF_OPEN
@@ -153,12 +140,7 @@ class CircuitBreaker:
 
 @dataclass(slots=True)
 class _BreakerEntry:
-    """The current breaker of a ProviderConfig.
-
-    Attributes:
-        login: The settings that the breaker applies to, without a role.
-        as_of: Latest `as_of` seen for these settings.
-    """
+    """The current breaker of a ProviderConfig, its settings without a role, and their latest `as_of`."""
 
     login: ConnectionSettings
     as_of: float

@@ -279,10 +279,7 @@ class SnowflakeClient:
     ) -> bool:
         """Return True if a role has any of the given privileges on the account, directly or by inheritance.
 
-        The result is never cached, because a privilege that was just revoked must not count.
-
-        Args:
-            role: Exact name of the role. Defaults to the session's role.
+        `role` defaults to the session's role. The result is never cached, so a revoked privilege does not count.
         """
         async with aclosing(self.account_privileges(settings, tag, role)) as held:
             async for each in held:

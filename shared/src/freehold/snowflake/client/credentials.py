@@ -1,8 +1,8 @@
 """Parse credentials from Secrets.
 
-Credentials are parsed up front, so mistakes are reported before anything is sent. No part of a secret appears in a
-message or `repr`. Messages use the `source` of a credential instead, such as `Secret team-a/snowflake, key
-private_key.pem`.
+Credentials are parsed up front, so an unusable one raises ConfigurationError before anything is sent. No part of a
+secret appears in a message or `repr`. Messages use the `source` of a credential instead, such as `Secret
+team-a/snowflake, key private_key.pem`.
 """
 
 from __future__ import annotations
@@ -78,13 +78,7 @@ class OAuthToken:
 
 @dataclass(frozen=True, slots=True)
 class ClientCredentials:
-    """OAuth client credentials, used to fetch an access token for each login.
-
-    Attributes:
-        source: Location of the client secret.
-        token_url: HTTPS URL of the token endpoint.
-        scope: Scope to request. None requests the session's role.
-    """
+    """OAuth client credentials, used to fetch a token for each login. A `scope` of None requests the session's role."""
 
     source: str
     client_id: str
@@ -108,11 +102,7 @@ Credential = KeyPair | Password | ProgrammaticAccessToken | OAuthToken | ClientC
 
 
 def decode_secret(value: bytes, source: str) -> str:
-    """Decode a secret value, removing the trailing newline that `echo` and editors add.
-
-    Raises:
-        ConfigurationError: The value is not valid UTF-8.
-    """
+    """Decode a UTF-8 secret value, removing the trailing newline that `echo` and editors add."""
     try:
         return _strip_newline(value).decode()
     except UnicodeDecodeError:
@@ -121,11 +111,7 @@ def decode_secret(value: bytes, source: str) -> str:
 
 
 def parse_token(value: bytes, source: str) -> str:
-    """Decode a token, removing surrounding whitespace.
-
-    Raises:
-        ConfigurationError: The value is not a valid token.
-    """
+    """Decode and validate a token, removing surrounding whitespace."""
     decoded = decode_secret(value.strip(), source)
     if not decoded.isascii() or not decoded.isprintable() or " " in decoded:
         raise ConfigurationError(f"{source}: the value is not a valid token; store only the token, on one line")
@@ -133,16 +119,9 @@ def parse_token(value: bytes, source: str) -> str:
 
 
 def parse_key_pair(stored: bytes, passphrase: bytes | None, source: str) -> KeyPair:
-    """Parse a private key.
+    """Parse an EC key or an RSA key of at least 2048 bits. A trailing newline in the passphrase is ignored.
 
-    Args:
-        stored: An EC key or an RSA key of at least 2048 bits. The format is PKCS #8 (optionally encrypted), PKCS #1 or
-            SEC 1, encoded as PEM, DER or base64 of either.
-        passphrase: Passphrase of an encrypted key. A trailing newline is ignored.
-        source: Location of the key, for messages.
-
-    Raises:
-        ConfigurationError: The key is unusable.
+    The format is PKCS #8 (optionally encrypted), PKCS #1 or SEC 1, encoded as PEM, DER or base64 of either.
     """
     key = _load_private_key(_normalize_key(stored, source), _strip_newline(passphrase) if passphrase else None, source)
     if not isinstance(key, rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey):
@@ -215,11 +194,7 @@ class SecretValues:
         return f"Secret {self.namespace}/{reference.name}, key {reference.key}"
 
     def value(self, reference: SecretKeyReference) -> bytes:
-        """Return the raw value of a key.
-
-        Raises:
-            SecretNotFound: The Secret or the key is missing, or the value is empty.
-        """
+        """Return the raw value of a key. Raises SecretNotFound if it is missing or empty."""
         name, key = f"{self.namespace}/{reference.name}", reference.key
         if self.data is None:
             raise SecretNotFound(f"Secret {name} not found; create it with the key {key}")
@@ -232,21 +207,12 @@ class SecretValues:
         return self.data[key]
 
     def text(self, reference: SecretKeyReference) -> str:
-        """Return the value of a key as a string, without a trailing newline.
-
-        Raises:
-            SecretNotFound: The Secret or the key is missing, or the value is empty.
-            ConfigurationError: The value is not valid UTF-8.
-        """
+        """Like `value`, but decoded as UTF-8 and without a trailing newline."""
         return decode_secret(self.value(reference), self.source(reference))
 
 
 def build_credential(spec: ProviderConfigSpec, values: SecretValues, policy: LoginPolicy) -> Credential:
-    """Build the credential of a ProviderConfig.
-
-    Raises:
-        ConfigurationError: The credential is unusable. The message names the field, or the Secret and key.
-    """
+    """Build the credential of a ProviderConfig."""
     if spec.authentication_type == "WorkloadIdentity":
         return _build_workload_identity(spec, policy)
     if spec.authentication_type == "OAuthClientCredentials":

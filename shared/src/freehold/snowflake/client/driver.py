@@ -100,7 +100,6 @@ def _direct_hosts(settings: ConnectionSettings) -> Iterator[str]:
 
 
 def _proxy_from_environment(host: str) -> Proxy | None:
-    """Return the proxy that the process environment configures for a host, or None."""
     proxies = getproxies()
     url = proxies.get("https") or proxies.get("all")
     if not url or proxy_bypass(host):
@@ -214,11 +213,7 @@ class StatementResult:
 
 
 class Connection:
-    """A logged-in connection. Multiple tasks may send statements concurrently.
-
-    Attributes:
-        lost: True once the session has ended. Nothing more can be sent.
-    """
+    """A logged-in connection that tasks may use concurrently. `lost` is True once the session has ended."""
 
     def __init__(self, connection: aio.Connection, client_timeout: float, secrets: frozenset[str]) -> None:
         self._connection = connection
@@ -228,17 +223,10 @@ class Connection:
 
     @classmethod
     async def open(cls, settings: ConnectionSettings, query_tag: str, statement_timeout: timedelta) -> Self:
-        """Log in with a single attempt. Driver retries are disabled.
+        """Log in with a single attempt, or raise LoginFailed. `statement_timeout` is in whole seconds.
 
         The warehouse and role are set later with USE, which takes exact names. Only role-scoped credentials set the
         role at login.
-
-        Args:
-            query_tag: Default tag for statements.
-            statement_timeout: Time limit of a statement, in whole seconds.
-
-        Raises:
-            LoginFailed: The login failed. The subclass indicates the cause.
         """
         statement_seconds = int(statement_timeout.total_seconds())
         managed_parameters: dict[str, object] = {
@@ -278,13 +266,9 @@ class Connection:
     async def execute(
         self, statement: Sql, query_tag: str | None = None, timeout: timedelta | None = None
     ) -> StatementResult:
-        """Send one statement and fetch all rows.
+        """Send one statement and fetch all rows. `query_tag` and `timeout` (whole seconds) override the connection's.
 
         Cancellation aborts the statement. As with `OutcomeUnknown`, it may have run anyway.
-
-        Args:
-            query_tag: Overrides the connection's tag.
-            timeout: Overrides the connection's statement timeout, in whole seconds.
 
         Raises:
             OutcomeUnknown: There was no response, or it does not show whether the statement ran.
@@ -367,10 +351,7 @@ def _is_login_rejection(error: errors.Error) -> bool:
 
 
 def _statement_error(error: errors.Error, statement: Sql, secrets: frozenset[str]) -> SnowflakeError:
-    """Translate a driver error for a statement.
-
-    Only ProgrammingError and IntegrityError carry server error numbers. Other types use the driver's own codes.
-    """
+    """Translate a driver error. Only ProgrammingError and IntegrityError carry server error numbers."""
     cause = statement.redact(redaction.redact_secrets(_unwrap_message(error), secrets))
     if _is_session_error(error):
         return SnowflakeError(cause, number=error.errno, sqlstate=error.sqlstate, error_class=ErrorClass.SESSION)
@@ -381,7 +362,6 @@ def _statement_error(error: errors.Error, statement: Sql, secrets: frozenset[str
 
 
 def _login_error(error: errors.Error, settings: ConnectionSettings, secrets: frozenset[str]) -> LoginFailed:
-    """Translate a driver error for a login, with a hint about what to check."""
     cause = redaction.redact_secrets(_unwrap_message(error), secrets)
     if _is_login_rejection(error):
         return _login_rejection_error(error, cause, settings)

@@ -16,12 +16,7 @@ from typing import Self
 
 
 class ErrorClass(Enum):
-    """Category of a Snowflake error, which determines how the caller handles it.
-
-    Attributes:
-        value: Display name.
-        action: Description of how Freehold handles the error.
-    """
+    """Category of a Snowflake error. `value` is its display name, and `action` describes how it is handled."""
 
     action: str
 
@@ -51,7 +46,6 @@ class KnownError:
 
     Attributes:
         numbers: Error numbers without leading zeros. Empty if no number is publicly known.
-        description: Short description of the problem.
         remedy: Suggested fix in full sentences. Empty if Snowflake's message is sufficient.
         pattern: Regular expression that identifies the error by part of its message instead of a number.
         unconfirmed: True if the error is known only from third parties, not from Snowflake or an observed response.

@@ -34,7 +34,6 @@ _MISSING_PRIVILEGE = re.compile(
     r"(?P<privilege>[A-Z][A-Z ]*[A-Z])(?: or any other privilege)? granted on "
     r"(?P<kind>[A-Z][A-Z ]*[A-Z])(?: (?P<name>.+?))?\.?(?:\n|$)"
 )
-"""Matches the hint about a missing privilege that the server appends to some errors."""
 
 
 def suggest_remedy(number: int | None, message: str = "") -> str:
@@ -50,10 +49,8 @@ def suggest_remedy(number: int | None, message: str = "") -> str:
 
 
 _FAILURE_ID = re.compile(r"\s*\[([0-9a-f-]{36})\]")
-"""Matches the ID of a failed login in a server message."""
 
 _INCIDENT_ID = re.compile(r"[\s;,]*\bincident \d+")
-"""Matches the incident ID of an internal error in a server message."""
 
 
 class SnowflakeError(Exception):
@@ -172,11 +169,7 @@ class AccountChanged(LoginFailed):
 
 
 class CircuitOpen(LoginFailed):
-    """The circuit breaker is open after consecutive connection or service failures.
-
-    Attributes:
-        retry_in: Suggested delay before a retry, in seconds. The breaker may close earlier.
-    """
+    """The circuit breaker is open. `retry_in` is the suggested delay in seconds, but it may close earlier."""
 
     reason = "CircuitOpen"
 

@@ -65,14 +65,7 @@ class Executor:
         clock: Callable[[], float] = time.monotonic,
         backoff: Backoff = READ_BACKOFF,
     ) -> None:
-        """Initialize the executor.
-
-        Args:
-            installation: Installation ID, included in every query tag.
-            fence: Raises if this process must not send statements.
-            clock: Returns monotonic seconds.
-            backoff: Delays between the attempts of a read.
-        """
+        """`fence` raises if this process must not send statements. `backoff` delays the retries of a read."""
         self._pool = pool
         self._installation = installation
         self._breakers = breakers
@@ -90,17 +83,10 @@ class Executor:
         timeout: timedelta | None = None,
         precondition: Callable[[], None] = lambda: None,
     ) -> StatementResult:
-        """Send a statement exactly once. Only the caller knows whether a retry is safe.
-
-        Args:
-            tag: The resource behind the statement. None uses the session's tag.
-            timeout: Overrides the session's statement timeout.
-            precondition: Raises to prevent sending.
+        """Send a statement exactly once. See `SnowflakeClient.execute`. A `tag` of None uses the session's tag.
 
         Raises:
-            LoginFailed: The statement was not sent. With CircuitOpen, no login was attempted either.
-            OutcomeUnknown: The statement may have run.
-            SnowflakeError: The server rejected the statement.
+            CircuitOpen: Neither a login nor the statement was attempted.
         """
         breaker = self._breakers.get(settings)
         breaker.check()
@@ -119,12 +105,7 @@ class Executor:
                     return await session.connection.execute(statement, tag_text, timeout)
 
     async def read(self, settings: ConnectionSettings, query: Sql, tag: QueryTag | None) -> tuple[Row, ...]:
-        """Return the rows of a read-only statement, retrying short-lived failures.
-
-        Raises:
-            CircuitOpen: The breaker is open, possibly because of this failure.
-            SnowflakeError: See `send`.
-        """
+        """Like `send`, but return the rows of a read-only statement and retry short-lived failures."""
         started, failures = self._clock(), 0
         while True:
             try:

@@ -37,13 +37,7 @@ _MAX_REJECTIONS = 50
 
 @dataclass(frozen=True, slots=True)
 class LoginRejection:
-    """A rejected login, serialized to share it with other processes.
-
-    Attributes:
-        revision: Revision of the connection settings that were rejected.
-        at: Time of the rejection.
-        number: Snowflake error number.
-    """
+    """A rejected login, serialized for other processes. `revision` is that of the rejected settings."""
 
     revision: str
     at: datetime
@@ -95,11 +89,7 @@ class LoginGuard:
                 raise
 
     async def check(self, settings: ConnectionSettings) -> None:
-        """Check that no process has recently had these settings rejected.
-
-        Raises:
-            CredentialsRefused: The settings were rejected and must not be retried yet.
-        """
+        """Raise CredentialsRefused if these settings were recently rejected in any process."""
         name = _lock_name(settings)
         self._raise_if_rejected(name, settings, await self._locks.read_annotation(name))
 

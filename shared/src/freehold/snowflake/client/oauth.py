@@ -74,7 +74,6 @@ def _describe_http_error(error: Exception, settings: ConnectionSettings) -> str:
 
 
 def _proxy_arguments(proxy: Proxy | None, url: str) -> Mapping[str, Any]:
-    """Return the proxy arguments for aiohttp."""
     if proxy is None or proxy.bypasses(urlsplit(url).hostname or ""):
         return {}
     address = f"{proxy.scheme}://{proxy.host}:{proxy.port}"
@@ -85,7 +84,6 @@ def _proxy_arguments(proxy: Proxy | None, url: str) -> Mapping[str, Any]:
 
 
 def _parse_token_response(status: int, body: bytes, credential: ClientCredentials) -> str:
-    """Return the access token from a response, or raise LoginFailed."""
     endpoint = f"the token endpoint {credential.token_url}"
     if status >= 500 or status == _HTTP_TOO_MANY_REQUESTS:
         raise LoginFailed(f"{endpoint} returned HTTP status {status}", error_class=ErrorClass.TRANSIENT)

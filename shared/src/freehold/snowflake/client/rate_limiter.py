@@ -50,12 +50,7 @@ short burst takes little from other replicas.
 
 @dataclass(frozen=True, slots=True)
 class RateLimits:
-    """The rate limits of an account.
-
-    Attributes:
-        per_controller: Limit for this process.
-        per_account: Limit for the whole installation.
-    """
+    """The rate limits of an account, for this process and for the whole installation."""
 
     per_controller: RateLimit = DEFAULT_CONTROLLER_RATE_LIMIT
     per_account: RateLimit = DEFAULT_ACCOUNT_RATE_LIMIT
@@ -113,12 +108,7 @@ class TokenBucket:
 
 
 class _Waiter:
-    """A task that waits for a token.
-
-    Attributes:
-        priority: Priority of the task. It can rise if other tasks start waiting for this one.
-        wakeup: Set when the task should check again whether it can proceed.
-    """
+    """A task that waits for a token. Its priority can rise if other tasks start waiting for it."""
 
     def __init__(self) -> None:
         self.priority = context.current_priority()
@@ -126,11 +116,7 @@ class _Waiter:
 
 
 class _AccountLimiter:
-    """The token buckets and waiters of one account.
-
-    Attributes:
-        last_demand: The latest result of `demand`, or a higher value to report immediately.
-    """
+    """The token buckets and waiters of one account. A shortage raises `last_demand` before the next measurement."""
 
     def __init__(
         self,
@@ -161,7 +147,6 @@ class _AccountLimiter:
         self.resize(limits, share, equal_share)
 
     def resize(self, limits: RateLimits, share: int, equal_share: int) -> None:
-        """Apply new limits, a new share of the account limit, or a new equal share."""
         per_process, account, now = limits.per_controller, limits.per_account, self._clock()
         self._limits, self._share = limits, share
         self._process_bucket.resize(per_process.rate, per_process.burst, now)
@@ -172,7 +157,6 @@ class _AccountLimiter:
         self._wake_next()
 
     async def take(self) -> None:
-        """Wait until this task is next, then take a token from both buckets."""
         waiter = _Waiter()
         self._waiting[waiter] = None
         try:
@@ -213,7 +197,6 @@ class _AccountLimiter:
         return min(FULL_SHARE, round(rate / self._limits.per_account.rate * FULL_SHARE))
 
     def _next_waiter(self) -> _Waiter | None:
-        """Return the waiter to serve next, or None."""
         oldest = next(iter(self._waiting), None)
         if self._served % _SERVE_OLDEST_EVERY == 0:
             return oldest
@@ -252,8 +235,9 @@ class _AccountLimiter:
 class RateLimiter:
     """Rate limits statements per account.
 
-    Attributes:
-        share: Returns this process's share of the limit, given an account key.
+    Args:
+        share: Returns this process's share, given an account key. Call `resize` whenever its results change.
+        on_shortage: Called when a share is far too small. `demands` then reports the higher demand.
     """
 
     def __init__(
@@ -263,13 +247,6 @@ class RateLimiter:
         on_shortage: Callable[[], None] = lambda: None,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        """Initialize the limiter.
-
-        Args:
-            share: See the attribute. Call `resize` whenever its results change.
-            on_shortage: Called when a share is far too small. `demands` then reports the higher demand.
-            clock: Returns monotonic seconds.
-        """
         self.share = share
         self._on_shortage = on_shortage
         self._clock = clock

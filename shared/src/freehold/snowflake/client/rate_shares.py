@@ -75,9 +75,7 @@ def fair_share(demand: int, peer_demands: Sequence[int]) -> int:
 def build_report(previous: DemandReport, demands: Mapping[str, int], peers: Collection[DemandReport]) -> DemandReport:
     """Return the next report of a replica, or `previous` itself if nothing changed.
 
-    Args:
-        demands: The replica's demand by account key. A missing account has no demand.
-        peers: The latest reports of all other replicas.
+    `demands` is keyed by account, and a missing account has no demand. `peers` are all other replicas' reports.
     """
     equal = FULL_SHARE // (len(peers) + 2)
     listed = {account for account, demand in demands.items() if demand > equal}
@@ -91,14 +89,7 @@ def build_report(previous: DemandReport, demands: Mapping[str, int], peers: Coll
 def is_peer_waiting(
     published: DemandReport, pending: DemandReport, peer_previous: DemandReport | None, peer_current: DemandReport
 ) -> bool:
-    """Return True if a peer that just joined or ran short is waiting for our next report.
-
-    Args:
-        published: Our published report.
-        pending: Our next report.
-        peer_previous: The peer's previous report. None if the peer is new.
-        peer_current: The peer's current report.
-    """
+    """Return True if a peer that ran short or just joined (no previous report) is waiting for our `pending` report."""
     if peer_previous is None:
         return pending != published
     surging = (
@@ -116,11 +107,7 @@ def _account_share(account: str, demand: int, peers: Collection[DemandReport]) -
 
 
 class RateShares:
-    """Tracks the report of one replica and the shares it may use.
-
-    Attributes:
-        report: The report to publish. `update_peers` replaces it.
-    """
+    """Tracks the shares that one replica may use, and the `report` that it must publish."""
 
     def __init__(self) -> None:
         self.report = DemandReport()
@@ -137,10 +124,7 @@ class RateShares:
     ) -> None:
         """Update the shares from a consistent snapshot of all reports.
 
-        Args:
-            visible_revision: Revision of our own report in the snapshot. None if it is missing.
-            demands: Our demand by account key.
-            peers: Reports of the other replicas.
+        `visible_revision` is the revision of our own report in the snapshot, or None if it is missing.
         """
         if visible_revision == self.report.revision:
             self._ceilings = (self.report,)

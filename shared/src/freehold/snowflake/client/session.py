@@ -26,7 +26,6 @@ SESSION_INFO_QUERY = sql.keywords(
     'CURRENT_ACCOUNT_NAME() AS ACCOUNT_NAME, CURRENT_USER() AS "USER", CURRENT_ROLE() AS "ROLE", '
     "CURRENT_SECONDARY_ROLES() AS SECONDARY_ROLES, CURRENT_VERSION() AS VERSION"
 )
-"""Query for the account, user and roles of the session."""
 
 _ROLE_DENIED_NUMBERS = frozenset({2003, 2043, 3013})
 """USE ROLE errors: the role is not granted to the user (3013), or is missing or invisible."""
@@ -34,13 +33,7 @@ _ROLE_DENIED_NUMBERS = frozenset({2003, 2043, 3013})
 
 @dataclass(frozen=True, slots=True)
 class SessionInfo:
-    """The account, user and roles of a session, as reported by the server.
-
-    Attributes:
-        locator: CURRENT_ACCOUNT().
-        secondary_roles: CURRENT_SECONDARY_ROLES(), a JSON string.
-        version: Snowflake version.
-    """
+    """The account, user and roles of a session, from `SESSION_INFO_QUERY`. `secondary_roles` is a JSON string."""
 
     region: str
     locator: str
@@ -181,14 +174,9 @@ SessionOpener = Callable[[ConnectionSettings], Awaitable[Session]]
 
 @dataclass(slots=True, eq=False)
 class _PoolEntry:
-    """A pooled session and its reference count.
+    """A pooled session and the number of tasks that use or wait for it.
 
-    Attributes:
-        opening: The login task, which may still be running.
-        as_of: Latest `as_of` of the settings that requested the session.
-        users: Number of tasks that use or wait for the session.
-        idle_since: Monotonic time at which the session was last released.
-        closing: True once the logout has started.
+    `opening` is the login task. `as_of` is the latest `as_of` of the settings that requested the session.
     """
 
     opening: asyncio.Task[Session]
@@ -214,11 +202,8 @@ class SessionPool:
     """Keeps one shared session per `ConnectionSettings`, and closes sessions that are idle or outdated.
 
     One connection handles as many concurrent statements as several would, so one per login and role is enough.
-
-    Args:
-        capacity: Maximum number of open sessions. It is exceeded only if more are in use at once.
-        idle_seconds: An unused session is closed after one to two times this interval.
-        clock: Returns monotonic seconds.
+    `capacity` is exceeded only if more sessions are in use at once. An unused session is closed after one to two times
+    `idle_seconds`.
     """
 
     def __init__(
@@ -239,11 +224,7 @@ class SessionPool:
 
     @asynccontextmanager
     async def session(self, settings: ConnectionSettings) -> AsyncIterator[Session]:
-        """Borrow the shared session for these settings, logging in if necessary.
-
-        Raises:
-            LoginFailed: The login failed. All tasks that wait for it get the same error.
-        """
+        """Borrow the shared session, logging in if necessary. If that fails, all waiters get the same LoginFailed."""
         entry = self._entries.get(settings) or self._add(settings)
         entry.as_of = max(entry.as_of, settings.as_of)
         entry.users += 1
@@ -313,7 +294,6 @@ class SessionPool:
         return session
 
     def _evict_for_capacity(self) -> None:
-        """Evict the least recently used idle sessions until there is room for another one."""
         unused = [(settings, entry) for settings, entry in self._entries.items() if not entry.users]
         for settings, entry in sorted(unused, key=lambda each: each[1].idle_since):
             if len(self._entries) >= self._capacity:

@@ -24,13 +24,7 @@ _POLICY_ERRORS: Mapping[str, type[ConfigurationError]] = {
 
 @dataclass(frozen=True, slots=True)
 class Proxy:
-    """An HTTP proxy for connections to Snowflake.
-
-    Attributes:
-        scheme: http or https.
-        user: None if the proxy requires no authentication.
-        bypass: Comma-separated hosts and domains that are reached directly.
-    """
+    """An HTTP proxy. `bypass` is a comma-separated list of hosts and domains that are reached directly."""
 
     scheme: str
     host: str
@@ -74,13 +68,11 @@ class ConnectionSettings:
         ca_bundle: Root certificates in PEM, trusted instead of the public CAs.
         account_key: Key of the previously verified account. A login to any other account fails.
         domains: The only domains that the host may redirect to, such as `.example.com`.
-        login_timeout: None means the default.
         statement_timeout: Can only lower the statement timeout of the process.
         query_tag: Text added to the tag of every statement.
         parameters: Additional session parameters as (name, value) pairs.
-        context: Resource-specific session settings.
-        revision: Versions of the ProviderConfig and Secret. Ignored in comparisons.
-        as_of: Monotonic time at which those were read. Ignored in comparisons.
+        revision: Versions of the ProviderConfig and Secret.
+        as_of: Monotonic time at which those were read.
     """
 
     provider: str
@@ -131,12 +123,7 @@ def build_connection_settings(
     revision: str = "",
     as_of: float = 0.0,
 ) -> ConnectionSettings:
-    """Build the connection settings of a ProviderConfig.
-
-    Args:
-        namespace: Namespace of the ProviderConfig and its Secret.
-        secret: Data of the referenced Secret. None if it does not exist.
-        account_key: `status.account.key`, once verified.
+    """Build the connection settings of a ProviderConfig. `secret` is None if its Secret does not exist.
 
     Raises:
         ConfigurationError: The ProviderConfig is invalid or violates the login policy. Nothing may be sent.

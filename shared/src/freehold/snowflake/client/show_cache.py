@@ -73,11 +73,9 @@ def enclosing_scope(kind: Kind, target: Target) -> ShowScope:
 
 
 def should_cache(scope: ShowScope, requesters: int, rows: int | None) -> bool:
-    """Return True if reading the whole scope is cheaper than one SHOW per object.
+    """Return True if reading the whole scope is cheaper than one SHOW for each of `requesters` recent objects.
 
-    Args:
-        requesters: Number of objects that were requested recently and may be again while the result is cached.
-        rows: Size of the scope when it was last read. None if it never was.
+    `rows` is the size of the scope when it was last read, or None if it never was.
     """
     if not scope.filterable:
         return True
@@ -108,12 +106,7 @@ _RowValues = tuple[object, ...]
 
 @dataclass(frozen=True, slots=True)
 class ShowResult:
-    """The cached rows of a scope.
-
-    Attributes:
-        started_at: Monotonic time at which the read started. The rows are at least this recent.
-        size: Number of rows.
-    """
+    """The `size` cached rows of a scope. They are at least as recent as `started_at`, a monotonic time."""
 
     started_at: float
     size: int
@@ -165,12 +158,7 @@ class _ResultBuilder:
 
 
 class _InFlightRead:
-    """A shared read of a scope, which is canceled when its last waiter leaves.
-
-    Attributes:
-        started_at: Monotonic start time.
-        abandoned: True once the read has been canceled for lack of waiters.
-    """
+    """A shared read of a scope, which is canceled and marked `abandoned` when its last waiter leaves."""
 
     def __init__(self, started_at: float, read: Coroutine[None, None, ShowResult], on_done: Callable[[], None]) -> None:
         """Start the read. `on_done` is called when it ends for any reason, before the waiters resume."""
@@ -184,7 +172,6 @@ class _InFlightRead:
         self._task.add_done_callback(self._handle_done)
 
     async def join(self) -> ShowResult:
-        """Wait for the result, or raise the error of the read."""
         self._waiters += 1
         self._priority.raise_to(current_priority())
         try:
@@ -211,11 +198,8 @@ class _CacheEntry:
     """Cache state of one scope for one login.
 
     Attributes:
-        result: The latest result.
-        flight: The read in progress.
         rows: Size of the scope when it was last read.
         requests: Time and object name of recent requests, oldest first.
-        warned: True once the warning about rows without a name has been logged.
         bypass_until: Monotonic time until which objects are queried individually, after a full read failed.
     """
 
@@ -228,15 +212,9 @@ class _CacheEntry:
 
 
 class ShowCache:
-    """The SHOW cache of a process."""
+    """The SHOW cache of a process. Beyond `capacity` rows, the least recently used results are evicted."""
 
     def __init__(self, read: QueryFunction, clock: Callable[[], float], *, capacity: int = _MAX_CACHED_ROWS) -> None:
-        """Initialize the cache.
-
-        Args:
-            clock: Returns monotonic seconds.
-            capacity: Maximum number of cached rows. The least recently used results are evicted first.
-        """
         self._read = read
         self._clock = clock
         self._capacity = capacity
@@ -244,14 +222,10 @@ class ShowCache:
         metrics.SHOW_CACHE_ROWS.set_callback(lambda: [((), self._cached_rows)])
 
     async def get(self, settings: ConnectionSettings, scope: ShowScope, not_before: float) -> ShowResult:
-        """Return the rows of a scope. Concurrent callers share one read.
+        """Return the rows of a scope. Concurrent callers share one read and its error. The next call retries.
 
-        Args:
-            not_before: Monotonic time. Reads that started earlier are not used. After a write, pass at least the time
-                at which the write ended.
-
-        Raises:
-            SnowflakeError: The read failed. All waiters get the error, and the next call retries.
+        Reads that started before `not_before`, a monotonic time, are not used. After a write, pass at least the time at
+        which the write ended.
         """
         entry = self._entry(settings, scope)
         not_before = min(not_before, self._clock())
@@ -271,11 +245,7 @@ class ShowCache:
     async def get_if_cheaper(
         self, settings: ConnectionSettings, scope: ShowScope, not_before: float, object_name: str
     ) -> ShowResult | None:
-        """Like `get`, but return None if the caller should query the object directly.
-
-        That is the case if nothing is cached and single queries are cheaper, or if the server cannot list the whole
-        scope.
-        """
+        """Like `get`, but return None if single queries are cheaper or the server cannot list the whole scope."""
         entry, now = self._entry(settings, scope), self._clock()
         since = min(not_before, now)
         entry.requests.append((now, object_name))
@@ -307,7 +277,6 @@ class ShowCache:
     async def _read_all_pages(
         self, settings: ConnectionSettings, scope: ShowScope, entry: _CacheEntry, started_at: float
     ) -> ShowResult:
-        """Read all pages of a scope and cache the result."""
         builder, more = _ResultBuilder(scope), True
         while more:
             page = await self._read(settings, scope.page_query(builder.last_name))

@@ -33,17 +33,11 @@ _SUBTYPE_COLUMNS: Mapping[str, str] = {
 }
 """SHOW columns that flag an object which ON ALL treats as a different type."""
 _STAGE_TYPE_BY_PRIVILEGE: Mapping[str, str] = {"READ": "INTERNAL", "WRITE": "INTERNAL", "USAGE": "EXTERNAL"}
-"""Stage type that supports each privilege."""
 
 
 @dataclass(frozen=True, slots=True)
 class BulkGrant:
-    """A grant on all objects of one type in a database or schema.
-
-    Attributes:
-        container: Name parts of the database or schema.
-        grantee: The rest of the binding, starting at TO. Empty for ownership.
-    """
+    """A grant on all objects of a type in a container. `grantee` starts at TO and is empty for ownership."""
 
     privilege: str
     type: SecurableType

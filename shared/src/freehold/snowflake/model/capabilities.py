@@ -29,9 +29,7 @@ S_contra = TypeVar("S_contra", bound=SnowflakeSpec, contravariant=True)
 class Query:
     """A detail query, which a deep observation runs in addition to SHOW and SHOW PARAMETERS.
 
-    Attributes:
-        name: Key of the result in `Observation.details`. Fields list this name in their `details`.
-        build: Builds the query for an object.
+    `name` is the key of the result in `Observation.details`. Fields list this name in their `details`.
     """
 
     name: str
@@ -52,13 +50,7 @@ def query_names(queries: Iterable[Query]) -> frozenset[str]:
 
 @dataclass(frozen=True, slots=True)
 class Declared:
-    """The declarations of a kind that its parts may refer to.
-
-    Attributes:
-        fields: Manifest names of the spec fields.
-        queries: The detail queries.
-        parameters: The kind supports SHOW PARAMETERS.
-    """
+    """The declarations that a kind's parts may refer to: fields by manifest name, queries and SHOW PARAMETERS."""
 
     fields: Collection[str]
     queries: Collection[Query]
@@ -110,12 +102,7 @@ class Prerequisite(Part, Generic[S_contra]):
 
 @dataclass(frozen=True, slots=True)
 class CurrentLogin:
-    """The login that Freehold is using.
-
-    Attributes:
-        user: Exact name of the user.
-        fingerprint: Fingerprint of the public key, or None if the login does not use a key pair.
-    """
+    """The login that Freehold is using: the exact user name, and the public key's fingerprint if there is a key."""
 
     user: str
     fingerprint: str | None
@@ -288,7 +275,6 @@ class AlterOptions(Part, Generic[S_contra]):
 
 
 def _qualified_name(row: Row) -> str:
-    """Return the display name of a SHOW row, qualified with its schema if it has one."""
     return qualified(str(row[column]) for column in ("schema_name", "name") if row.get(column))
 
 
@@ -383,8 +369,7 @@ class Adoption(Part):
 class Unmanageable:
     """The object must no longer be changed, such as a promoted replica. This takes precedence over any diff.
 
-    Attributes:
-        message: Follows the object's name in the condition.
+    `message` follows the object's name in the condition.
     """
 
     message: str
@@ -394,8 +379,7 @@ class Unmanageable:
 class Broken:
     """The object does not work, such as a stale stream. Updates are sent first, and force-new replaces the object.
 
-    Attributes:
-        message: The cause, as a complete clause.
+    `message` is the cause, as a complete clause.
     """
 
     message: str
@@ -405,9 +389,7 @@ class Broken:
 class Pending:
     """The object is not usable yet. This is reported only if it matches the spec, and the reconcile is retried.
 
-    Attributes:
-        message: Follows the object's name in the condition.
-        reason: Reason of the Ready condition.
+    `message` follows the object's name in the Ready condition.
     """
 
     message: str

@@ -73,12 +73,7 @@ class PropertyGroup(Codec):
         return ((each.name, part) for each, part in self._set_fields(value) if not each.property.create_only)
 
     def requires_recreate(self, old: Any, new: Any) -> bool:
-        """Return True if ALTER cannot change `old` to `new`.
-
-        Args:
-            old: Observed or canonical value.
-            new: Canonical value, or None for a reset.
-        """
+        """Return True if ALTER cannot change the observed or canonical `old` to the canonical `new` (None resets)."""
         current = self.canonical(old) if isinstance(old, Model) else old or {}
         desired = self.canonical(new) if isinstance(new, Model) else new or {}
         diffs = self._diff(desired, current)
@@ -105,8 +100,6 @@ MAX_PARAMETER_LENGTH = 4096
 
 
 class _NumberParameter(Number):
-    """An integer parameter, given as a string in the manifest."""
-
     def read(self, raw: object) -> Any:
         return None if raw is None else super().read(raw)
 
@@ -118,8 +111,6 @@ class _NumberParameter(Number):
 
 
 class _BooleanParameter(Boolean):
-    """A boolean parameter, given as a string in the manifest."""
-
     _VALUES: ClassVar = {"true": True, "false": False}
 
     def read(self, raw: object) -> Any:
@@ -136,8 +127,6 @@ class _BooleanParameter(Boolean):
 
 
 class _ChoiceParameter(Choice):
-    """An enumerated parameter."""
-
     def read(self, raw: object) -> Any:
         return None if raw is None else super().read(raw)
 
@@ -192,15 +181,10 @@ PARAMETER_NAMES = NamesByKey(
 
 
 def parameters(codecs: Mapping[str, Codec], *, level: str, separator: str = " ") -> Any:
-    """Declare a `dict[str, str]` field of parameters that are set on the object itself.
+    """Declare a `dict[str, str]` field of the parameters in `codecs`, which are set on the object itself.
 
-    Each parameter is compared separately with SHOW PARAMETERS at the object's level. An inherited value counts as
-    unset. A parameter that is removed from the map is UNSET.
-
-    Args:
-        codecs: The allowed parameters and their codecs.
-        level: The object type, as it appears in the `level` column of SHOW PARAMETERS.
-        separator: Separator between parameters in CREATE.
+    Each parameter is compared separately with SHOW PARAMETERS, whose `level` column must equal `level`. An inherited
+    value counts as unset. A parameter that is removed from the map is UNSET. `separator` applies to CREATE.
     """
     members = {
         key: Property(sql=key, codec=codec, observe=object_level_parameter(key, level)) for key, codec in codecs.items()
@@ -276,19 +260,14 @@ def sql_fragment(
     quotable: bool = True,
     max_length: int = MAX_SQL_LENGTH,
 ) -> Any:
-    """Declare a field that holds a SQL fragment.
+    """Declare a field that holds a SQL fragment. See `Property` for the other arguments.
 
     Args:
         keyword: Precedes the fragment in CREATE, such as `AS`, `->` or `WHEN`.
         check: Verifies that the fragment is self-contained: `check_query`, `check_expression` or `check_statement`.
-        source: Origin of the observed value, for the field reference.
         alter: Precedes the fragment in ALTER, such as `MODIFY AS`. Empty if ALTER cannot change it.
         remove: ALTER clause that removes the fragment, such as `REMOVE WHEN`. Empty if there is none.
-        details: Detail queries needed to observe the field.
-        secret: Never display the fragment, because it may contain credentials.
-        quotable: Keep the parts of the fragment that Snowflake quotes in errors, such as an invalid name. Ignored if
-            `secret` is set.
-        max_length: Limit in characters.
+        quotable: Keep the parts of the fragment that Snowflake quotes in errors. Ignored if `secret` is set.
     """
     codec: SqlFragment = (OptionalSqlFragment if remove else SqlFragment)(secret=secret, quotable=quotable)
 

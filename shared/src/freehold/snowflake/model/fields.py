@@ -110,10 +110,7 @@ def keyword_clause(word: str) -> Callable[[bool], Sql | None]:
 
 
 def keyword(word: str, **options: Unpack[Options]) -> Any:
-    """Declare a flag that adds a keyword to CREATE and that ALTER cannot change.
-
-    By default the flag is observed in the `options` column of SHOW.
-    """
+    """Declare a flag that adds a keyword to CREATE, cannot be altered and is read from SHOW's `options` by default."""
     defaults = Property(
         sql=word,
         codec=Boolean(),
@@ -193,11 +190,7 @@ def immutable(**options: Unpack[Options]) -> Any:
 
 
 def qualified_name(split: Callable[[str], tuple[str, ...]] = split_in_database) -> Any:
-    """Declare an identity field that holds a qualified name in SQL syntax, such as `DB.ROLE` or `"my db".ROLE`.
-
-    Args:
-        split: Parser for the name: `split_in_database`, or `split_in_schema` for a schema object.
-    """
+    """Declare an identity field that holds a qualified name in SQL syntax, such as `DB.ROLE` or `"my db".ROLE`."""
     return immutable(check=split, min_length=1, max_length=1024)
 
 
@@ -221,11 +214,8 @@ def ref(
 ) -> Any:
     """Declare a reference to another resource, or a list of references, as an alternative to a plain name.
 
-    See `ReferenceTarget` for the other arguments.
-
-    Args:
-        resolves_to: Attribute that receives the resolved name.
-        parent: The reference names the object's container and is therefore part of its identity.
+    The attribute `resolves_to` receives the resolved name. A `parent` is the object's container and therefore part of
+    its identity. See `ReferenceTarget` for the other arguments.
     """
     target = ReferenceTarget(
         kind=kind,

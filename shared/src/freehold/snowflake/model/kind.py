@@ -200,20 +200,12 @@ class Kind(ABC):
 
     @abstractmethod
     def resolve_names(self, spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind]) -> NamesResolver:
-        """Resolve the object name, or the bindings, that a resource manages.
-
-        Raises:
-            InvalidName: The name or binding is not valid in Snowflake.
-        """
+        """Resolve the object name, or the bindings, that a resource manages. Raises InvalidName."""
 
     def resolve_name_parts(
         self, spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, NamedKind]
     ) -> NamePartsResolver:
-        """Resolve the object's name parts. Referenced resources do not have to be ready.
-
-        Raises:
-            InvalidName: A part is not a valid Snowflake name.
-        """
+        """Resolve the object's name parts, even if referenced resources are not ready. Raises InvalidName."""
         name = validate_name(str(spec.name))  # type: ignore[attr-defined]  # every object kind has a name
         container = yield from resolve_container(spec, namespace, kinds, depth=self.scope.value - 1)
         return (*container, name)
@@ -270,10 +262,7 @@ class Kind(ABC):
 
     @abstractmethod
     def build_show(self, target: Target, *, history: bool = False) -> Sql:
-        """Build the query for one object or binding. With `history`, it includes dropped objects.
-
-        The result may have other rows, so use `find_row` to select the exact one.
-        """
+        """Build a query whose rows include the target. Use `find_row` to select it. `history` adds dropped objects."""
 
     @abstractmethod
     def list_query(self, target: Target) -> ListQuery:
@@ -337,15 +326,9 @@ class Kind(ABC):
 
     @abstractmethod
     def build_create(self, target: Target, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql:
-        """Build the CREATE statement, or the bind statement for a binding.
+        """Build the CREATE or bind statement. `or_alter` is for an object that we own. Raises InvalidName.
 
         OR REPLACE and IF NOT EXISTS are never used, so Snowflake decides which of two competing creators wins.
-
-        Args:
-            or_alter: Build CREATE OR ALTER, to update an object that we already own.
-
-        Raises:
-            InvalidName: A field contains an invalid name.
         """
 
     def build_rebind(self, _target: Target, _spec: SnowflakeSpec, /) -> Sql | None:
@@ -354,16 +337,10 @@ class Kind(ABC):
 
     @abstractmethod
     def build_drop(self, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
-        """Build the DROP statement, or the unbind statement for a binding.
+        """Build the DROP or unbind statement. Raises ValueError unless `can_drop`.
 
-        IF EXISTS is never used, because its success proves nothing.
-
-        Args:
-            row: The SHOW row. May be None for a binding that is unbound regardless of its value.
-            force: Allow the statement to change dependent objects.
-
-        Raises:
-            ValueError: `can_drop` is False.
+        IF EXISTS is never used, because its success proves nothing. `force` allows changes to dependent objects. `row`
+        may be None for a binding that is unbound regardless of its value.
         """
 
     def can_drop(self, _target: Target, /) -> bool:
@@ -498,7 +475,6 @@ class ObjectKind(_TypedKind[S]):
         return sql.join((sql.keywords("SHOW"), types, *clauses, *container))
 
     def _container(self, target: Target) -> Sql:
-        """Return `ACCOUNT`, `DATABASE <name>` or `SCHEMA <name>` for the target's container."""
         scope = sql.keywords(self.scope.name)
         return scope if self.scope is Scope.ACCOUNT else sql.join((scope, sql.identifier(*target.parts[:-1])))
 
@@ -646,11 +622,7 @@ def _recreated(field: SpecField) -> SpecField:
 
 
 def create_clause(field: SpecField, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql | None:
-    """Build a field's clause for CREATE. Return None if it has none.
-
-    Raises:
-        InvalidName: The field contains an invalid name.
-    """
+    """Build a field's clause for CREATE, or return None if it has none. Raises InvalidName."""
     prop, value = field.property, field.value(spec)
     if value is None or not prop.allowed_in_create(or_alter=or_alter):
         return None

@@ -1,7 +1,4 @@
-"""Observed state of a Snowflake object, and readers that extract field values from it.
-
-An observation is plain data that the client layer passes to the planner.
-"""
+"""Observed state of a Snowflake object, which the client passes to the planner, and readers for its fields."""
 
 from __future__ import annotations
 
@@ -34,12 +31,7 @@ UNKNOWN: Final = Unknown()
 
 @dataclass(frozen=True, slots=True)
 class Parameter:
-    """A row of SHOW PARAMETERS.
-
-    Attributes:
-        value: The effective value.
-        level: Level at which the value is set, such as `DATABASE` or `ACCOUNT`. Empty for the Snowflake default.
-    """
+    """A row of SHOW PARAMETERS: the effective value, and the level that sets it (empty for Snowflake's default)."""
 
     value: str
     level: str
@@ -123,11 +115,7 @@ def option(keyword: str) -> FieldReader:
 
 
 def object_level_parameter(key: str, level: str) -> FieldReader:
-    """Return a reader for a parameter set on the object itself. An inherited value reads as None.
-
-    Args:
-        level: The object type, as it appears in the `level` column.
-    """
+    """Return a reader for a parameter set at `level`, the object's own type. An inherited value reads as None."""
 
     def read(observation: Observation) -> object:
         parameter = (observation.parameters or {}).get(key)
@@ -151,11 +139,7 @@ def describe_column(name: str, *, missing: object = UNKNOWN) -> FieldReader:
 
 
 def describe_group(parent: str = "") -> FieldReader:
-    """Return a reader for a DESCRIBE result with one row per property. It returns the values by property name.
-
-    Args:
-        parent: Required value of the `parent_property` column, if the result has one.
-    """
+    """Return a reader for the values by name of a DESCRIBE with one row per property, whose parent is `parent`."""
 
     def read(observation: Observation) -> object:
         rows = (observation.details or {}).get(DESCRIBE_QUERY)

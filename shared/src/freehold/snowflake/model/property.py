@@ -42,12 +42,7 @@ class Change(Enum):
 
 @dataclass(frozen=True)
 class IgnoredError:
-    """A Snowflake error which means that the object is already in the desired state.
-
-    Attributes:
-        number: The error number.
-        substring: Text that the message must contain, if the number is ambiguous.
-    """
+    """A Snowflake error which means that the desired state is reached. `substring` narrows an ambiguous number."""
 
     number: int
     substring: str = ""
@@ -421,12 +416,7 @@ def _infer_codec(info: FieldInfo) -> Codec:
 
 @dataclass(frozen=True)
 class SpecField:
-    """A spec field with its metadata.
-
-    Attributes:
-        attribute: Name in Python.
-        name: Name in the manifest.
-    """
+    """A spec field with its metadata. `attribute` is its name in Python, and `name` its name in the manifest."""
 
     attribute: str
     name: str
@@ -481,11 +471,7 @@ def tracked_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
 
 
 def values_to_compare(field: SpecField, spec: BaseModel, tracked: Collection[str]) -> Iterator[tuple[SpecField, Any]]:
-    """Yield the field with its spec value. For a map, yield each key separately, with None for removed keys.
-
-    Args:
-        tracked: Names of the fields that have been applied.
-    """
+    """Yield the field with its spec value. For a map, yield each key separately, with None for removed keys."""
     value = field.value(spec)
     members = field.property.items.members if field.property.items else {}
     if not members:

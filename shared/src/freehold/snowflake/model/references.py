@@ -1,4 +1,7 @@
-"""Resolution of object names and of references to resources and Secrets, at any depth of a spec. Performs no I/O."""
+"""Resolution of object names and of references to resources and Secrets, at any depth of a spec. Performs no I/O.
+
+The resolvers raise InvalidName for a name that is missing or not valid in Snowflake.
+"""
 
 from __future__ import annotations
 
@@ -67,11 +70,7 @@ def resolve_container(
 
 
 def resolve_reference(ref: ResourceRef, kinds: Mapping[str, NamedKind]) -> NamePartsResolver:
-    """Resolve the name parts of a referenced resource's object.
-
-    Raises:
-        InvalidName: A part is not a valid Snowflake name.
-    """
+    """Resolve the name parts of a referenced resource's object."""
     spec = yield ref
     return (yield from kinds[ref.kind].resolve_name_parts(spec, ref.namespace, kinds))
 
@@ -79,15 +78,9 @@ def resolve_reference(ref: ResourceRef, kinds: Mapping[str, NamedKind]) -> NameP
 def resolve_field(
     spec: Model, attribute: str, namespace: str, kinds: Mapping[str, NamedKind], path: str = ""
 ) -> NamePartsResolver:
-    """Resolve the name parts given by a plain name field or by the reference that replaces it.
+    """Resolve the name parts given by the plain name field `attribute` or by the reference that replaces it.
 
-    Args:
-        spec: The spec or a nested model.
-        attribute: Attribute of the plain name.
-        path: Path of the nested model, with a trailing dot.
-
-    Raises:
-        InvalidName: The value is not a valid Snowflake name.
+    If `spec` is a nested model, `path` is its path with a trailing dot.
     """
     references = [each for each in spec_fields(type(spec)) if each.property.resolves_to == attribute]
     field = next((each for each in references if getattr(spec, each.attribute)), references[0])
@@ -139,11 +132,9 @@ def _warning_attributes(model: type[Model], kind: str) -> Iterator[str]:
 
 
 def with_resolved_names(model: M, names: Mapping[str, tuple[str, ...]], path: str = "") -> M:
-    """Return a copy of the spec with the plain name fields set from its references.
+    """Return a copy of the spec with the plain name fields set from `names`, keyed by `ResourceRef.field`.
 
-    Args:
-        names: Name parts of the referenced objects, keyed by `ResourceRef.field`.
-        path: Path of a nested model, with a trailing dot.
+    If `model` is a nested model, `path` is its path with a trailing dot.
     """
     updates: dict[str, Any] = {}
     for attribute, field, value, prop in _iter_nested_fields(path, model):

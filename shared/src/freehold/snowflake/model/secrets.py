@@ -58,12 +58,8 @@ def secret(
 ) -> Any:
     """Declare a `SecretKeyReference` field for a property that Snowflake never returns.
 
-    The value is sent when it changes and when the property is unset.
-
-    Args:
-        keyword: Name of the property in Snowflake.
-        observe: Returns None if the property is unset and UNKNOWN otherwise.
-        ignored_error: Error returned if the object already has the value.
+    The value is sent when it changes and when the property is unset. `observe` returns None if the property is unset
+    and UNKNOWN otherwise.
     """
     return prop(
         keyword,

@@ -31,11 +31,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class DetachPlan:
-    """Steps that detach what Snowflake requires to be removed from an object before it is dropped.
-
-    Attributes:
-        foreign: Display names of attachments made by others. If there are any, nothing is detached or dropped.
-    """
+    """Steps that detach attachments before a DROP. Any `foreign` attachment blocks both the steps and the DROP."""
 
     steps: tuple[Step, ...] = ()
     foreign: tuple[str, ...] = ()

@@ -15,12 +15,9 @@ from freehold.snowflake.model.steps import FieldDiff, Step
 
 @dataclass(frozen=True)
 class Command:
-    """A statement that suspends or resumes an object.
+    """A statement that suspends or resumes an object. See `Step` for `ignored_error` and `wait_for`.
 
-    Attributes:
-        statement: Keywords after `ALTER <type> <name>`, or a function that builds the whole statement.
-        ignored_error: Error which means that the object is already in the requested state.
-        wait_for: (column, value) that SHOW must return before the next step runs.
+    `statement` is the keywords after `ALTER <type> <name>`, or a function that builds the whole statement.
     """
 
     statement: str | Callable[[Target], Sql]

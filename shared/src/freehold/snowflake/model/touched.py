@@ -32,16 +32,10 @@ class TouchedObject:
 
 
 def touched_objects(spec: Model, names: Mapping[str, tuple[str, ...]]) -> tuple[TouchedObject, ...]:
-    """Return the objects that a spec names, in field order.
+    """Return the objects that a spec names, in field order. Raises InvalidName if a name cannot be parsed.
 
     The result omits the resource's own object, the account, objects that only SQL text mentions, and names that depend
-    on a reference that is not in `names`.
-
-    Args:
-        names: Name parts of the referenced objects, keyed by `ResourceRef.field`.
-
-    Raises:
-        InvalidName: A name cannot be parsed.
+    on a reference that is not in `names`, which is keyed by `ResourceRef.field`.
     """
     resolved = with_resolved_names(spec, names)
     return tuple(_in_model(resolved, "", resolved, names))

@@ -1,1 +1,1 @@
-"""Observations, preflight checks and dry runs. Reads Snowflake and never writes."""
+"""Observations, preflight checks and dry runs. Reads Snowflake and never writes. Failures raise SnowflakeError."""

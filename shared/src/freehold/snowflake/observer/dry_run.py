@@ -53,13 +53,9 @@ async def dry_run(
         subject: The reconcile input, with the claim that the resource holds or would acquire.
         observed: Result of a deep observation.
         check_update: Returns the reason an update is blocked. This depends on the caller's login.
-        check_recreate: Returns the reason the object cannot be dropped. This depends on the caller's view of the
-            cluster.
+        check_recreate: Returns the reason a DROP is blocked. This depends on the caller's view of the cluster.
         force: If the object is recreated, drop it with all its contents.
         parent_planned: The object's container will be created first, so its absence does not block.
-
-    Raises:
-        SnowflakeError: A query for blockers failed.
     """
     if subject.claim is None:
         # A resource without a claim is observe-only and never writes.

@@ -53,7 +53,7 @@ async def expand_bulk_grants(names: Sequence[Name | Binding], observer_for: Obse
     """Replace each ON ALL grant with one binding per visible object. Other names are kept.
 
     Raises:
-        SnowflakeError: The objects cannot be listed completely.
+        TruncatedResult: The objects cannot be listed completely.
         InvalidName: The full name of an object cannot be determined.
     """
     expanded: list[Name | Binding] = []
@@ -81,16 +81,10 @@ async def expand_identities(
     observer_for: ObserverFactory,
     not_before: float | None = None,
 ) -> GrantExpansion:
-    """Compute the identities that a resource must claim. Snowflake is queried only for ON ALL grants.
+    """Compute the identities that a resource must claim. The spec's references must be resolved.
 
-    Args:
-        declared: Identities computed from the spec.
-        spec: The spec, with references resolved.
-        not_before: Monotonic time. Cached rows read after it are acceptable.
-
-    Raises:
-        SnowflakeError, InvalidName: See `expand_bulk_grants`.
-        ApiError: A claim cannot be read.
+    Snowflake is queried only for ON ALL grants, and cached rows read after `not_before` (monotonic) are acceptable.
+    Raises the errors of `expand_bulk_grants`, and ApiError if a claim cannot be read.
     """
     to_claim, held_by_others = set(declared), set[str]()
     names = await expand_bulk_grants(
@@ -128,9 +122,6 @@ async def overriding_schemas(observer: Observer) -> tuple[str, ...]:
 
     Any schema-level future grant on the same object type takes precedence, regardless of privilege and role (future
     grants, "Considerations", in the Snowflake documentation). Other targets are not queried.
-
-    Raises:
-        SnowflakeError: A query failed for a reason other than missing privileges.
     """
     future = bindings.parse_database_future_grant(observer.target.binding) if observer.target.binding else None
     if future is None or future[0] == "SCHEMAS":
@@ -162,11 +153,7 @@ async def _query_if_visible(observer: Observer, query: Sql) -> tuple[Row, ...]:
 class RunningObject:
     """An object, such as a started task, that must be suspended while its ownership is transferred.
 
-    The new owner must be able to run it (GRANT OWNERSHIP, "Usage notes", in the Snowflake SQL reference).
-
-    Attributes:
-        privileges: Account privileges that the owner needs to run the object.
-        suspend, resume: Steps to run before and after the transfer.
+    The new owner needs the account `privileges` to run it (GRANT OWNERSHIP, "Usage notes", in the SQL reference).
     """
 
     target: Target
@@ -186,11 +173,7 @@ def transferred_object_observer(observer: Observer) -> Observer | None:
 
 
 async def find_running_object(observer: Observer) -> RunningObject | None:
-    """Return the object that the binding transfers if the role sees it running, or None.
-
-    Raises:
-        SnowflakeError: The query failed.
-    """
+    """Return the object that the binding transfers if the role sees it running, or None."""
     running_object, _ = await _inspect_transferred_object(observer)
     return running_object
 
@@ -217,11 +200,7 @@ async def _inspect_transferred_object(observer: Observer) -> tuple[RunningObject
 
 
 async def plan_transfer(observer: Observer, spec: SnowflakeSpec) -> RunningObject | Blocked | None:
-    """Return the object to suspend during the transfer, the reason the transfer is blocked, or None.
-
-    Raises:
-        SnowflakeError: The object or the new owner's privileges cannot be read.
-    """
+    """Return the object to suspend during the transfer, the reason the transfer is blocked, or None."""
     running_object, blocked = await _inspect_transferred_object(observer)
     if blocked or running_object is None:
         return blocked
@@ -229,7 +208,6 @@ async def plan_transfer(observer: Observer, spec: SnowflakeSpec) -> RunningObjec
 
 
 async def _check_new_owner(observer: Observer, spec: SnowflakeSpec, running_object: RunningObject) -> Blocked | None:
-    """Block the transfer if the new owner lacks a privilege needed to run the object."""
     roles = observer.kind.recipients(spec)
     for privilege in running_object.privileges:
         if roles and await observer.snowflake.has_account_privilege(
@@ -251,11 +229,7 @@ async def _check_new_owner(observer: Observer, spec: SnowflakeSpec, running_obje
 async def with_suspension(
     observer: Observer, spec: SnowflakeSpec, statements: Sequence[Sql]
 ) -> Sequence[Sql] | Blocked:
-    """Wrap statements that transfer a running object in its suspension, or return the reason they are blocked.
-
-    Raises:
-        SnowflakeError: See `plan_transfer`.
-    """
+    """Wrap statements that transfer a running object in its suspension, or return the reason they are blocked."""
     if not statements or (running_object := await plan_transfer(observer, spec)) is None:
         return statements
     return (

@@ -41,9 +41,6 @@ async def was_dropped(query: QueryFunction, kind: Kind, target: Target, proof: O
 
     The `dropped_on` column is set for dropped objects that can still be restored (SHOW DATABASES, SHOW SCHEMAS and SHOW
     TABLES in the Snowflake documentation).
-
-    Raises:
-        SnowflakeError: The query failed.
     """
     if kind.show.history and any(is_dropped_instance(row, proof) for row in await _query_history(query, kind, target)):
         return True
@@ -59,10 +56,7 @@ def is_dropped_instance(row: Row, proof: OwnershipProof) -> bool:
 
 
 def is_dropped_container(row: Row, proof: OwnershipProof) -> bool:
-    """Return True if the row describes the container that held the object, and it was dropped with its contents.
-
-    The container must have existed when the proof of ownership was recorded.
-    """
+    """Return True if the row is a container that existed when the proof was recorded and was dropped later."""
     created_on, dropped_on = row.get("created_on"), row.get("dropped_on")
     return (
         isinstance(created_on, datetime) and isinstance(dropped_on, datetime) and created_on <= proof.time < dropped_on
@@ -70,7 +64,6 @@ def is_dropped_container(row: Row, proof: OwnershipProof) -> bool:
 
 
 def _containers(target: Target) -> Iterator[tuple[Kind, Target]]:
-    """Yield the object's containers, innermost first."""
     for depth in range(len(target.parts) - 1, 0, -1):
         kind = KINDS[("Database", "Schema")[depth - 1]]
         yield kind, kind.target(target.parts[:depth])
@@ -123,12 +116,7 @@ class Observer:
     async def observe_or_absence(
         self, depth: Depth, proof: OwnershipProof | None = None, *, not_before: float | None = None
     ) -> Observation | Absence:
-        """Observe the object. If it is not visible, return whether its absence is proved.
-
-        Args:
-            proof: Proof of ownership of the expected object instance.
-            not_before: Monotonic time. Cached rows read after it are acceptable.
-        """
+        """Like `observe`, but return whether the absence of an invisible object is proved. `proof` names its instance."""
         observed = await self.observe(depth, not_before)
         if observed is None and self.kind.list_query(self.target).complete:
             return Absence.PROVED
@@ -184,10 +172,7 @@ _FUTURE_GRANT_SCOPES = (Scope.SCHEMA, Scope.DATABASE)
 
 
 async def future_owner(observer: Observer) -> str | None:
-    """Return the role that a future OWNERSHIP grant makes the owner of the object, regardless of its creator.
-
-    Return None if there is no such grant or the querying role cannot see it.
-    """
+    """Return the role that a visible future OWNERSHIP grant makes the object's owner instead of its creator, or None."""
     for level in (each for each in _FUTURE_GRANT_SCOPES if each.value <= observer.kind.scope.value):
         name = sql.identifier(*observer.target.parts[: level.value - 1])
         query = sql.sql("SHOW FUTURE GRANTS IN {level} {name}", level=sql.keywords(level.name), name=name)
@@ -204,9 +189,6 @@ async def with_owner(observer: Observer, observed: Observation) -> Observation:
 
     SHOW does not return the owner of functions, integrations and network policies. The observation is returned
     unchanged for a binding, or if the role cannot see the grants.
-
-    Raises:
-        SnowflakeError: The query failed for another reason.
     """
     if observed.owner is not None or observer.target.binding is not None:
         return observed

@@ -21,7 +21,6 @@ from freehold.snowflake.planner.decide_deletion import blocked_by_foreign_attach
 from freehold.snowflake.planner.state import Absence, ReconcileInput
 
 _CONTAINER_KINDS = ("Database", "Schema")
-"""Container kinds, outermost first."""
 
 
 def parents_given_by_name(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
@@ -42,11 +41,7 @@ async def find_create_blocker(
 ) -> Blocked | None:
     """Return the reason the first CREATE of an object must not be sent, or None.
 
-    Args:
-        parent_planned: In a dry run, the object's container will be created first.
-
-    Raises:
-        SnowflakeError: A query failed for a reason that would also fail the CREATE.
+    `parent_planned` means that a dry run has planned to create the object's container first.
     """
     if not parent_planned and (blocked := await check_parents(observer, spec)):
         return blocked
@@ -55,14 +50,7 @@ async def find_create_blocker(
 
 
 async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | None:
-    """Check the containers that are given by name, and the object's prerequisite.
-
-    Return a blocker for the first one that is proved absent or is unsuitable. If absence cannot be proved, the CREATE
-    is attempted.
-
-    Raises:
-        SnowflakeError: A query failed for a reason that would also fail the CREATE.
-    """
+    """Return a blocker if a container given by name is proved absent or the prerequisite is unsuitable, or None."""
     for kind in parents_given_by_name(observer.kind, spec):
         target = kind.target(observer.target.parts[: kind.scope.value])
         parent_observer = Observer(observer.snowflake, observer.settings, observer.role, kind, target, observer.tag)
@@ -118,11 +106,7 @@ async def _observe_if_permitted(observer: Observer) -> Observation | Absence:
 
 
 async def check_contents(observer: Observer, subject: ReconcileInput, *, force: bool) -> Blocked | None:
-    """Return the reason the object's contents block a DROP, or None. `force` skips the forceable checks.
-
-    Raises:
-        SnowflakeError: The contents cannot be listed.
-    """
+    """Return the reason the object's contents block a DROP, or None. `force` skips the forceable checks."""
     blockers = blockers_to_check(observer.kind, force=force)
     if not blockers:
         return None
@@ -133,11 +117,7 @@ async def check_contents(observer: Observer, subject: ReconcileInput, *, force: 
 
 
 async def list_blocking_objects(observer: Observer, blocker: DropBlocker) -> Sequence[str]:
-    """Return the display names of the objects that match a drop blocker.
-
-    Raises:
-        SnowflakeError: The objects cannot be listed.
-    """
+    """Return the display names of the objects that match a drop blocker."""
     return [blocker.name(row) for row in await _query_blocker(observer, blocker) if blocker.is_blocking(row)]
 
 
@@ -177,15 +157,7 @@ async def _plan_revert(observer: Observer, spec: SnowflakeSpec) -> grants.Runnin
 async def plan_drop(
     observer: Observer, spec: SnowflakeSpec, observed: Observation, tracked: Collection[str], *, force: bool
 ) -> list[Sql]:
-    """Return all statements needed to drop the object, in order.
-
-    Args:
-        tracked: Names of the fields that have been applied.
-        force: Drop the object with all its contents.
-
-    Raises:
-        SnowflakeError: The object's attachments or related objects cannot be read.
-    """
+    """Return all statements needed to drop the object, in order. `force` drops it with all its contents."""
     steps = await plan_suspension(observer, spec)
     return [
         *(each.statement for each in (await plan_detach(observer, tracked)).steps),

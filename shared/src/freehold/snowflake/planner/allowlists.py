@@ -1,7 +1,4 @@
-"""Authorization against ProviderConfig allowlists and the installation's privileged role policy.
-
-Admission and the reconciler share these checks.
-"""
+"""Authorization against ProviderConfig allowlists and the privileged role policy, for admission and reconciles."""
 
 from __future__ import annotations
 
@@ -88,13 +85,7 @@ class AccessRequest:
 
 @dataclass(frozen=True, slots=True)
 class AccessDenial:
-    """A denied access request.
-
-    Attributes:
-        reason: Condition reason.
-        field: The ProviderConfig or installation allowlist that denied the request.
-        message: The denial and its remedy. It does not reveal the allowlist, which concerns other tenants.
-    """
+    """A denied access request. `field` names the allowlist. `message` omits its entries, which concern other tenants."""
 
     reason: DenialReason
     field: str
@@ -108,12 +99,7 @@ def check_access(
     *,
     allowed_privileged_roles: Collection[str] = (),
 ) -> AccessDenial | None:
-    """Return the first allowlist violation, or None if the request is allowed.
-
-    Args:
-        provider_key: Namespace and name of the ProviderConfig.
-        allowed_privileged_roles: The subset of `PRIVILEGED_ROLES` that the installation allows.
-    """
+    """Return the first allowlist violation, or None. `provider_key` is the ProviderConfig's namespace and name."""
     if request.reverts_on_delete and (acting_role := request.role or provider.role):
         # After the revert, code that another role could edit would run with this role's privileges.
         request = replace(request, recipients=(*request.recipients, acting_role))
@@ -245,7 +231,6 @@ def _affects_provider_role(provider: ProviderConfigSpec, request: AccessRequest)
 
 
 def _allows(entries: Sequence[str], *spellings: str) -> bool:
-    """Return True if the list contains the wildcard or one of the spellings."""
     return WILDCARD in entries or any(spelling in entries for spelling in spellings)
 
 
@@ -265,7 +250,6 @@ def _container(keywords: str, parts: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _container_violations(provider: ProviderConfigSpec, *container: str) -> Iterator[tuple[DenialReason, str, str]]:
-    """Yield violations for a database, or for a schema and its database."""
     if container and not _allows(provider.allowed_databases or ALLOW_ALL, container[0]):
         yield "DatabaseNotAllowed", "allowedDatabases", f"database {qualified(container[:1])}"
     if len(container) > 1:

@@ -186,7 +186,6 @@ def _decide_recreate(
 
 
 def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ...]) -> Blocked:
-    """Block a spec change that requires recreation or loses data."""
     if any(each.change is Change.RECREATE for each in rejected):
         message = validation.format_recreate_denial(
             (each.message_with_remedy for each in rejected),

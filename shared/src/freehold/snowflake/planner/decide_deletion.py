@@ -83,7 +83,6 @@ def decide_deletion(
 def _decide_drop(
     subject: ReconcileInput, claim: ClaimSpec, observed: ObservedState
 ) -> RecordOwnership | Drop | Release | Blocked:
-    """Decide about an object that should be dropped, given its observed state."""
     if isinstance(observed, Observation) and not observed.has_created_on:
         observed = Absence.UNPROVED
     if isinstance(observed, Observation):
@@ -155,11 +154,9 @@ def blocked_by_foreign_attachments(subject: ReconcileInput, names: Sequence[str]
 def drop_blocker(
     subject: ReconcileInput, results: Sequence[tuple[DropBlocker, Sequence[str]]], *, complete: bool
 ) -> Blocked | None:
-    """Return the reason the object cannot be dropped, or None.
+    """Return the reason the object cannot be dropped, or None, given each blocker and the names that it found.
 
-    Args:
-        results: Each checked blocker with the names of the objects that it found.
-        complete: The role can see every object, so the results are exhaustive.
+    `complete` means that the role can see every object, so the results are exhaustive.
     """
     force_hint = f'. To drop {subject} with all its contents, set the annotation freehold.dev/force-destroy: "true"'
     for blocker, names in results:
@@ -221,12 +218,7 @@ def retention_reason(subject: ReconcileInput) -> str | None:
 def check_update_lockout(
     kind: Kind, target: Target, diffs: Iterable[FieldDiff], user: str, fingerprint: str | None
 ) -> Blocked | None:
-    """Block an update that would lock Freehold out of the account.
-
-    Args:
-        user: Exact name of the user that the ProviderConfig logs in as.
-        fingerprint: Fingerprint of the login key, or None if no key is used.
-    """
+    """Block an update that would lock Freehold out. `user` and `fingerprint` are those of `CurrentLogin`."""
     lockout = kind.lockout
     if lockout is None or (lockout.is_user and target.parts[-1] != user):
         return None
@@ -258,9 +250,7 @@ def hourly_drop_limit(config: Object) -> int | None:
 def check_drop_limit(config: Object, now: datetime, *, pending: int = 0) -> Blocked | None:
     """Return a blocker if the ProviderConfig's hourly drop limit is reached and not overridden, or None.
 
-    Args:
-        now: The API server's time.
-        pending: Number of planned drops that precede this one.
+    `now` is the API server's time. `pending` is the number of planned drops that precede this one.
     """
     limit, until = hourly_drop_limit(config), deletions_confirmed_until(config.annotations)
     if limit is None or len(recent_drops(config, now)) + pending < limit or (until is not None and now < until):

@@ -96,7 +96,6 @@ def required_detail_queries(kind: Kind, spec: SnowflakeSpec, tracked: Collection
 
 
 def _field_detail_queries(field: SpecField, in_use: Collection[str]) -> Iterator[str]:
-    """Yield the field's detail queries, plus those of the item attributes that are in use."""
     yield from field.property.details
     for attribute in item_attributes(field):
         suffix = f"].{attribute.name}"
@@ -115,9 +114,7 @@ def diff_fields(
 ) -> tuple[FieldDiff, ...]:
     """Return the diffs of all managed fields. Values that were not observed are not compared.
 
-    Args:
-        tracked: Names of the fields that have been applied. Those no longer in the spec are reset.
-        unsent: Names of the fields whose current value may not have been applied yet.
+    Fields in `tracked` that are no longer in the spec are reset. See `ReconcileInput` for `tracked` and `unsent`.
     """
     diffs: list[FieldDiff] = []
     managed = (field for field in kind.fields if field.property.managed)
@@ -145,7 +142,6 @@ def diff_fields(
 
 
 def _needs_reset(field: SpecField, observed: Any, tracked: Collection[str]) -> bool:
-    """Return True if removing the field from the spec requires a statement."""
     prop = field.property
     # UNSET also clears a value that equals the default, but CREATE OR ALTER would change nothing.
     is_default = (
@@ -265,9 +261,7 @@ def with_spec_changes(
 ) -> ReconcileInput:
     """Return the reconcile input with the fields that changed since the spec was last applied.
 
-    Args:
-        tracked: Value hashes of the applied fields, from the status. None if they are unknown.
-        applied: Value hashes of the current spec, from `field_hashes`.
+    `tracked` is the `field_hashes` from the status, or None if unknown. `applied` is that of the current spec.
     """
     # A restore from backup loses the status. Every diff then counts as drift, so that detect-only is honored.
     changed = hashes.changed_fields(tracked, applied) if tracked is not None else frozenset[str]()

@@ -49,17 +49,13 @@ def observed_value_hash(kind: Kind, observation: Observation) -> str | None:
 
 
 def desired_value_hash(kind: Kind, spec: SnowflakeSpec) -> str | None:
-    """Return the hash of a binding's desired value, or None if the kind is identified by its creation time.
-
-    The spec's references must be resolved.
-    """
+    """Like `observed_value_hash`, but for the desired value. The spec's references must be resolved."""
     return _hash_values(
         [(each.property, each.property.canonical(getattr(spec, each.attribute))) for each in kind.value_fields]
     )
 
 
 def _hash_values(values: Sequence[tuple[Property, object]]) -> str | None:
-    """Return the hash of the canonical values of a binding's fields, or None if it has no such fields."""
     serialized = [
         {"unknown": True} if value is UNKNOWN else None if value is None else field.codec.serialize(value)
         for field, value in values
@@ -78,13 +74,7 @@ def changed_fields(before: Mapping[str, str], after: Mapping[str, str]) -> froze
 
 
 def _hash(value: object) -> str:
-    """Return the hash of a JSON value or a model.
-
-    These hashes are stored in claims and statuses, so they must not depend on Python names or on the release.
-
-    Raises:
-        TypeError: The value contains an object without an explicit serialization, such as a dataclass.
-    """
+    """Hash a JSON value or a model. The result is stored, so it must not depend on Python names or on the release."""
     options = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS
     return digest(orjson.dumps(value, default=_serialize, option=options).decode())
 

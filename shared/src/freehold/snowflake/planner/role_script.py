@@ -45,11 +45,7 @@ _TRADE_OFFS = {
 
 @dataclass(frozen=True, slots=True)
 class ScriptGrant:
-    """A GRANT statement of the script.
-
-    Attributes:
-        purpose: Printed as a comment after the statement.
-    """
+    """A GRANT statement of the script. `purpose` is printed as a comment after it."""
 
     statement: Sql
     purpose: str = ""
@@ -66,10 +62,7 @@ def required_grants(
 ) -> Iterator[ScriptGrant]:
     """Yield the grants that the role needs to manage the given kinds. All names are case-sensitive.
 
-    Args:
-        databases: Databases owned by other roles in which the role creates objects.
-        schemas: (database, schema) pairs owned by other roles in which the role creates objects.
-        warehouse: Warehouse that the role's sessions use.
+    `databases` and `schemas` are containers that other roles own and in which the role creates objects.
     """
     selected_kinds = tuple(kinds)
     for privilege, purpose in _privilege_purposes(selected_kinds).items():
@@ -126,7 +119,6 @@ def _account_privileges(kind: Kind) -> Iterator[tuple[str, str]]:
 
 
 def _privilege_purposes(kinds: Iterable[Kind]) -> dict[str, str]:
-    """Map each needed account privilege to its purpose."""
     kinds_by_privilege: dict[str, dict[str, list[str]]] = {}
     for kind in kinds:
         for privilege, purpose in _account_privileges(kind):

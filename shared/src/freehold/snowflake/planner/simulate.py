@@ -58,11 +58,9 @@ def plan_statements(
     force: bool = False,
     drop_statements: Sequence[Sql] = (),
 ) -> Sequence[Sql]:
-    """Return the statements that implement a decision.
+    """Return the statements that implement a decision. `force` drops the object with all its contents.
 
-    Args:
-        force: Drop the object with all its contents.
-        drop_statements: Statements that drop the object, if planning them needs queries. Defaults to a plain DROP.
+    `drop_statements` replace the plain DROP, if planning the drop needs queries.
     """
     kind, target, spec = subject.kind, subject.target, subject.spec
     match decision, observed:
@@ -82,13 +80,10 @@ def plan_statements(
 
 
 def plan_create(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql]:
-    """Return CREATE and the statements that follow it, based only on the spec.
+    """Return CREATE and the statements that follow it, based only on the spec. Raises InvalidName.
 
     Effects of other objects are not predicted, such as a parameter that already inherits the desired value, or the
     suspension of a root task while a task joins its graph.
-
-    Raises:
-        InvalidName: A field contains an invalid name.
     """
     steps = kind.create.post_create(target, spec) if kind.create.post_create else ()
     if target.binding is None:

@@ -47,11 +47,7 @@ ObservedState = Observation | Absence | NameTaken
 
 @dataclass(frozen=True, slots=True)
 class TransferTarget:
-    """The resource that should receive the object when its current holder is deleted.
-
-    Attributes:
-        ready: The resource exists and declares the same object.
-    """
+    """The resource that receives the object on deletion. It is `ready` if it exists and declares the same object."""
 
     holder: Holder
     ready: bool
@@ -113,24 +109,14 @@ class Create:
 
 @dataclass(frozen=True, slots=True)
 class RecordOwnership:
-    """Record the proof of ownership in the claim, then decide again.
-
-    Attributes:
-        origin: Whether the object was created by an earlier attempt with an unknown outcome, or is adopted.
-    """
+    """Record the proof of ownership, then decide again. "created" means an earlier attempt with an unknown outcome."""
 
     origin: Literal["created", "adopted"]
 
 
 @dataclass(frozen=True, slots=True)
 class Update:
-    """Alter the object.
-
-    Attributes:
-        diffs: The diffs to correct.
-        drift: The subset of `diffs` caused by external changes.
-        covers_all_diffs: There are no other diffs that must be left uncorrected.
-    """
+    """Alter the object. `drift` is the external subset of `diffs`. `covers_all_diffs` means that no diff is left."""
 
     diffs: tuple[FieldDiff, ...]
     drift: tuple[FieldDiff, ...] = ()
@@ -139,11 +125,7 @@ class Update:
 
 @dataclass(frozen=True, slots=True)
 class Recreate:
-    """Drop the object, unless that is blocked, and create it again. The user requested this with force-new.
-
-    Attributes:
-        diffs: The diffs that cannot be corrected in place.
-    """
+    """Drop the object, unless that is blocked, and create it again. The user requested this with force-new."""
 
     diffs: tuple[FieldDiff, ...]
 
@@ -179,12 +161,7 @@ class TransferClaim:
 
 @dataclass(frozen=True, slots=True)
 class Release:
-    """Release the claim and then remove the finalizer, without sending a statement.
-
-    Attributes:
-        retained: The object is ours and stays in Snowflake.
-        message: Explanation for the user.
-    """
+    """Release the claim, then remove the finalizer. `retained` means that our object stays in Snowflake."""
 
     retained: bool
     message: str
@@ -219,6 +196,7 @@ def matches_ownership(proof: OwnershipProof | None, kind: Kind, observed: Observ
 
 
 def has_pending_create(claim: ClaimSpec) -> bool:
+    """Return True if the outcome of a create attempt is unknown."""
     return claim.create_attempt is not None and claim.create_attempt.pending_since is not None
 
 
@@ -238,10 +216,7 @@ def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bo
 
 
 def is_owned_by_role(subject: ReconcileInput, observed: Observation) -> bool:
-    """Return True if the session role owns the object, or the target is a binding, which has no owner.
-
-    An owner that Snowflake does not report counts as a mismatch.
-    """
+    """Return True if Snowflake reports the session role as the owner, or the target is a binding, which has none."""
     return subject.target.binding is not None or observed.owner == subject.role
 
 
@@ -251,18 +226,22 @@ def format_diffs(diffs: Sequence[FieldDiff]) -> str:
 
 
 def format_not_visible(subject: ReconcileInput) -> str:
+    """Return the message for an object that the role cannot see."""
     return f"role {subject.role} cannot see {subject}"
 
 
 def visibility_hint(subject: ReconcileInput) -> str:
+    """Return the remedy for an object that the role cannot see."""
     return f"Grant the role a privilege on it, or run {format_resolve_all_grant(subject)}"
 
 
 def format_resolve_all_grant(subject: ReconcileInput) -> str:
+    """Return the GRANT that lets the role see all objects."""
     return f"GRANT RESOLVE ALL ON ACCOUNT TO ROLE {sql.identifier(subject.role)}"
 
 
 def format_names(names: Sequence[str], limit: int = 5) -> str:
+    """Join the first `limit` names and count the rest."""
     more = f" and {len(names) - limit} more" if len(names) > limit else ""
     return ", ".join(names[:limit]) + more
 
@@ -284,7 +263,6 @@ def apply_annotations(
 
 
 def _annotation_error(holder: Holder, annotations: Mapping[str, str], provider: Mapping[str, str]) -> str | None:
-    """Return an error message for a malformed annotation that may be meant to retain the object, or None."""
     flags = {ABANDON: annotations.get(ABANDON), ABANDON_DEPENDENTS: provider.get(ABANDON_DEPENDENTS)}
     for name, value in flags.items():
         if value not in (None, "true", "false"):

@@ -21,14 +21,7 @@ from freehold.snowflake.model.steps import FieldDiff, Step
 
 
 def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None = None) -> None:
-    """Verify that the spec's fields can be rendered in CREATE.
-
-    Args:
-        before: An already verified spec. Unchanged fields are skipped.
-
-    Raises:
-        InvalidName: A field contains an invalid name.
-    """
+    """Raise InvalidName unless all fields can be rendered in CREATE. Fields unchanged from `before` are skipped."""
     for field in kind.fields:
         value = field.value(spec)
         # A name that takes parts from references is incomplete until they are resolved.
@@ -40,10 +33,7 @@ def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None =
 def build_alter(
     kind: Kind, target: Target, spec: SnowflakeSpec, observation: Observation, diffs: tuple[FieldDiff, ...]
 ) -> tuple[Step, ...]:
-    """Build the steps that correct the diffs: one SET, one UNSET, then the separate statements.
-
-    Diffs that require CREATE OR ALTER are ignored.
-    """
+    """Build one SET, one UNSET, then the separate statements. Diffs that require CREATE OR ALTER are ignored."""
     diffs = tuple(diff for diff in diffs if diff.change is not Change.CREATE_OR_ALTER)
     if rebind := diffs and kind.build_rebind(target, spec):
         return (Step(rebind),)
@@ -166,10 +156,7 @@ def with_recreate_fallback(
 ) -> tuple[FieldDiff, ...]:
     """Return the diffs, escalated to RECREATE if they need CREATE OR ALTER and it cannot be used.
 
-    Args:
-        observation: A deep observation.
-        diffs: All diffs of the object.
-        unsupported: The account does not support CREATE OR ALTER for this kind.
+    Pass a deep observation and all diffs. `unsupported` means that the account lacks CREATE OR ALTER for the kind.
     """
     if not requires_create_or_alter(diffs) or (
         not unsupported and build_create_or_alter(kind, target, spec, observation, diffs) is not None
@@ -188,10 +175,8 @@ def build_create_or_alter(
 ) -> Sql | None:
     """Build one statement that corrects the diffs. Return None if it cannot or might reset unmanaged values.
 
-    Args:
-        observation: A deep observation.
-        diffs: All diffs of the object. If one requires CREATE OR ALTER, fields with separate statements are updated
-            afterwards.
+    Pass a deep observation and all diffs. If one requires CREATE OR ALTER, fields with separate statements are updated
+    afterwards.
     """
     if (
         not kind.alter.create_or_alter

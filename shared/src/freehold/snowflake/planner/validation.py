@@ -79,7 +79,6 @@ def _fields_to_validate(model: type[Model]) -> tuple[tuple[str, str, Callable[[A
 
 
 def _iter_values(path: str, value: object) -> Iterator[tuple[str, object]]:
-    """Yield (path, value) for the value, or for each element if it is a list."""
     if isinstance(value, list):
         yield from ((f"{path}[{index}]", each) for index, each in enumerate(value))
     else:
@@ -113,23 +112,13 @@ def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str 
 
 
 def format_recreate_denial(changes: Iterable[str], spec_hash: str, *, already_applied: bool = False) -> str:
-    """Format the denial message for changes that require recreation.
-
-    Args:
-        changes: Descriptions of the changes.
-        spec_hash: Hash of the spec that requests them.
-        already_applied: The force-new annotation has already been applied for this spec.
-    """
+    """Format the denial message for changes that require recreation. See `force_new_hint` for the arguments."""
     hint = force_new_hint(spec_hash, already_applied=already_applied)
     return f"{'; '.join(changes)}. This requires recreating the object. Revert the change, or {hint}"
 
 
 def force_new_hint(spec_hash: str, *, already_applied: bool = False) -> str:
-    """Return instructions for confirming the recreation, and data loss, for exactly this spec.
-
-    Args:
-        already_applied: The force-new annotation has already been applied for this spec.
-    """
+    """Return instructions for confirming recreation and data loss for this spec, unless force-new was used for it."""
     if already_applied:
         return (
             f"change another field too, because the annotation {FORCE_NEW_ANNOTATION} was already applied to this spec"

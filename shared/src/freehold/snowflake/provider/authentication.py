@@ -74,7 +74,6 @@ class Proxy(Model):
 
 
 _SECRET_PATHS = (("credentials", "secretRef"), ("oauth", "clientSecretRef"), ("proxy", "credentialsRef"))
-"""Paths of the Secret references in the spec."""
 
 
 def secret_name(spec: Mapping[str, Any]) -> str:

@@ -21,12 +21,10 @@ _ALLOWLIST_ENTRY = re.compile(r"(?P<host>.+?)(:(?P<port>[0-9]+))?")
 
 
 def check_host(host: str, port: int, allowed: Iterable[str]) -> str | None:
-    """Return the reason a host is not allowed, or None.
+    """Return the reason a host (a DNS name or IP address, with IPv6 in brackets) is not allowed, or None.
 
-    Args:
-        host: DNS name or IP address (IPv6 in brackets), without scheme and port.
-        allowed: The installation's allowlist. `.example.com` matches all subdomains. A name or address matches exactly.
-            A `:<port>` suffix restricts the entry to that port.
+    In `allowed`, `.example.com` matches all subdomains, a name or address matches exactly, and a `:<port>` suffix
+    restricts the entry to that port.
     """
     name = host.lower().removesuffix(".")
     if not _HOST.fullmatch(name):
@@ -78,12 +76,7 @@ class LoginPolicy:
 
 @dataclass(frozen=True, slots=True)
 class LoginDenial:
-    """A violation of the login policy.
-
-    Attributes:
-        reason: Condition reason.
-        message: The field, the problem and its remedy.
-    """
+    """A violation of the login policy, with the reason and message of the condition."""
 
     reason: Literal["HostNotAllowed", "WorkloadIdentityNotAllowed"]
     message: str
@@ -110,9 +103,7 @@ def account_name(spec: ProviderConfigSpec) -> str:
 
 
 def account_address(spec: ProviderConfigSpec) -> tuple[str, int]:
-    """Return the account's host and port. Underscores become hyphens ("Connecting with a URL" in the Snowflake
-    documentation).
-    """
+    """Return the host and port. Underscores become hyphens ("Connecting with a URL" in the Snowflake documentation)."""
     port = spec.port or HTTPS_PORT
     if spec.host:
         return spec.host, port

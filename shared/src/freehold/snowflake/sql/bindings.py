@@ -35,16 +35,7 @@ _CONNECTORS = frozenset({"ON", "TO", "IN", "OF"})
 
 
 def object_part(object_type: str, *parts: str, arguments: tuple[str, ...] | None = None) -> BindingPart:
-    """Build the part for one object: `TABLE "DB"."S"."T"`.
-
-    Args:
-        object_type: SQL keywords of the type. Synonyms are normalized.
-        parts: Exact name parts, outermost first.
-        arguments: Signature of a function or procedure.
-
-    Raises:
-        InvalidName: The type or name is invalid.
-    """
+    """Build the part for one object: `TABLE "DB"."S"."T"`. Type synonyms are normalized. Raises InvalidName."""
     keywords = _normalize_type(object_type)
     return (_TYPE_SYNONYMS.get(keywords, keywords), Name(parts, arguments))
 
@@ -109,11 +100,7 @@ def assignment(role: BindingPart, grantee: BindingPart) -> Binding:
 
 @dataclass(frozen=True, slots=True)
 class ParsedGrant:
-    """A parsed privilege grant.
-
-    Attributes:
-        grantee_type: SQL keywords of the grantee's type, such as `DATABASE ROLE`.
-    """
+    """A parsed privilege grant. `grantee_type` is SQL keywords, such as `DATABASE ROLE`."""
 
     privilege: str
     securable: BindingPart
@@ -149,12 +136,7 @@ def parse_grant(binding: Binding) -> ParsedGrant:
 
 @dataclass(frozen=True, slots=True)
 class ParsedAssignment:
-    """A parsed role assignment.
-
-    Attributes:
-        role_type: SQL keywords of the role's type, such as `DATABASE ROLE`.
-        grantee_type: SQL keywords of the grantee's type.
-    """
+    """A parsed role assignment. The types are SQL keywords, such as `DATABASE ROLE`."""
 
     role_type: str
     role: Name
@@ -188,13 +170,7 @@ def attachment(policy_type: str, target: BindingPart) -> Binding:
 
 @dataclass(frozen=True, slots=True)
 class AttachmentTarget:
-    """The object or column that a policy or tag is set on.
-
-    Attributes:
-        type: SQL keywords of the type, such as `TABLE`.
-        name: None for the account.
-        column: Column of a table or view, or None for the whole object.
-    """
+    """The object or column that a policy or tag is set on. `type` is SQL keywords. `name` is None for the account."""
 
     type: str
     name: Name | None = None
@@ -244,11 +220,7 @@ def constraint(type_: str, name: str, table: BindingPart) -> Binding:
 
 @dataclass(frozen=True, slots=True)
 class ParsedConstraint:
-    """A parsed table constraint.
-
-    Attributes:
-        type: SQL keywords of the type, such as `FOREIGN KEY`.
-    """
+    """A parsed table constraint. `type` is SQL keywords, such as `FOREIGN KEY`."""
 
     type: str
     name: str
@@ -281,7 +253,6 @@ def _normalize_type(text: str) -> str:
 
 
 def _normalize_keywords(text: str) -> str:
-    """Convert keywords to uppercase with single spaces. Raises InvalidName if they are empty or contain a connector."""
     keywords = text.upper().split()
     if not keywords or not _CONNECTORS.isdisjoint(keywords):
         raise InvalidName(f"invalid privilege or object type {text!r}")

@@ -21,11 +21,7 @@ class InvalidDataType(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class TypeElement:
-    """An element of a structured type: an OBJECT field, the ARRAY element, or the MAP key or value.
-
-    Attributes:
-        key: Case-sensitive name of an OBJECT field. Empty for other elements.
-    """
+    """An OBJECT field, the ARRAY element, or the MAP key or value. Only a field has a (case-sensitive) `key`."""
 
     type: DataType
     key: str = ""
@@ -90,13 +86,7 @@ class DataType:
 
 @dataclass(frozen=True, slots=True)
 class _TypeFamily:
-    """A group of synonymous type names.
-
-    Attributes:
-        base: Canonical type name.
-        bounds: (minimum, maximum) of each allowed argument, in order.
-        defaults: Arguments to use if none are specified.
-    """
+    """A group of synonymous type names, with the (minimum, maximum) and the default of each argument."""
 
     base: str
     bounds: tuple[tuple[int, int], ...] = ()
@@ -146,12 +136,9 @@ _REJECTED_TYPES = {
 
 
 def parse(text: str) -> DataType:
-    """Parse a user-provided data type.
+    """Parse a user-provided data type, or raise InvalidDataType.
 
     An unrecognized type name may be newer than this release. It is accepted, with `known` set to False.
-
-    Raises:
-        InvalidDataType: The string is not a data type.
     """
     return _Parser(text).parse()
 
@@ -190,20 +177,12 @@ def is_widening(observed: DataType, desired: DataType) -> bool:
 
 
 def signature(types: Sequence[str]) -> tuple[str, ...]:
-    """Return the normalized argument types that distinguish a function or procedure from its overloads.
-
-    Raises:
-        InvalidDataType: One of the strings is not a data type.
-    """
+    """Return the normalized argument types that distinguish overloads. Raises InvalidDataType."""
     return tuple(parse(each).signature for each in types)
 
 
 def parse_without_collation(text: str) -> DataType:
-    """Parse a data type that must not have a collation at any depth.
-
-    Raises:
-        InvalidDataType: The string is not a data type or has a collation.
-    """
+    """Like `parse`, but reject a collation at any depth."""
     data_type = parse(text)
     if _has_collation(data_type):
         raise InvalidDataType(f"COLLATE is not allowed here; remove it from {text!r}")
@@ -223,7 +202,6 @@ class _Parser:
         self._position = self._depth = 0
 
     def parse(self) -> DataType:
-        """Parse the whole input as one type."""
         data_type = self._type()
         if self._position != len(self._tokens):
             raise self._syntax_error()
@@ -263,7 +241,6 @@ class _Parser:
         return " ".join(rest[:longest])
 
     def _numbers(self) -> tuple[int, ...] | None:
-        """Consume a parenthesized list of numbers. Return None if there is none."""
         if not self._accept("("):
             return None
         numbers: list[int] = []
@@ -333,7 +310,6 @@ class _Parser:
         return self._tokens[self._position].upper() if self._position < len(self._tokens) else ""
 
     def _take(self) -> str:
-        """Consume the next token and return it in its original case."""
         if self._position == len(self._tokens):
             raise self._syntax_error()
         self._position += 1
@@ -381,13 +357,9 @@ class InvalidCollation(ValueError):
 
 
 def check_collation(text: str) -> None:
-    """Validate a case-insensitive collation specification. An empty string means no collation.
+    """Raise InvalidCollation unless the case-insensitive specification is valid. Empty means no collation.
 
-    A specification is an optional locale and specifiers, joined by hyphens ("Collation support" in the Snowflake SQL
-    reference).
-
-    Raises:
-        InvalidCollation: A specifier is unknown or conflicts with another one.
+    A specification is an optional locale and specifiers, joined by hyphens ("Collation support" in the SQL reference).
     """
     first, *others = text.lower().split("-")
     specifiers = (

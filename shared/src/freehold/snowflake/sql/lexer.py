@@ -58,11 +58,9 @@ class Token:
 
     Attributes:
         kind: One of string, name, word or sign.
-        text: The source text. Words are converted to uppercase.
+        text: The source text from offset `start` to `end`. Words are converted to uppercase.
         line: Line on which the token starts, counted from 1.
         depth: Number of enclosing brackets. The outermost brackets themselves have depth 0.
-        start: Offset of the first character.
-        end: Offset after the last character.
     """
 
     kind: str
@@ -93,14 +91,9 @@ class Token:
 
 
 def check_expression(text: str, *, clauses: Collection[str] = ()) -> None:
-    """Validate a policy body or a condition.
+    """Raise InvalidBody unless a policy body or condition is exactly one complete expression.
 
-    Args:
-        clauses: Uppercase keywords of the `KEYWORD = value` clauses that follow the expression in its statement. The
-            expression must not contain them.
-
-    Raises:
-        InvalidBody: The SQL is not exactly one complete expression.
+    It must not contain `clauses`, the uppercase keywords of the `KEYWORD = value` clauses that follow it.
     """
     tokens = tokenize(text)
     _check_no_semicolon(tokens, "expression")
@@ -123,11 +116,7 @@ def check_expression(text: str, *, clauses: Collection[str] = ()) -> None:
 
 
 def check_query(text: str) -> None:
-    """Validate a view query. A trailing semicolon is allowed.
-
-    Raises:
-        InvalidBody: The SQL is not exactly one complete query.
-    """
+    """Raise InvalidBody unless a view query is exactly one complete query. A trailing semicolon is allowed."""
     tokens = _without_trailing_semicolon(tokenize(text))
     _check_no_semicolon(tokens, "query")
     first = next((each for each in tokens if each.text != "("), tokens[0])
@@ -136,11 +125,7 @@ def check_query(text: str) -> None:
 
 
 def check_statement(text: str) -> None:
-    """Validate a task statement or scripting block. A trailing semicolon is allowed.
-
-    Raises:
-        InvalidBody: The SQL is not exactly one complete statement.
-    """
+    """Raise InvalidBody unless the SQL is exactly one statement or scripting block. A trailing semicolon is allowed."""
     tokens = _without_trailing_semicolon(tokenize(text))
     if tokens[0].text not in _BLOCK_KEYWORDS or len(tokens) == 1:
         _check_no_semicolon(tokens, "statement or BEGIN ... END block")
@@ -151,11 +136,7 @@ def check_statement(text: str) -> None:
 
 
 def check_source(text: str) -> None:
-    """Validate the source code of a function or procedure in any language, which is sent as a string literal.
-
-    Raises:
-        InvalidBody: The source is empty or contains characters that a string cannot hold.
-    """
+    """Raise InvalidBody if a routine's source code, in any language, is empty or cannot be sent as a string literal."""
     _check_characters(text)
     if not text.strip():
         raise InvalidBody("must not be empty")

@@ -56,7 +56,6 @@ _CONTAINER_BY_CREATE_PRIVILEGE: Mapping[str, str] = {
     "CREATE DATA EXCHANGE LISTING": "ACCOUNT",
     "CREATE TEMPORARY TABLE": "SCHEMA",
 }
-"""Container type on which each CREATE privilege is granted."""
 
 _CLASS_PRIVILEGE_PREFIX = "CREATE SNOWFLAKE."
 _CONTAINER_DESCRIPTIONS = {"ACCOUNT": "the account", "DATABASE": "a database", "SCHEMA": "a schema"}
@@ -78,11 +77,7 @@ class InvalidPrivilege(ValueError):
 
 
 def check_privilege(privilege: str, object_type: str) -> None:
-    """Verify that the privilege can be granted on the object type. Both are case-insensitive.
-
-    Raises:
-        InvalidPrivilege: The privilege cannot be granted on this type.
-    """
+    """Raise InvalidPrivilege unless the privilege can be granted on the object type. Both are case-insensitive."""
     normalized, securable = _normalize(privilege), _normalize(object_type)
     if normalized == "OWNERSHIP":
         raise InvalidPrivilege("OWNERSHIP cannot be granted as a privilege; use a GrantOwnership resource")
@@ -108,11 +103,7 @@ def _check_container(privilege: str, securable: str) -> None:
 
 
 def expand_all_privileges(object_type: str) -> tuple[str, ...]:
-    """Return the sorted known privileges that ALL PRIVILEGES includes on a (case-insensitive) object type.
-
-    Raises:
-        InvalidPrivilege: ALL PRIVILEGES cannot be expanded for this type.
-    """
+    """Return the sorted known privileges in ALL PRIVILEGES on a case-insensitive type, or raise InvalidPrivilege."""
     securable = _normalize(object_type)
     if reason := _UNEXPANDABLE_TYPES.get(securable):
         raise InvalidPrivilege(f"cannot grant all privileges on {securable}, because {reason}; list each privilege")

@@ -1,3 +1,5 @@
+"""The QUERY_TAG that identifies the installation and the resource in Snowflake's query history."""
+
 from __future__ import annotations
 
 import json
@@ -16,11 +18,9 @@ class QueryTag:
     uid: str
 
     def render(self, installation: str, custom_text: str = "") -> str:
-        """Return the tag as JSON with the current shard and epoch. It fits the 2000-character limit of QUERY_TAG.
+        """Return the tag as JSON with the installation ID and the current shard and epoch.
 
-        Args:
-            installation: Installation ID.
-            custom_text: Text from the ProviderConfig. At most 1000 characters, none of which need JSON escaping.
+        It fits QUERY_TAG's 2000 characters, because `custom_text` has at most 1000 and needs no JSON escaping.
         """
         token = context.current_fencing_token()
         return _encode_tag({"freehold": installation, **asdict(self), **(asdict(token) if token else {})}, custom_text)

@@ -19,12 +19,7 @@ _LIST_TOKEN = re.compile(r'"(?:[^"]|"")*"|[(),]|[^"(),]+|"')
 
 @dataclass(frozen=True, slots=True)
 class ReturnType:
-    """A scalar or table return type.
-
-    Attributes:
-        type: The scalar type, or None for a table.
-        columns: (name, type) of each table column. Empty if the columns are determined at call time.
-    """
+    """A scalar `type`, or a table if that is None. `columns` is empty if they are determined at call time."""
 
     type: DataType | None
     columns: tuple[tuple[str, DataType], ...] = ()
@@ -44,11 +39,7 @@ class ReturnType:
 
 
 def parse(text: str) -> ReturnType:
-    """Parse a user-provided return type. Unquoted column names are converted to uppercase, as in SQL.
-
-    Raises:
-        InvalidDataType: The string is neither a data type nor TABLE (<column> <type>, ...) with unique names.
-    """
+    """Parse a user-provided return type, or raise InvalidDataType. Unquoted column names become uppercase."""
     table = _TABLE.fullmatch(text)
     if table is None:
         return ReturnType(datatypes.parse_without_collation(text))

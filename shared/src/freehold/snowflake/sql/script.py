@@ -113,11 +113,7 @@ class ScriptStatement:
 
 
 def split_statements(text: str) -> tuple[ScriptStatement, ...]:
-    """Split a script into its statements.
-
-    Raises:
-        InvalidBody: A statement boundary is ambiguous.
-    """
+    """Split a script into its statements. Raises InvalidBody if a boundary is ambiguous."""
     return tuple(_build_statement(text, each) for each in _split_tokens(lexer.tokenize(text)))
 
 
@@ -157,7 +153,6 @@ def read_only_errors(text: str) -> Iterator[str]:
 
 
 def _parse_list(text: str) -> Iterator[str]:
-    """Split a comma-separated list, converting each item to uppercase with single spaces."""
     yield from filter(None, (" ".join(each.upper().split()) for each in text.split(",")))
 
 
@@ -184,7 +179,6 @@ def _build_statement(text: str, tokens: Sequence[Token]) -> ScriptStatement:
 
 
 def _with_previous(tokens: Sequence[Token]) -> Iterator[tuple[str, Token]]:
-    """Pair each token with the text of the previous one, which is empty for the first token."""
     return zip(("", *(each.text for each in tokens)), tokens, strict=False)
 
 
@@ -209,12 +203,7 @@ def _split_tokens(tokens: Sequence[Token]) -> Iterator[Sequence[Token]]:
 
 @dataclass(slots=True)
 class _BlockTracker:
-    """Tracks whether the current token is inside a scripting block.
-
-    Attributes:
-        depth: Number of BEGIN and CASE keywords without a matching END.
-        declaring: A DECLARE has not been followed by its BEGIN yet.
-    """
+    """Tracks whether the current token is inside a scripting block: an open BEGIN or CASE, or a DECLARE section."""
 
     depth: int = 0
     declaring: bool = False

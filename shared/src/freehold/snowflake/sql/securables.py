@@ -171,11 +171,7 @@ _TYPE_BY_PLURAL = {each.plural: each for each in SECURABLES.values()}
 
 
 def type_for_plural(plural: str) -> SecurableType:
-    """Return the type with the given ON ALL or ON FUTURE name.
-
-    Raises:
-        KeyError: There is no such type.
-    """
+    """Return the type with the given ON ALL or ON FUTURE name, or raise KeyError."""
     return _TYPE_BY_PLURAL[plural]
 
 

@@ -60,7 +60,8 @@ class DefaultNamespaceCodec(Codec):
 
 
 def check_namespace(text: str) -> None:
-    if len(split(text)) > 2:  # at most DATABASE.SCHEMA
+    """Raise InvalidName unless the value is DATABASE or DATABASE.SCHEMA."""
+    if len(split(text)) > 2:
         raise InvalidName(f"invalid default namespace {text!r}; use DATABASE or DATABASE.SCHEMA")
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.kube.objects import Key
-from freehold.snowflake.kinds.common.object_references import TYPES
+from freehold.snowflake.kinds.common.object_references import object_type_of
 from freehold.snowflake.kinds.registry import KINDS
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
 from tests.reliability.properties.generators.prerequisites import SpecTree
@@ -53,4 +53,7 @@ async def test_reference_to_other_object_type_is_rejected(env: PropertyEnvironme
 
 def test_every_object_kind_except_share_can_be_referenced_by_its_type() -> None:
     objects = (each for each in KINDS.values() if not each.has_bindings and each.name != "Share")
-    assert {each.name: each.securable for each in objects} == TYPES
+    schemas = (KINDS[name].spec.model_json_schema() for name in ("GrantOwnership", "GrantPrivilegesToAccountRole"))
+    references = (each for schema in schemas for name, each in schema["$defs"].items() if name.endswith("Reference"))
+    accepted = {name for each in references for name in each["properties"].get("kind", {}).get("enum", ())}
+    assert {each.name: each.securable for each in objects} == {name: object_type_of(name) for name in accepted}

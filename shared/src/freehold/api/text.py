@@ -12,7 +12,7 @@ not affect validation or the CRD.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Annotated, Any, Literal, get_args, get_origin
@@ -46,7 +46,7 @@ SqlText = Annotated[str, Content.SQL]
 class OneOf:
     """Equivalent of `Literal` for values that are listed in a constant: `Annotated[str, OneOf(VALUES)]`."""
 
-    values: tuple[str, ...]
+    values: Iterable[str]
 
     def __get_pydantic_core_schema__(self, _source: object, _handler: object) -> CoreSchema:
         return core_schema.literal_schema(list(self.values))

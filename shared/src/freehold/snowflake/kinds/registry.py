@@ -2,25 +2,16 @@
 
 from __future__ import annotations
 
-import importlib
-import pkgutil
 from collections.abc import Iterator, Mapping
-from types import MappingProxyType
 
 from pydantic.alias_generators import to_camel
 
 from freehold.api.model import Model
 from freehold.api.resource import Domain
-from freehold.snowflake import kinds
+from freehold.snowflake.kinds.common.discovery import declared_kinds
 from freehold.snowflake.model.kind import InvalidKind, Kind
 from freehold.snowflake.model.property import SpecField, spec_fields
 from freehold.snowflake.model.spec import SnowflakeSpec
-
-
-def _discover_kinds() -> Iterator[Kind]:
-    for module in pkgutil.walk_packages(kinds.__path__, f"{kinds.__name__}."):
-        if not module.name.startswith((__name__, f"{kinds.__name__}.custom.")):  # the custom kinds import this module
-            yield from (each for each in vars(importlib.import_module(module.name)).values() if isinstance(each, Kind))
 
 
 def check_prerequisites(by_name: Mapping[str, Kind]) -> None:
@@ -31,9 +22,7 @@ def check_prerequisites(by_name: Mapping[str, Kind]) -> None:
             raise InvalidKind(f"kind {kind.name}: prerequisite.kind: {problem}.")
 
 
-KINDS: Mapping[str, Kind] = MappingProxyType(
-    {kind.name: kind for kind in sorted(_discover_kinds(), key=lambda k: k.name)}
-)
+KINDS: Mapping[str, Kind] = declared_kinds()
 """Snowflake kinds by name."""
 check_prerequisites(KINDS)
 

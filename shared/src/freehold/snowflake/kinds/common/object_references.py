@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Generator, Iterator, Mapping
+from dataclasses import dataclass
 
 from freehold.api.common import ReferenceWithKind, ResourceRef
 from freehold.api.resource import Rule, at_most_one
 from freehold.api.text import OneOf
 from freehold.base.identifiers import InvalidName, split_in_schema
 from freehold.base.identity import split_arguments
+from freehold.snowflake.kinds.common.discovery import declared_kinds
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings, datatypes
@@ -22,18 +24,6 @@ _ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
 _TABLE_ARGUMENT = re.compile(r"\s*TABLE\s*\((.+)\)\s*", re.IGNORECASE | re.DOTALL)
 _ROUTINE_SIGNATURE = re.compile(r"((?:\"(?:[^\"]|\"\")++\"|[^\"(])++)\((.*)\)", re.DOTALL)
 
-TYPES: Mapping[str, str] = {
-    "AccountRole": "ROLE", "Alert": "ALERT", "Database": "DATABASE", "DatabaseRole": "DATABASE ROLE",
-    "ExternalStage": "STAGE", "FileFormat": "FILE FORMAT", "FunctionJavascript": "FUNCTION",
-    "FunctionPython": "FUNCTION", "FunctionSQL": "FUNCTION", "InternalStage": "STAGE",
-    "MaskingPolicy": "MASKING POLICY", "NetworkPolicy": "NETWORK POLICY", "NetworkRule": "NETWORK RULE",
-    "ProcedureSQL": "PROCEDURE", "ResourceMonitor": "RESOURCE MONITOR", "RowAccessPolicy": "ROW ACCESS POLICY",
-    "Schema": "SCHEMA", "SecondaryDatabase": "DATABASE", "Sequence": "SEQUENCE", "SharedDatabase": "DATABASE",
-    "StorageIntegrationAWS": "INTEGRATION", "StreamOnTable": "STREAM", "Streamlit": "STREAMLIT", "Table": "TABLE",
-    "Tag": "TAG", "Task": "TASK", "User": "USER", "View": "VIEW", "Warehouse": "WAREHOUSE",
-}  # fmt: skip
-"""The objectType of each kind that objectRef can refer to."""
-
 RULES = (
     at_most_one("objectName", "objectRef"),
     Rule(
@@ -45,9 +35,27 @@ RULES = (
 """Validation rules for a selector in which a single object is one of several alternatives."""
 
 
+def object_type_of(kind: str) -> str:
+    """Return the objectType of a kind's objects."""
+    return declared_kinds()[kind].securable
+
+
+@dataclass(frozen=True)
+class _KindNames:
+    """Names of the object kinds with the given types. They are listed on first use, when all kinds are declared."""
+
+    types: frozenset[str]
+    exclude: frozenset[str]
+
+    def __iter__(self) -> Iterator[str]:
+        for name, kind in declared_kinds().items():
+            if not kind.has_bindings and kind.securable in self.types and name not in self.exclude:
+                yield name
+
+
 def kinds_for_types(types: Collection[str], *, exclude: Collection[str] = ()) -> OneOf:
     """Return the kinds whose objects have one of the given types, minus those in `exclude`."""
-    return OneOf(tuple(kind for kind, object_type in TYPES.items() if object_type in types and kind not in exclude))
+    return OneOf(_KindNames(frozenset(types), frozenset(exclude)))
 
 
 def resolve(
@@ -68,13 +76,12 @@ def resolve(
     )
     (name,) = yield from kind.resolve_names((yield request), request.namespace, kinds)
     target = kind.target_for(name)
-    return bindings.object_part(TYPES[reference.kind], *target.parts, arguments=target.arguments)
+    return bindings.object_part(kind.securable, *target.parts, arguments=target.arguments)
 
 
 def reference_errors(reference: ReferenceWithKind | None, object_type: str | None, path: str = "") -> Iterator[str]:
     """Yield a validation error if the referenced kind does not match objectType. `path` is as for `resolve`."""
-    if reference and object_type and object_type != TYPES[reference.kind]:
-        expected = TYPES[reference.kind]
+    if reference and object_type and object_type != (expected := object_type_of(reference.kind)):
         yield f"spec.{path}objectRef: kind {reference.kind} requires objectType {expected}, not {object_type}"
 
 

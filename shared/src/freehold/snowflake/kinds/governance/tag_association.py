@@ -176,7 +176,7 @@ def _unset(binding: Binding, _force: bool) -> Sql:
 
 def _validate(spec: TagAssociationSpec) -> Iterator[str]:
     if spec.object_ref:
-        if spec.object_type != "COLUMN" or object_references.TYPES[spec.object_ref.kind] not in _TABLE_TYPES:
+        if spec.object_type != "COLUMN" or object_references.object_type_of(spec.object_ref.kind) not in _TABLE_TYPES:
             yield from object_references.reference_errors(spec.object_ref, spec.object_type)
         return
     if spec.object_type == "COLUMN" and spec.column_name is None:

@@ -21,6 +21,7 @@ from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.seed import SeedAccount
+from freehold_devstack.snowflake.statements.functions import FUNCTIONS
 from tests.harness.fakes.emulated_account import (
     OUR_ROLE,
     READ_VERBS,
@@ -136,7 +137,8 @@ class ReconcilerRig:
         return [Object(body) for body in self.kube.objects.values() if body["kind"] == CLAIM.kind]
 
     async def _execute(self, connection: SqlConnection, statement: Sql, query_tag: str) -> StatementResult:
-        if statement.text.startswith((*READ_VERBS, "LIST")):
+        calls = tuple(f"SELECT {name}(" for name, function in FUNCTIONS.items() if function.has_side_effects)
+        if statement.text.startswith((*READ_VERBS, "LIST")) and not statement.text.startswith(calls):
             return await connection.execute(statement, query_tag)
         await asyncio.sleep(0)  # let other reconciles run while a statement is in flight
         self.before_write(statement.text)

@@ -17,9 +17,9 @@ admission:
   resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
     fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases, sequences,
-    shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints, tables,
-    tagassociations, tags, tasks, users, views, warehouses]
+    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
+    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
+    tables, tagassociations, tags, tasks, users, views, warehouses]
   scope: Namespaced
 webhook:
 - apiGroups: [freehold.dev]
@@ -32,9 +32,9 @@ webhook:
   resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
     fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases, sequences,
-    shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints, tables,
-    tagassociations, tags, tasks, users, views, warehouses]
+    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
+    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
+    tables, tagassociations, tags, tasks, users, views, warehouses]
   verbs: [get]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountroles, databaseroles, databases, providerconfigs, schemas, shares, tables, tags, users, views]
@@ -53,9 +53,9 @@ account:
   resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
     fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases, sequences,
-    shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints, tables,
-    tagassociations, tags, tasks, users, views, warehouses]
+    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
+    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
+    tables, tagassociations, tags, tasks, users, views, warehouses]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountroleassignments, accountroles, databaseroleassignments, databaseroles, databases, grantownerships, grantprivilegestoaccountroles,
@@ -76,7 +76,7 @@ account:
     functionpythons.snowflake.freehold.dev, functionsqls.snowflake.freehold.dev, grantownerships.snowflake.freehold.dev, grantprivilegestoaccountroles.snowflake.freehold.dev,
     grantprivilegestodatabaseroles.snowflake.freehold.dev, grantprivilegestoshares.snowflake.freehold.dev, internalstages.snowflake.freehold.dev,
     maskingpolicies.snowflake.freehold.dev, maskingpolicyapplications.snowflake.freehold.dev, networkpolicies.snowflake.freehold.dev,
-    networkpolicyattachments.snowflake.freehold.dev, networkrules.snowflake.freehold.dev, postgresclusterclasses.postgres.freehold.dev,
+    networkpolicyattachments.snowflake.freehold.dev, networkrules.snowflake.freehold.dev, pipes.snowflake.freehold.dev, postgresclusterclasses.postgres.freehold.dev,
     postgresclusters.postgres.freehold.dev, postgresdatabases.postgres.freehold.dev, proceduresqls.snowflake.freehold.dev,
     providerconfigs.snowflake.freehold.dev, resourcemonitors.snowflake.freehold.dev, rowaccesspolicies.snowflake.freehold.dev,
     schemas.snowflake.freehold.dev, secondarydatabases.snowflake.freehold.dev, sequences.snowflake.freehold.dev, shareddatabases.snowflake.freehold.dev,
@@ -117,16 +117,16 @@ schema:
   resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
     fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases, sequences,
-    shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints, tables,
-    tagassociations, tags, tasks, users, views, warehouses]
+    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
+    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
+    tables, tagassociations, tags, tasks, users, views, warehouses]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports]
   verbs: [patch]
 - apiGroups: [snowflake.freehold.dev]
   resources: [alerts, externalstages, fileformats, functionjavascripts, functionpythons, functionsqls, internalstages, maskingpolicies,
-    maskingpolicyapplications, networkrules, proceduresqls, rowaccesspolicies, schemas, sequences, sqlstatements, streamlits,
+    maskingpolicyapplications, networkrules, pipes, proceduresqls, rowaccesspolicies, schemas, sequences, sqlstatements, streamlits,
     streamontables, tableconstraints, tables, tagassociations, tags, tasks, views]
   verbs: [patch]
 - apiGroups: [freehold.dev]
@@ -135,9 +135,9 @@ schema:
 - apiGroups: [snowflake.freehold.dev]
   resources: [alerts/status, externalstages/status, fileformats/status, functionjavascripts/status, functionpythons/status,
     functionsqls/status, internalstages/status, maskingpolicies/status, maskingpolicyapplications/status, networkrules/status,
-    proceduresqls/status, providerconfigs/status, rowaccesspolicies/status, schemas/status, sequences/status, sqlstatements/status,
-    streamlits/status, streamontables/status, tableconstraints/status, tables/status, tagassociations/status, tags/status,
-    tasks/status, views/status]
+    pipes/status, proceduresqls/status, providerconfigs/status, rowaccesspolicies/status, schemas/status, sequences/status,
+    sqlstatements/status, streamlits/status, streamontables/status, tableconstraints/status, tables/status, tagassociations/status,
+    tags/status, tasks/status, views/status]
   verbs: [patch]
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
@@ -147,7 +147,7 @@ schema:
     functionpythons.snowflake.freehold.dev, functionsqls.snowflake.freehold.dev, grantownerships.snowflake.freehold.dev, grantprivilegestoaccountroles.snowflake.freehold.dev,
     grantprivilegestodatabaseroles.snowflake.freehold.dev, grantprivilegestoshares.snowflake.freehold.dev, internalstages.snowflake.freehold.dev,
     maskingpolicies.snowflake.freehold.dev, maskingpolicyapplications.snowflake.freehold.dev, networkpolicies.snowflake.freehold.dev,
-    networkpolicyattachments.snowflake.freehold.dev, networkrules.snowflake.freehold.dev, proceduresqls.snowflake.freehold.dev,
+    networkpolicyattachments.snowflake.freehold.dev, networkrules.snowflake.freehold.dev, pipes.snowflake.freehold.dev, proceduresqls.snowflake.freehold.dev,
     providerconfigs.snowflake.freehold.dev, resourcemonitors.snowflake.freehold.dev, rowaccesspolicies.snowflake.freehold.dev,
     schemas.snowflake.freehold.dev, secondarydatabases.snowflake.freehold.dev, sequences.snowflake.freehold.dev, shareddatabases.snowflake.freehold.dev,
     shares.snowflake.freehold.dev, sqlstatements.snowflake.freehold.dev, storageintegrationawses.snowflake.freehold.dev, streamlits.snowflake.freehold.dev,
@@ -176,9 +176,9 @@ view:
   resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
     fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases, sequences,
-    shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints, tables,
-    tagassociations, tags, tasks, users, views, warehouses]
+    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
+    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
+    tables, tagassociations, tags, tasks, users, views, warehouses]
   verbs: [get, list, watch]
 edit:
 - apiGroups: [freehold.dev]
@@ -191,9 +191,9 @@ edit:
   resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
     fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases, sequences,
-    shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints, tables,
-    tagassociations, tags, tasks, users, views, warehouses]
+    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
+    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
+    tables, tagassociations, tags, tasks, users, views, warehouses]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports]
@@ -205,8 +205,8 @@ edit:
   resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
     fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases, sequences,
-    shareddatabases, shares, storageintegrationawses, streamlits, streamontables, tableconstraints, tables, tagassociations,
+    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
+    sequences, shareddatabases, shares, storageintegrationawses, streamlits, streamontables, tableconstraints, tables, tagassociations,
     tags, tasks, users, views, warehouses]
   verbs: [create, update, patch, delete, deletecollection]
 admin:
@@ -220,9 +220,9 @@ admin:
   resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
     fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases, sequences,
-    shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints, tables,
-    tagassociations, tags, tasks, users, views, warehouses]
+    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
+    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
+    tables, tagassociations, tags, tasks, users, views, warehouses]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports]
@@ -234,8 +234,8 @@ admin:
   resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
     fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases, sequences,
-    shareddatabases, shares, storageintegrationawses, streamlits, streamontables, tableconstraints, tables, tagassociations,
+    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
+    sequences, shareddatabases, shares, storageintegrationawses, streamlits, streamontables, tableconstraints, tables, tagassociations,
     tags, tasks, users, views, warehouses]
   verbs: [create, update, patch, delete, deletecollection]
 postgresclusterclasses-edit:

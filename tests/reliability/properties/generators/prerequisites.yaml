@@ -83,6 +83,7 @@ baseSpecs:
     - {}
     - {objectType: TABLE, tableRef: null, tableName: SALES.RAW.ORDERS}
     - {objectType: VIEW, tableRef: null, tableName: SALES.RAW.REGIONS, columnName: REGION}
+  Pipe: [{copyStatement: COPY INTO SALES.RAW.ORDERS FROM @SALES.RAW.%ORDERS}]
   ResourceMonitor: [{}, {triggers: null}]
   SharedDatabase: [{}, {fromShare: null, comment: null, fromListing: GZ1}]
   Streamlit: [{}, {runtimeName: SYSTEM$ST_CONTAINER_RUNTIME_PY3_11, computePool: OTHER}]
@@ -111,6 +112,7 @@ values:
   errorIntegrationName: *stored
   externalAccessIntegrations: *stored
   externalVolume: *stored
+  Pipe.integrationName: *stored
   joinPolicy.policy: *in_schema
   notificationIntegration: *stored
   projectionPolicy.policy: *in_schema
@@ -170,6 +172,7 @@ values:
   handler: [slug]
   isAggregate: [false]
   MaskingPolicy.body: ["NULL", "'it''s; -- no comment'", "'a' || $$b'$$ /* ; */", "'\u202e\U0001f600' -- '"]
+  Pipe.copyStatement: [COPY INTO SALES.RAW.ORDERS FROM @SALES.RAW.%ORDERS/a, "copy into sales.raw.orders from '@sales.raw.%orders/it''s; --' -- '"]
   ProcedureSQL.body: ["BEGIN RETURN 'it''s; $$ \\\\'; END", "\nBEGIN\n  RETURN 1; -- '\nEND;\n"]
   RowAccessPolicy.body: ["TRUE", "CURRENT_ROLE() IN ('it''s', $$;$$) -- '"]
   searchOptimization: [EQUALITY(ID), substring(CUSTOMER), EQUALITY(*)]
@@ -180,6 +183,7 @@ values:
   defaultDDLCollation: &collations ["", en-ci, DE-ai]
   collate: *collations
   arn: ["arn:aws:iam::123456789012:role/a", "arn:aws:iam::123456789012:user/b"]
+  Pipe.awsSnsTopic: ["arn:aws:sns:us-west-2:123456789012:a", "arn:aws:sns:us-west-2:123456789012:b"]
   rsaPublicKey: &keys [{name: keys, key: one}, {name: keys, key: other}]
   rsaPublicKey2: *keys
   rsaPublicKeyValue: &public

@@ -94,6 +94,7 @@ spec:
                         - NetworkPolicy
                         - NetworkPolicyAttachment
                         - NetworkRule
+                        - Pipe
                         - ProcedureSQL
                         - ResourceMonitor
                         - RowAccessPolicy

@@ -247,6 +247,7 @@ spec:
                     - InternalStage
                     - MaskingPolicy
                     - NetworkPolicy
+                    - Pipe
                     - ProcedureSQL
                     - RowAccessPolicy
                     - Schema

@@ -1,0 +1,437 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: pipes.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: Pipe
+    listKind: PipeList
+    plural: pipes
+    singular: pipe
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: DATABASE
+      jsonPath: .status.showOutput.database_name
+      type: string
+    - name: SCHEMA
+      jsonPath: .status.showOutput.schema_name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'A Snowflake pipe, which loads staged files or streamed rows into a table. Recreating a pipe loses its
+          load
+
+          history, so files may be loaded twice.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: A Snowflake pipe, which loads staged files or streamed rows into a table. Recreating a pipe loses
+              its load history, so files may be loaded twice.
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Immutable.
+                x-kubernetes-validations:
+                - rule: self == oldSelf
+                  message: useRole is immutable; to change it, create a new resource
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
+                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
+                  dropped only if Delete is set explicitly.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Immutable.
+                x-kubernetes-validations:
+                - rule: self == oldSelf
+                  message: databaseName is immutable; to change it, create a new resource
+              databaseRef:
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Immutable.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+                x-kubernetes-validations:
+                - rule: self == oldSelf
+                  message: databaseRef is immutable; to change it, create a new resource
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the schema in Snowflake. Case-sensitive. Immutable.
+                x-kubernetes-validations:
+                - rule: self == oldSelf
+                  message: schemaName is immutable; to change it, create a new resource
+              schemaRef:
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. Immutable.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+                x-kubernetes-validations:
+                - rule: self == oldSelf
+                  message: schemaRef is immutable; to change it, create a new resource
+              name:
+                description: Name of the object in Snowflake. Case-sensitive. Immutable.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - rule: self == oldSelf
+                  message: name is immutable; to change it, create a new resource
+              autoIngest:
+                type: boolean
+                description: Loads files when the cloud storage sends an event notification. For Amazon S3, send the bucket's
+                  events to the queue in status.outputs.notificationChannel. Defaults to false. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+              errorIntegrationName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Notification integration that receives error notifications.
+              errorIntegrationRef:
+                description: 'Not supported: this release has no kind QueueNotificationIntegration; use errorIntegrationName
+                  with a name. Reference to a notification integration resource. Alternative to errorIntegrationName.'
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              awsSnsTopic:
+                maxLength: 2048
+                pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
+                type: string
+                description: ARN of the Amazon SNS topic that publishes the events of the S3 bucket. Requires autoIngest.
+                  Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+              integrationName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Notification integration for the events of Google Cloud Storage or Azure. Requires autoIngest.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              integrationRef:
+                description: 'Not supported: this release has no kind QueueNotificationIntegration; use integrationName with
+                  a name. Reference to a notification integration resource. Alternative to integrationName.'
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              executionPaused:
+                type: boolean
+                description: Pauses the pipe. Defaults to the value of the schema or account. A new pipe runs briefly before
+                  it is paused. If a pipe was paused for more than 14 days, or was transferred while paused, resume it with
+                  SYSTEM$PIPE_FORCE_RESUME.
+              logEventLevel:
+                enum:
+                - ERROR
+                - WARN
+                - DEBUG
+                type: string
+                description: Minimum severity of the events to log.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the pipe.
+              copyStatement:
+                description: A single COPY INTO statement, such as COPY INTO DB.SCHEMA.TABLE FROM @DB.SCHEMA.STAGE. The table,
+                  stage and file format must have fully qualified names. Only whitespace and comments can be changed without
+                  recreating the pipe. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
+                  the object.
+                maxLength: 1000000
+                minLength: 1
+                type: string
+            required:
+            - name
+            - copyStatement
+            type: object
+            x-kubernetes-validations:
+            - rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'
+              message: exactly one of databaseRef and databaseName must be set
+            - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
+              message: exactly one of schemaRef and schemaName must be set
+            - rule: '(has(self.integrationName) ? 1 : 0) + (has(self.integrationRef) ? 1 : 0) + (has(self.awsSnsTopic) ? 1
+                : 0) <= 1'
+              message: at most one of integrationName, integrationRef and awsSnsTopic may be set
+            - rule: '(has(self.errorIntegrationName) ? 1 : 0) + (has(self.errorIntegrationRef) ? 1 : 0) <= 1'
+              message: at most one of errorIntegrationName and errorIntegrationRef may be set
+            - rule: (!has(self.integrationName) && !has(self.integrationRef) && !has(self.awsSnsTopic)) || (has(self.autoIngest)
+                && self.autoIngest)
+              message: 'integrationName, integrationRef and awsSnsTopic require autoIngest: true'
+            - rule: has(self.useRole) == has(oldSelf.useRole)
+              message: useRole is immutable and cannot be added or removed; to change it, create a new resource
+              fieldPath: .useRole
+            - rule: has(self.databaseName) == has(oldSelf.databaseName)
+              message: databaseName is immutable and cannot be added or removed; to change it, create a new resource
+              fieldPath: .databaseName
+            - rule: has(self.databaseRef) == has(oldSelf.databaseRef)
+              message: databaseRef is immutable and cannot be added or removed; to change it, create a new resource
+              fieldPath: .databaseRef
+            - rule: has(self.schemaName) == has(oldSelf.schemaName)
+              message: schemaName is immutable and cannot be added or removed; to change it, create a new resource
+              fieldPath: .schemaName
+            - rule: has(self.schemaRef) == has(oldSelf.schemaRef)
+              message: schemaRef is immutable and cannot be added or removed; to change it, create a new resource
+              fieldPath: .schemaRef
+            - rule: '!has(self.errorIntegrationRef)'
+              message: 'NotSupported: this release has no kind QueueNotificationIntegration; use errorIntegrationName with
+                a name'
+              fieldPath: .errorIntegrationRef
+            - rule: '!has(self.integrationRef)'
+              message: 'NotSupported: this release has no kind QueueNotificationIntegration; use integrationName with a name'
+              fieldPath: .integrationRef
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

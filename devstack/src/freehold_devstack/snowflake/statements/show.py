@@ -168,17 +168,7 @@ class _EmptyType:
     filters: ShowGrammar
 
 
-_PIPES = _EmptyType(
-    "PIPES",
-    phrases("""
-        name, database_name, schema_name, definition, owner, notification_channel, comment, integration, pattern,
-        error_integration, owner_role_type, invalid_reason, kind
-    """),
-    ShowGrammar(()),
-)
-"""https://docs.snowflake.com/en/sql-reference/sql/show-pipes"""
-
-_OTHER_EMPTY_TYPES = [
+_EMPTY_TYPE_LIST = [
     _EmptyType(plural, phrases("name, database_name, schema_name, owner, comment"), ShowGrammar(()))
     for plural in phrases("""
         AGGREGATION POLICIES, AUTHENTICATION POLICIES, CORTEX SEARCH SERVICES, GIT REPOSITORIES, IMAGE REPOSITORIES,
@@ -187,7 +177,7 @@ _OTHER_EMPTY_TYPES = [
 ]
 """Types for which only the empty result matters. They have just the columns and filters that all of them share."""
 
-_EMPTY_TYPES = KeywordTable({empty_type.plural: empty_type for empty_type in (_PIPES, *_OTHER_EMPTY_TYPES)})
+_EMPTY_TYPES = KeywordTable({empty_type.plural: empty_type for empty_type in _EMPTY_TYPE_LIST})
 
 
 @dataclass(frozen=True)

@@ -57,8 +57,8 @@ _IN_DATABASE = frozenset(keywords(each for each in _TRANSFERABLE if each.scope i
 _TRANSFER_WARNINGS: Mapping[str, str] = {
     "TASK": "a scheduled task is suspended for the transfer and then resumed, so the new owner needs EXECUTE TASK and "
     "Freehold's role must inherit the new owner; tasks in a graph are not transferred, because that would break it",
-    "PIPE": "a running pipe cannot be transferred; pause it first, then resume it as the new owner with "
-    "SYSTEM$PIPE_FORCE_RESUME",
+    "PIPE": "a running pipe is paused for the transfer and then resumed, so Freehold's role must inherit the new "
+    "owner; a paused pipe stays paused until it is resumed with SYSTEM$PIPE_FORCE_RESUME",
     "ALERT": "the transfer suspends the alert; to resume it, the new owner needs EXECUTE ALERT on the account",
     "DYNAMIC TABLE": "the dynamic table stops refreshing unless the new owner has USAGE on its warehouse",
     "EXTERNAL TABLE": "the transfer disables automatic refresh; the new owner must enable it again",

@@ -520,7 +520,8 @@ def test_future_grant_in_database_warns_that_schemas_can_override_it(future: dic
 
 
 @pytest.mark.parametrize(
-    ("object_type", "warning"), [("TASK", "suspended for the transfer"), ("PIPE", "pause it"), ("VIEW", "")]
+    ("object_type", "warning"),
+    [("TASK", "suspended for the transfer"), ("PIPE", "paused for the transfer"), ("VIEW", "")],
 )
 def test_side_effects_of_ownership_transfer_produce_warning(object_type: str, warning: str) -> None:
     kind = KINDS["GrantOwnership"]

@@ -48,7 +48,12 @@ spec:
         && object.spec.?createAttempt == oldObject.spec.?createAttempt
         && object.spec.?intent == oldObject.spec.?intent
         && object.spec.?progress == oldObject.spec.?progress
-        && object.spec.?retention == oldObject.spec.?retention
+    # These fields describe the object, so they outlast a change of holder.
+    - name: carriedOver
+      expression: >-
+        request.operation == 'CREATE'
+        ? !has(object.spec.retention) && !has(object.spec.suspended)
+        : object.spec.?retention == oldObject.spec.?retention && object.spec.?suspended == oldObject.spec.?suspended
   validations:
     - expression: >-
         variables.controller || variables.webhook || request.operation == 'DELETE'
@@ -59,6 +64,9 @@ spec:
         !variables.webhook || request.operation == 'DELETE'
         || (variables.newHolder ? variables.blank : variables.kept)
       message: the webhook cannot write ownership, createAttempt, intent or progress; it must clear them when, and only when, it changes the holder
+      reason: Forbidden
+    - expression: "!variables.webhook || request.operation == 'DELETE' || variables.carriedOver"
+      message: the webhook cannot write retention or suspended
       reason: Forbidden
     # A claim that was cleared or transferred has a generation above 1.
     - expression: >-

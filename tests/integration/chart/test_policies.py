@@ -34,7 +34,9 @@ PROTECTED_FIELDS = {
     "ownership": OWNERSHIP_PROOF,
     "createAttempt": {"attempt": 1, "outcome": "sent", "pendingSince": "2026-01-01T00:00:00Z"},
     "intent": {"statement": "DROP", "createdOn": "2026-01-01T00:00:00.000Z"},
+    "progress": {"purpose": "execute"},
 }
+CARRIED_OVER_FIELDS = {"retention": {"uid": "1", "deletionPolicy": "Delete"}, "suspended": ['"D"."S"."T"']}
 HOLDER = {"group": "snowflake.freehold.dev", "kind": "Database", "namespace": "a", "name": "raw", "uid": "1"}
 OTHER_HOLDER = HOLDER | {"namespace": "b", "since": "2026-01-01T00:00:00Z"}
 
@@ -227,6 +229,17 @@ def test_webhook_cannot_delete_claim_that_ever_had_protected_fields(release: Rel
     assert "can delete only an unmodified claim" in try_delete_as_webhook(release)
     assert not try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER, part: None})
     assert "can delete only an unmodified claim" in try_delete_as_webhook(release)
+
+
+@pytest.mark.usefixtures("clean")
+@pytest.mark.parametrize("part", CARRIED_OVER_FIELDS)
+def test_webhook_cannot_write_fields_that_outlast_the_holder(release: Release, part: str) -> None:
+    denial, value = "cannot write retention or suspended", CARRIED_OVER_FIELDS[part]
+    assert denial in try_create(release, WEBHOOK, claim(**{part: value}))
+    assert not try_create(release, ACCOUNT, claim(**{part: value}))
+    assert denial in try_replace(release, WEBHOOK, {part: None})
+    assert denial in try_replace(release, WEBHOOK, {part: None, "holder": OTHER_HOLDER})
+    assert not try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER})
 
 
 def test_webhook_can_delete_unmodified_claim(release: Release) -> None:

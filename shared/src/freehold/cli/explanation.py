@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import StrEnum
 from typing import Any
@@ -11,7 +11,8 @@ from typing import Any
 from freehold.admission.claim import claimed_identities
 from freehold.admission.result import Finding, Severity
 from freehold.admission.subject import Policy, SnowflakeSubject, Subject, needs_admission, only_pauses
-from freehold.admission.validate import AnySubject, admit
+from freehold.admission.validate import AnySubject, admit, reference_error, spec_error
+from freehold.api.reasons import Reason
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import DeclaredKind
 from freehold.claims.acquire import Acquired, AcquireMode, ClaimConflict, HolderUnknown, TransferPending
@@ -21,9 +22,14 @@ from freehold.claims.store import ClaimStore
 from freehold.cli.manifests import apply_manifest, error_messages
 from freehold.kube.objects import Object
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner.allowlists import PRIVILEGED_ROLES
 
-_POLICY = Policy(conflict_detail=OwnerDetail.FULL)
-"""The installation's flags cannot be read from here. A user who can read claims can see their holders anyway."""
+_POLICY = Policy(privileged_roles=PRIVILEGED_ROLES, conflict_detail=OwnerDetail.FULL)
+"""The installation's flags cannot be read from here.
+
+Privileged roles are allowed, so that the claim checks still run. A user who can read claims can see their holders.
+"""
 
 
 class CheckResult(StrEnum):
@@ -131,12 +137,22 @@ async def _explain(store: ClaimStore, subject: AnySubject, stored: Object | None
                     yield row
         if denied:
             return
+    if message := await _privileged_role_denial(subject):
+        yield AdmissionFinding(CheckResult.UNKNOWN, f"denied unless the installation allows the role: {message}")
     findings = await admit(subject if old else request, store, dry_run=True)
     if stored and isinstance(subject.kind, Kind) and not any(each.blocks for each in findings):
         findings += [each async for each in _stale_claims(store, subject)]
     for finding in findings:
         for row in _format(finding.tolerated() if updates else finding, subject.holder, store.now()):
             yield row
+
+
+async def _privileged_role_denial(subject: AnySubject) -> str:
+    """Return the denial by an installation that allows no privileged role, or an empty string."""
+    if not isinstance(subject.spec, SnowflakeSpec) or spec_error(subject):
+        return ""
+    finding = await reference_error(replace(subject, policy=replace(subject.policy, privileged_roles=frozenset())))
+    return finding.message if finding and finding.cause == Reason.PRIVILEGED_ROLE_NOT_ALLOWED else ""
 
 
 def _with_defaults(subject: AnySubject) -> Object:
@@ -166,9 +182,6 @@ def _format(finding: Finding, requester: Holder, now: datetime) -> Iterator[Admi
     if finding.claim:
         messages = (_format_claim(finding, finding.claim, requester, now),)
         result = CheckResult.OK if isinstance(finding.claim, TransferPending) else result
-    elif finding.cause == "PrivilegedRoleNotAllowed":
-        messages, stalls = (f"denied unless the installation allows the role: {finding.message}",), False
-        result = CheckResult.UNKNOWN if finding.blocks else result
     for each in messages:
         message = f"the update is admitted, but the resource will not be reconciled: {each}" if stalls else each
         yield AdmissionFinding(result, message, stalls)

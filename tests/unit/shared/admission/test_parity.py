@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -41,6 +42,9 @@ DECLARED = {**DECLARED_KINDS, PROVIDER_KIND.name: PROVIDER_KIND}
 LOGIN = LoginPolicy(SNOWFLAKE_HOSTS)
 POLICY = Policy(login=LOGIN, scripts=ScriptPolicy(enabled=True))
 NO_DATABASES = replace(POLICY, disabled_kinds=frozenset({"Database"}))
+PRIVILEGED = replace(POLICY, privileged_roles=frozenset({"ACCOUNTADMIN"}))
+FLAG_CHECKS = {"kind_enabled", "references_enabled", "login_allowed", "scripts_allowed"}
+"""Checks that depend only on the installation's flags."""
 
 Spec = Mapping[str, Any]
 
@@ -56,7 +60,7 @@ class Case:
         old: Spec that is stored and reconciled first.
         given: Other resources as (kind, [namespace/]name, spec), which are stored and reconciled first.
         then: Resources that are replaced after `old` has been reconciled.
-        policy: The installation's flags. The CLI cannot read them, so it is not asked if they differ from `POLICY`.
+        policy: The installation's flags. The CLI cannot read them, so it is not asked about `FLAG_CHECKS`.
         same_text: False if the reconciler has its own message.
     """
 
@@ -80,6 +84,7 @@ AFTER = {**TASK, "after": [{"ref": {"name": "root"}}]}
 FUNCTION = {**IN_SCHEMA, "returns": "NUMBER", "body": "1", "arguments": [{"name": "A", "type": "NUMBER"}]}
 COLUMNS = [{"name": "A", "type": "NUMBER"}, {"name": "B", "type": "NUMBER"}]
 TABLE = {**IN_SCHEMA, "columns": COLUMNS}
+ADMIN = {"roleName": "ACCOUNTADMIN", "parentRoleName": "SYSADMIN"}
 SCHEMA = {"name": "X", "databaseRef": {"name": "db"}}
 STATEMENT = {"execute": "CREATE TABLE D.PUBLIC.T (A INT)"}
 EXPORT = {
@@ -144,6 +149,10 @@ CASES = {
         given=[("ProviderConfig", "other", CONFIG)],
     ),
     "second owner": Case("claims_acquired", "Database", DATABASE, reason="ConflictDetected", given=A_DATABASE),
+    "second owner of a privileged role": Case(
+        "claims_acquired", "AccountRoleAssignment", ADMIN, reason="ConflictDetected", policy=PRIVILEGED,
+        given=[("AccountRoleAssignment", "first", ADMIN)],
+    ),
     "comment on a second owner": Case(
         "", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "ConflictDetected", old=DATABASE, given=A_DATABASE
     ),
@@ -256,6 +265,7 @@ class Installation:
                 sql_policy=self.policy.scripts,
                 disabled=self.policy.disabled_kinds,
                 field_exports=True,
+                allowed_privileged_roles=self.policy.privileged_roles,
             )
             for each in self.rig.claims:
                 deps.claim_index.on_change(None, each)
@@ -268,6 +278,7 @@ class Installation:
             self.store,
             self.store.get,
             allowed_hosts=(self.policy.login or LOGIN).allowed_hosts,
+            allowed_privileged_roles=self.policy.privileged_roles,
             statement_policy=self.policy.scripts,
             disabled_kinds=self.policy.disabled_kinds,
         )
@@ -314,7 +325,7 @@ async def test_all_callers_reach_the_same_verdict(case: Case) -> None:
     assert result.outcome is case.outcome
     assert text in "; ".join((result.message, *result.warnings))
 
-    if case.policy == POLICY:
+    if case.check not in FLAG_CHECKS:
         explained = await explain_resource(site.store, ExplainRequest(kind, key.namespace, key.name, case.spec))
         verdicts = {each.verdict for each in explained.findings}
         assert (CheckResult.DENIED in verdicts, explained.accepted) == (
@@ -349,6 +360,24 @@ async def test_unchanged_manifest_gets_the_verdict_of_the_reconciler() -> None:
 
     assert [await verdict(None), await verdict(DATABASE)] == [CheckResult.DENIED] * 2
     assert await verdict({**DATABASE, "paused": True}) is CheckResult.NOTE
+
+
+async def test_cli_notes_a_privileged_role_and_still_checks_the_claim() -> None:
+    site, kind = Installation(CASES["second owner of a privileged role"]), KINDS["AccountRoleAssignment"]
+    first, *others = (await explain_resource(site.store, ExplainRequest(kind, "n", "x", ADMIN))).findings
+    assert first.verdict is CheckResult.UNKNOWN
+    assert "unless the installation allows the role" in first.why
+    assert [each.verdict for each in others] == [CheckResult.OK] * 2
+
+
+async def test_plan_refuses_a_conflict_that_arises_after_admission(monkeypatch: pytest.MonkeyPatch) -> None:
+    site = Installation(CASES["second owner"])
+    await site.apply(*A_DATABASE[0])
+    monkeypatch.setattr("freehold.cli.plan.snowflake.check_admission", AsyncMock(return_value=None))
+    new = Object({"kind": "Database", "metadata": {"name": "x", "namespace": "n"}, "spec": DATABASE})
+    (entry,) = await site.plan(new) or ()
+    assert entry.action is PlanAction.REFUSE
+    assert "n/db" in entry.reason
 
 
 def test_every_check_has_a_case() -> None:

@@ -13,10 +13,11 @@ from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name
+from freehold.catalog.conflicts import OwnerDetail, conflict_message, holder_unknown_message
 from freehold.catalog.prepare import PrepareError, prepare_spec
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_holder
-from freehold.claims.acquire import TransferPending, acquire
+from freehold.claims.acquire import ClaimConflict, HolderUnknown, TransferPending, acquire
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
 from freehold.claims.rules import find_stale_claims
 from freehold.claims.store import ClaimStore
@@ -311,10 +312,17 @@ class SnowflakePlanner:
         return resolved
 
     async def _dry_run_claim(self, identity: Identity, resolved: Resolved, resource: Object) -> ClaimSpec:
-        """Return the claim that the resource has or would get, based on a dry run. Admission has already passed."""
+        """Return the claim that the resource has or would get, based on a dry run.
+
+        Raises:
+            ResourceDenied: Another resource holds the claim.
+        """
         account = resolved.provider.account
         requested = new_claim(identity, account.name if account else "", resource_holder(resource))
         outcome = await acquire(ClaimStore(self.kube, resolve_holder, get=self.get), requested, dry_run=True)
+        if isinstance(outcome, ClaimConflict | HolderUnknown):
+            describe = conflict_message if isinstance(outcome, ClaimConflict) else holder_unknown_message
+            raise ResourceDenied(describe(outcome.claim, requested.spec.holder, OwnerDetail.FULL))
         if isinstance(outcome, TransferPending):
             # A transfer keeps the previous holder's proof of ownership.
             return outcome.claim.spec.model_copy(update={"holder": requested.spec.holder})

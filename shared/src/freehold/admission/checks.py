@@ -10,7 +10,6 @@ from typing import Any
 from freehold.admission.result import Cause, Finding, Severity, error, missing_dependency, warning
 from freehold.admission.subject import InvalidIdentity, Policy, SnowflakeSubject, Subject
 from freehold.api.annotations import FORCE_NEW_ANNOTATION
-from freehold.base.identifiers import InvalidName
 from freehold.catalog import registry
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import (
@@ -28,7 +27,7 @@ from freehold.snowflake.kinds.registry import unsupported_fields
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.planner import allowlists, diff, hashes, validation
 from freehold.snowflake.planner.allowlists import AccessDenial, AccessRequest
-from freehold.snowflake.planner.statements import check_create
+from freehold.snowflake.planner.statements import render_errors
 
 
 def kind_enabled(subject: Subject[Any, Any]) -> Iterator[Finding]:
@@ -83,11 +82,10 @@ def recreation_confirmed(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterat
 
 
 def fields_renderable(subject: SnowflakeSubject) -> Iterator[Finding]:
-    """Deny new values that cannot be written in SQL."""
-    try:
-        check_create(subject.kind, subject.spec, subject.old.spec if subject.old else None)
-    except InvalidName as invalid:
-        yield error(Cause.INVALID, str(invalid))
+    """Deny values that cannot be written in SQL. An observe-only resource writes none."""
+    if not subject.spec.management_policies.observe_only:
+        for message in render_errors(subject.kind, subject.spec):
+            yield error(Cause.INVALID, message, tolerable=True)
 
 
 def changes_effective(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:

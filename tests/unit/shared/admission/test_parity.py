@@ -84,6 +84,8 @@ AFTER = {**TASK, "after": [{"ref": {"name": "root"}}]}
 FUNCTION = {**IN_SCHEMA, "returns": "NUMBER", "body": "1", "arguments": [{"name": "A", "type": "NUMBER"}]}
 COLUMNS = [{"name": "A", "type": "NUMBER"}, {"name": "B", "type": "NUMBER"}]
 TABLE = {**IN_SCHEMA, "columns": COLUMNS}
+BAD_TYPE = {**TABLE, "columns": [{"name": "A", "type": "NUMBER(9,1"}]}
+UNRENDERABLE = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
 ADMIN = {"roleName": "ACCOUNTADMIN", "parentRoleName": "SYSADMIN"}
 SCHEMA = {"name": "X", "databaseRef": {"name": "db"}}
 STATEMENT = {"execute": "CREATE TABLE D.PUBLIC.T (A INT)"}
@@ -112,7 +114,7 @@ CASES = {
     "disabled kind": Case(
         "kind_enabled", "Database", DATABASE, reason=None, policy=NO_DATABASES
     ),
-    "unknown data type": Case("spec_valid", "Table", {**TABLE, "columns": [{"name": "A", "type": "NUMBER(9,1"}]}),
+    "unknown data type": Case("spec_valid", "Table", BAD_TYPE),
     "disabled parent": Case(
         "references_enabled", "Schema", SCHEMA, reason="NotSupported", policy=NO_DATABASES
     ),
@@ -124,8 +126,15 @@ CASES = {
         "recreation_confirmed", "Database", {**DATABASE, "transient": True}, reason="ImmutableField",
         old={**DATABASE, "transient": False}, same_text=False,
     ),
-    "invalid name in a field": Case(
-        "fields_renderable", "Warehouse", {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
+    "invalid name in a field": Case("fields_renderable", "Warehouse", UNRENDERABLE),
+    "comment next to an invalid name": Case(
+        "fields_renderable", "Warehouse", {**UNRENDERABLE, "comment": "new"}, ALLOWED, old=UNRENDERABLE
+    ),
+    "another invalid name": Case(
+        "fields_renderable", "Warehouse", {**UNRENDERABLE, "tables": ["c..d"]}, old=UNRENDERABLE
+    ),
+    "comment next to an unknown data type": Case(
+        "spec_valid", "Table", {**BAD_TYPE, "comment": "new"}, ALLOWED, old=BAD_TYPE
     ),
     "columns reordered": Case(
         "changes_effective", "Table", {**TABLE, "columns": COLUMNS[::-1]}, ALLOWED, "", old=TABLE
@@ -378,6 +387,11 @@ async def test_plan_refuses_a_conflict_that_arises_after_admission(monkeypatch: 
     (entry,) = await site.plan(new) or ()
     assert entry.action is PlanAction.REFUSE
     assert "n/db" in entry.reason
+
+
+def test_observe_only_resource_need_not_be_renderable() -> None:
+    kind, spec = KINDS["Warehouse"], {**UNRENDERABLE, "managementPolicies": {"observeOnly": True}}
+    assert validate.spec_error(Subject(kind, Object({"spec": spec}), kind.spec.model_validate(spec))) is None
 
 
 def test_every_check_has_a_case() -> None:

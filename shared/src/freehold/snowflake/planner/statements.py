@@ -20,14 +20,17 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff, Step
 
 
-def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None = None) -> None:
-    """Raise InvalidName unless all fields can be rendered in CREATE. Fields unchanged from `before` are skipped."""
+def render_errors(kind: Kind, spec: SnowflakeSpec) -> Iterator[str]:
+    """Yield a message for each field that cannot be rendered in CREATE."""
     for field in kind.fields:
         value = field.value(spec)
         # A name that takes parts from references is incomplete until they are resolved.
-        incomplete = isinstance(value, tuple) and None in value
-        if not incomplete and (before is None or value != field.value(before)):
+        if isinstance(value, tuple) and None in value:
+            continue
+        try:
             create_clause(field, spec)
+        except ValueError as error:
+            yield str(error)
 
 
 def build_alter(

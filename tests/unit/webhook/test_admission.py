@@ -680,6 +680,12 @@ async def test_renaming_argument_requires_force_new(env: AdmissionEnv) -> None:
     assert "freehold.dev/force-new" in result.message
 
 
+async def test_disabled_kind_is_denied_even_if_its_spec_is_unreadable(env: AdmissionEnv) -> None:
+    env.admission = AdmissionValidator(env.store, live_getter(env.kube), allowed_hosts=[], disabled_kinds={"Database"})
+    result = await env.submit("Database", "a", "db", {"name": "D", "unknown": 1})
+    assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.DISABLED)
+
+
 async def test_disabled_kind_and_new_references_to_it_are_denied(env: AdmissionEnv) -> None:
     env.admission = AdmissionValidator(env.store, live_getter(env.kube), allowed_hosts=[], disabled_kinds={"Database"})
     referring = {"name": "S", "databaseRef": {"name": "db"}}

@@ -130,11 +130,13 @@ class AdmissionValidator:
         if not needs_admission(new, old):
             return ALLOWED
         # A disabled kind may not be served, and a ProviderConfig claims nothing.
-        may_claim = kind is not PROVIDER_KIND and kind.name not in self._policy.disabled_kinds
+        disabled = kind.name in self._policy.disabled_kinds
+        may_claim = kind is not PROVIDER_KIND and not disabled
         if old is None and may_claim and await self._store.get(kind.resource.path, new.namespace, new.name):
             # The API server will return AlreadyExists itself.
             return ALLOWED
-        spec = new.parsed(kind.resource.spec)
+        # The first check denies a disabled kind without its spec, which may be unreadable.
+        spec = kind.resource.spec.model_construct() if disabled else new.parsed(kind.resource.spec)
         subject = Subject(kind, new, spec, self._store.get, self._policy, self._cached_get).replacing(old)
         result = await self._admit(subject, dry_run=dry_run)
         if result.outcome is not Outcome.ALLOWED and (live := await subject.refreshed()):

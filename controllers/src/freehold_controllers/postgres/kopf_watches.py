@@ -39,8 +39,8 @@ from freehold_controllers.runtime.watches import ReconcileRequest
 ListCallback = Callable[[ResourceType, str | None, Collection[Key]], None]
 """Receives the type, namespace (None for all) and object keys of each completed list."""
 
-RequestTimes = dict[ResourceType, float]
-"""Monotonic time of kopf's latest list or watch request for each type that it watches."""
+RequestTimes = dict[tuple[ResourceType, str | None], float]
+"""Monotonic time of kopf's latest list or watch request for each type and namespace (None for all) that it watches."""
 
 _UNAUTHORIZED_RETRY_SECONDS = 1.0
 """Delay before rereading credentials after a 401. kopf treats each session as new credentials and retries at once."""
@@ -100,8 +100,8 @@ class _RequestObserver:
         url = request.url
         if url.path not in self._scopes:
             return await send(request)
-        resource_type, _ = self._scopes[url.path]
-        self._requests[resource_type] = time.monotonic()
+        resource_type, _ = scope = self._scopes[url.path]
+        self._requests[scope] = time.monotonic()
         try:
             response = await send(request)
         except aiohttp.ClientError:
@@ -110,7 +110,7 @@ class _RequestObserver:
         if response.status not in (HTTPStatus.OK, HTTPStatus.GONE):
             WATCH_FAILURES.labels(resource_type.plural, response.status).inc()
         if response.status == HTTPStatus.NOT_FOUND:
-            self._requests.pop(resource_type, None)
+            self._requests.pop(scope, None)
         elif response.ok and "watch" not in url.query:
             self._record_page(url.path, url.query.get("continue"), orjson.loads(await response.read()))
         return response
@@ -177,7 +177,7 @@ class KopfWatcher:
         if self._last_heartbeat is not None and self._last_heartbeat < deadline:
             return f"kopf has been failing for {_LIVENESS_TIMEOUT_SECONDS:.0f} s"
         # Copy, because kopf's thread writes to the dictionary.
-        hanging = sorted(each.plural for each, requested in self._requests.copy().items() if requested < deadline)
+        hanging = sorted({each.plural for (each, _), sent in self._requests.copy().items() if sent < deadline})
         return f"hanging watches: {', '.join(hanging)}" if hanging else None
 
     def readiness_error(self) -> str | None:
@@ -194,7 +194,8 @@ class KopfWatcher:
             self._served.add(resource_type)
         else:
             self._served.discard(resource_type)
-            self._requests.pop(resource_type, None)
+            for namespace in (*self._namespaces, None):
+                self._requests.pop((resource_type, namespace), None)
         self._crd_changed.set()
 
     async def run(self, enqueue: Callable[[Iterable[ReconcileRequest]], None]) -> None:
@@ -214,7 +215,7 @@ class KopfWatcher:
             await asyncio.sleep(self._backoff.delay(failures))
 
     async def _run_kopf_once(self, loop: asyncio.AbstractEventLoop, deliver: Deliver) -> None:
-        """Run kopf until it exits or misses a served type."""
+        """Run kopf until it exits, misses a served type or stops watching a namespace."""
         stop, ended = threading.Event(), asyncio.Event()
         requests = self._requests = RequestTimes()
 
@@ -255,26 +256,42 @@ class KopfWatcher:
 
         # A daemon thread, because kopf takes seconds to exit and shutdown should not wait for it.
         threading.Thread(target=run, name="kopf", daemon=True).start()
-        missed_type = asyncio.create_task(self._wait_for_missed_type())
+        waits = (ended.wait(), self._wait_for_missed_type(), self._wait_for_silent_namespace())
+        tasks = [asyncio.create_task(each) for each in waits]
         try:
-            await asyncio.wait({missed_type, asyncio.create_task(ended.wait())}, return_when=asyncio.FIRST_COMPLETED)
+            await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
         finally:
-            missed_type.cancel()
+            for each in tasks:
+                each.cancel()
             stop.set()
+
+    async def _wait_for_silent_namespace(self) -> None:
+        """Return once a watch in a single namespace has stopped sending requests, well before liveness fails.
+
+        The watch either hangs, or kopf ended it because the namespace was deleted. A restart resolves both.
+        """
+        while True:
+            await asyncio.sleep(_LIVENESS_TIMEOUT_SECONDS / 10)
+            deadline = time.monotonic() - _LIVENESS_TIMEOUT_SECONDS / 2
+            for (resource_type, namespace), sent in self._requests.copy().items():
+                if namespace and sent < deadline:
+                    _log.info("kopf stopped watching %s in %s; restarting it", resource_type.plural, namespace)
+                    return
 
     async def _wait_for_missed_type(self) -> None:
         """Return once kopf has failed to discover a served type in time."""
         while True:
             await self._crd_changed.wait()
             self._crd_changed.clear()
-            # kopf starts its first watch only after the initial discovery.
-            discovered = bool(self._requests)
+            # kopf watches namespaced types only after the initial discovery, and only in namespaces that exist.
+            discovered = any(each.namespaced for each, _ in self._requests.copy())
             await asyncio.sleep(_DISCOVERY_GRACE_SECONDS)
             if not discovered:
                 # Initial discovery is slow on a busy machine, and a restart would not speed it up.
                 self._crd_changed.set()
                 continue
-            if missing := sorted(each.crd_name for each in self._served if each not in self._requests):
+            watched = {each for each, _ in self._requests.copy()}
+            if missing := sorted(each.crd_name for each in self._served - watched):
                 _log.info("kopf is not watching %s; restarting it", ", ".join(missing))
                 self._crd_changed.set()
                 return

@@ -24,12 +24,16 @@ from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.postgres import kopf_watches
 from freehold_controllers.postgres.kopf_watches import KopfWatcher, RequestTimes, create_session
 from freehold_controllers.postgres.main import _crd_watch
-from freehold_controllers.postgres.watches import EventMapper
+from freehold_controllers.postgres.watches import WATCHED_TYPES, EventMapper
 from tests.harness.polling import until
 
 
 async def request_watch(
-    monkeypatch: pytest.MonkeyPatch, requests: RequestTimes, resource_type: ResourceType, status: int = 200
+    monkeypatch: pytest.MonkeyPatch,
+    requests: RequestTimes,
+    resource_type: ResourceType,
+    status: int = 200,
+    namespace: str | None = None,
 ) -> None:
     """Send a watch request through a kopf session to a server that responds with `status`."""
 
@@ -39,10 +43,10 @@ async def request_watch(
     async with RawTestServer(respond) as server:
         monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server=str(server.make_url(""))))
         monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
-        connection = await create_session(lambda *_: None, (), requests)
+        connection = await create_session(lambda *_: None, [namespace] if namespace else [], requests)
         assert connection is not None
         async with connection.aiohttp_session as session:
-            await session.get(server.make_url(build_url(resource_type, None)), params={"watch": "true"})
+            await session.get(server.make_url(build_url(resource_type, namespace)), params={"watch": "true"})
 
 
 async def test_crashed_kopf_is_restarted_and_fails_readiness(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -142,11 +146,53 @@ async def test_liveness_fails_while_a_watch_sends_no_requests(monkeypatch: pytes
     for each in SECRETS, CNPG_CLUSTERS:
         await request_watch(monkeypatch, watcher._requests, each)
     assert watcher.liveness_error() is None
-    watcher._requests[CNPG_CLUSTERS] -= kopf_watches._LIVENESS_TIMEOUT_SECONDS + 1
+    watcher._requests[CNPG_CLUSTERS, None] -= kopf_watches._LIVENESS_TIMEOUT_SECONDS + 1
     assert watcher.liveness_error() == "hanging watches: clusters"
     await request_watch(monkeypatch, watcher._requests, CNPG_CLUSTERS, status)
     assert watcher.liveness_error() is None
-    assert (CNPG_CLUSTERS in watcher._requests) is (status != 404)
+    assert ((CNPG_CLUSTERS, None) in watcher._requests) is (status != 404)
+
+
+async def test_healthy_namespace_does_not_hide_a_hung_watch_in_another(monkeypatch: pytest.MonkeyPatch) -> None:
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ("a", "b"))
+    await request_watch(monkeypatch, watcher._requests, CNPG_CLUSTERS, namespace="a")
+    for scope in watcher._requests:
+        watcher._requests[scope] -= kopf_watches._LIVENESS_TIMEOUT_SECONDS + 1
+    await request_watch(monkeypatch, watcher._requests, CNPG_CLUSTERS, namespace="b")
+    assert "clusters" in (watcher.liveness_error() or "")
+
+
+async def test_kopf_is_restarted_when_it_stops_watching_a_namespace(monkeypatch: pytest.MonkeyPatch) -> None:
+    loop, starts = asyncio.get_running_loop(), asyncio.Semaphore(0)
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ("a",))
+
+    async def operator(*, stop_flag: threading.Event, **_: Any) -> None:
+        watcher._requests[CNPG_CLUSTERS, "a"] = 0.0
+        loop.call_soon_threadsafe(starts.release)
+        await asyncio.to_thread(stop_flag.wait)
+
+    monkeypatch.setattr(kopf, "operator", operator)
+    monkeypatch.setattr(kopf_watches, "_LIVENESS_TIMEOUT_SECONDS", 0.1)
+    async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
+        running = tasks.create_task(watcher.run(lambda _: None))
+        for _ in range(2):
+            await starts.acquire()
+        running.cancel()
+    assert watcher.readiness_error() is None
+
+
+async def test_no_type_counts_as_missed_while_no_watched_namespace_exists(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kopf_watches, "_DISCOVERY_GRACE_SECONDS", 0)
+    watcher = KopfWatcher(EventMapper(DependencyTracker()), ("a",))
+    (cluster_scoped, *_) = (each for each in WATCHED_TYPES if not each.namespaced)
+    await request_watch(monkeypatch, watcher._requests, cluster_scoped)
+    watcher.set_served(CNPG_CLUSTERS, served=True)
+    missed_type_check = asyncio.create_task(watcher._wait_for_missed_type())
+    for _ in range(10):
+        await asyncio.sleep(0)
+    assert not missed_type_check.done()
+    await request_watch(monkeypatch, watcher._requests, SECRETS, namespace="a")
+    await asyncio.wait_for(missed_type_check, 30)
 
 
 def test_idle_watch_is_renewed_before_liveness_fails() -> None:

@@ -225,10 +225,14 @@ class SnowflakeClient:
     async def _find_row(
         self, settings: ConnectionSettings, kind: Kind, target: Target, rows: Iterable[Row]
     ) -> Row | None:
-        if settings.account_key or kind.show.row_filter is None:
-            return kind.find_row(target, rows, settings.account_key or "")
+        return kind.find_row(target, rows, await self.account_key(settings) if kind.show.row_filter else "")
+
+    async def account_key(self, settings: ConnectionSettings) -> str:
+        """Return the key of the account. This logs in unless the settings already have the verified key."""
+        if settings.account_key:
+            return settings.account_key
         async with self._pool.session(settings) as session:
-            return kind.find_row(target, rows, session.info.key)
+            return session.info.key
 
     async def _with_created_on(
         self,

@@ -36,16 +36,21 @@ _INCONCLUSIVE_ERRORS = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION, Err
 """Error classes that say nothing about the object's history."""
 
 
-async def was_dropped(query: QueryFunction, kind: Kind, target: Target, proof: OwnershipProof) -> bool:
+async def was_dropped(
+    query: QueryFunction, kind: Kind, target: Target, proof: OwnershipProof, account: str = ""
+) -> bool:
     """Return True if SHOW ... HISTORY proves that the owned object instance or its container was dropped.
 
     The `dropped_on` column is set for dropped objects that can still be restored (SHOW DATABASES, SHOW SCHEMAS and SHOW
-    TABLES in the Snowflake documentation).
+    TABLES in the Snowflake documentation). `account` is passed to `show.row_filter`.
     """
-    if kind.show.history and any(is_dropped_instance(row, proof) for row in await _query_history(query, kind, target)):
+    if kind.show.history and any(
+        is_dropped_instance(row, proof) for row in await _query_history(query, kind, target, account)
+    ):
         return True
     for container, container_target in _containers(target):
-        if any(is_dropped_container(row, proof) for row in await _query_history(query, container, container_target)):
+        rows = await _query_history(query, container, container_target, account)
+        if any(is_dropped_container(row, proof) for row in rows):
             return True
     return False
 
@@ -69,7 +74,7 @@ def _containers(target: Target) -> Iterator[tuple[Kind, Target]]:
         yield kind, kind.target(target.parts[:depth])
 
 
-async def _query_history(query: QueryFunction, kind: Kind, target: Target) -> Sequence[Row]:
+async def _query_history(query: QueryFunction, kind: Kind, target: Target, account: str) -> Sequence[Row]:
     """Return the rows of all object instances with the target's name."""
     try:
         rows = await query(kind.build_show(target, history=True))
@@ -77,7 +82,7 @@ async def _query_history(query: QueryFunction, kind: Kind, target: Target) -> Se
         if error.error_class in _INCONCLUSIVE_ERRORS:
             return ()
         raise
-    return [row for row in rows if kind.matches_row(target, row)]
+    return [row for row in rows if kind.find_row(target, (row,), account)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -157,9 +162,10 @@ class Observer:
         return message
 
     async def _classify_absence(self, proof: OwnershipProof | None) -> Absence:
-        proved = (self.kind.show.proves_absence and await self.can_see_all()) or (
-            proof is not None and await was_dropped(self.query, self.kind, self.target, proof)
-        )
+        proved = self.kind.show.proves_absence and await self.can_see_all()
+        if not proved and proof is not None:
+            account = await self.snowflake.account_key(self.settings) if self.kind.show.row_filter else ""
+            proved = await was_dropped(self.query, self.kind, self.target, proof, account)
         return Absence.PROVED if proved else Absence.UNPROVED
 
 

@@ -53,7 +53,7 @@ from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.decide_deletion import check_drop_lockout, check_update_lockout
-from freehold.snowflake.planner.state import ReconcileInput, Update
+from freehold.snowflake.planner.state import Absence, ReconcileInput, Update
 from freehold.snowflake.planner.statements import build_alter
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -273,6 +273,17 @@ async def test_row_filter_skips_rows_of_other_accounts(verified_key: str | None)
         observed = await client.observe(replace(SETTINGS, account_key=verified_key), kind, TARGET, "shallow", TAG)
     assert observed is not None
     assert observed.row["account"] == "R.OURS"
+
+
+@pytest.mark.parametrize(("account", "expected"), [("R.OTHER", Absence.UNPROVED), ("R.OURS", Absence.PROVED)])
+async def test_row_filter_applies_to_history(account: str, expected: Absence) -> None:
+    show = ShowOptions(history=True, proves_absence=False, row_filter=lambda row, ours: row["account"] == ours)
+    dropped = {**ROW, "account": account, "created_on": CREATED_ON, "dropped_on": CREATED_ON}
+    results: dict[str, list[Row]] = {"SHOW FEEDS HISTORY": [dropped], "SHOW FEEDS LIKE": [], "SHOW FEEDS IN": []}
+    proof = OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)
+    async with ScriptedClient({**results, "SHOW SCHEMAS": [], "SHOW DATABASES": []}) as client:
+        observer = Observer(client, SETTINGS, "R", replace(FEED, show=show), TARGET, TAG)
+        assert await observer.observe_or_absence("shallow", proof) is expected
 
 
 async def test_creation_time_comes_from_declared_source() -> None:

@@ -32,6 +32,7 @@ from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
 from freehold.snowflake.observer.preflight import find_create_blocker
 from freehold.snowflake.planner import hashes
+from freehold.snowflake.planner.decide_deletion import check_create_lockout
 from freehold.snowflake.planner.state import Absence, NameTaken, ObservedState, has_pending_create
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -81,6 +82,7 @@ async def _attempt_create(
     previous_attempt = handle.spec.create_attempt
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
     statement = client.kind.build_create(client.target, spec)
+    raise_if_blocked(check_create_lockout(client.kind, client.target, spec, client.login))
     if handle.spec.ownership is None:
         raise_if_blocked(await find_create_blocker(client, spec))
     # Without a recorded attempt, an object created just before a crash would look foreign.

@@ -98,7 +98,11 @@ async def check_recreatable(
         blocked = Blocked(Reason.DELETE_BLOCKED, f"{inputs} cannot be dropped: {reason}")
     else:
         child_names = child_resources(deps, managed, identity)
-        blocked = check_children(inputs, child_names) or await find_drop_blocker(deps, managed, client, inputs)
+        blocked = (
+            check_children(inputs, child_names)
+            or decide_deletion.check_create_lockout(inputs.kind, inputs.target, inputs.spec, client.login)
+            or await find_drop_blocker(deps, managed, client, inputs)
+        )
     if blocked is not None:
         raise ReconcileError.of(replace(blocked, message=f"Recreation is blocked: {blocked.message}"))
 

@@ -16,8 +16,10 @@ from freehold.api.reasons import Reason
 from freehold.base import context
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, CreateAttempt
+from freehold.snowflake.client.credentials import KeyPair
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -47,6 +49,12 @@ class ExternalClient(Observer):
 
     require_active: Callable[[], None] = field(kw_only=True)
     user: str = field(default="", kw_only=True)
+
+    @property
+    def login(self) -> CurrentLogin:
+        """The login that the statements must not break."""
+        credential = self.settings.credential
+        return CurrentLogin(self.user, credential.fingerprint if isinstance(credential, KeyPair) else None)
 
     async def execute(self, statement: Sql) -> None:
         """Execute a write statement."""

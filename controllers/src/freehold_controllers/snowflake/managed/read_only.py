@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from functools import partial
 
 from prometheus_client import Gauge
 
@@ -26,7 +25,6 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import drop
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
-from freehold_controllers.snowflake.managed.update import update_lockout_blocker
 
 _PLANNED_STATEMENTS = Gauge(
     "freehold_planned_statements",
@@ -59,7 +57,7 @@ async def reconcile_read_only(
         client,
         inputs,
         state,
-        check_update=partial(update_lockout_blocker, client),
+        login=client.login,
         check_recreate=check_recreate,
         force=managed.force_destroy,
     )

@@ -15,7 +15,6 @@ from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcon
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import split
 from freehold.base.identity import Identity, digest
-from freehold.snowflake.client.credentials import KeyPair
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.kind import Kind
@@ -73,7 +72,7 @@ async def _send_update(
     decision: Update,
 ) -> None:
     kind, spec = managed.kind, managed.spec
-    raise_if_blocked(update_lockout_blocker(client, decision))
+    raise_if_blocked(decide_deletion.check_update_lockout(kind, client.target, decision.diffs, client.login))
     account = handle.spec.identity.account.key
     steps = statements.build_alter(kind, client.target, spec, observed, decision.diffs)
     statement = create_or_alter_statement(kind, client.target, spec, observed, decision)
@@ -119,13 +118,6 @@ def _is_create_or_alter_unsupported(error: SnowflakeError, object_type: str, dec
         not statements.requires_create_or_alter(decision.diffs)
         or re.search(pattern, error.message, re.IGNORECASE) is not None
     )
-
-
-def update_lockout_blocker(client: ExternalClient, decision: Update) -> Blocked | None:
-    """Return a blocker if the update would lock Freehold out of the account, otherwise None."""
-    credential = client.settings.credential
-    fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
-    return decide_deletion.check_update_lockout(client.kind, client.target, decision.diffs, client.user, fingerprint)
 
 
 def graph_lock(deps: Dependencies, kind: Kind, identity: Identity) -> AbstractAsyncContextManager[object]:

@@ -33,6 +33,7 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
+from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import (
@@ -49,7 +50,6 @@ from freehold.snowflake.planner.decide import check_paused
 from freehold.snowflake.planner.decide_deletion import (
     check_drop_limit,
     check_drop_lockout,
-    check_update_lockout,
     decide_deletion,
     retention_reason,
 )
@@ -408,14 +408,11 @@ async def _plan_reconcile(
             return Blocked(Reason.DELETE_BLOCKED, f"cannot recreate {simulated}: {reason}")
         return await _check_droppable(observer, simulated, login, force=force)
 
-    def check_update(update: Update) -> Blocked | None:
-        return check_update_lockout(subject.kind, subject.target, update.diffs, login.user, login.fingerprint)
-
     plan = await dry_run(
         observer,
         subject,
         observed,
-        check_update=check_update,
+        login=CurrentLogin(login.user, login.fingerprint),
         check_recreate=check_recreate,
         force=force,
         parent_planned=parent_planned,

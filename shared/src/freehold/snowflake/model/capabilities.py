@@ -110,15 +110,20 @@ class CurrentLogin:
 
 @dataclass(frozen=True, kw_only=True)
 class Lockout:
-    """Protection against updates that would lock Freehold out of the account.
+    """Protection against statements that would lock Freehold out of the account. They are not sent.
 
     Attributes:
-        breaks_login: Returns True if correcting the diff would make the login fail. The update is then not sent.
+        breaks_login: Returns True if correcting the diff would make the login fail.
+        create_breaks_login: Returns True if creating or binding the target with this spec would make the login fail.
+        drop_breaks_login: Returns True if dropping or unbinding the target would lock out the user with this exact
+            name. It is called for each user that a ProviderConfig of the account logs in as.
         is_user: The objects are users. Only the current user's updates are checked, and no user that a ProviderConfig
             logs in as is dropped.
     """
 
     breaks_login: Callable[[Target, FieldDiff, CurrentLogin], bool]
+    create_breaks_login: Callable[[Target, Any, CurrentLogin], bool] = lambda _target, _spec, _login: False
+    drop_breaks_login: Callable[[Target, str], bool] = lambda _target, _user: False
     is_user: bool = False
 
 

@@ -106,7 +106,7 @@ class Kind(ABC):
         write_only: Values that CREATE sets and no query returns, by manifest path. Each has a function that reads its
             canonical form from the spec, and the default for None. A change requires recreation.
         prerequisite: Checks the object that a new one is built on.
-        lockout: Blocks updates that would lock Freehold out.
+        lockout: Blocks statements that would lock Freehold out.
 
     Raises:
         InvalidKind: A member names an unknown field or query, or requires another member.

@@ -8,11 +8,13 @@ from dataclasses import dataclass, replace
 from freehold.api.reasons import Blocked
 from freehold.base.sql import Sql
 from freehold.claims.model import OwnershipProof
+from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer import grants, preflight
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.decide import decide
+from freehold.snowflake.planner.decide_deletion import check_create_lockout, check_update_lockout
 from freehold.snowflake.planner.simulate import FinalDecision, plan_statements, simulate
 from freehold.snowflake.planner.state import Absence, Create, InSync, ReconcileInput, Recreate, ReportDrift, Update
 
@@ -42,7 +44,7 @@ async def dry_run(
     subject: ReconcileInput,
     observed: Observation | Absence,
     *,
-    check_update: Callable[[Update], Blocked | None],
+    login: CurrentLogin,
     check_recreate: Callable[[ReconcileInput], Awaitable[Blocked | None]],
     force: bool,
     parent_planned: bool = False,
@@ -52,7 +54,7 @@ async def dry_run(
     Args:
         subject: The reconcile input, with the claim that the resource holds or would acquire.
         observed: Result of a deep observation.
-        check_update: Returns the reason an update is blocked. This depends on the caller's login.
+        login: The login of the controllers, which the statements must not break.
         check_recreate: Returns the reason a DROP is blocked. This depends on the caller's view of the cluster.
         force: If the object is recreated, drop it with all its contents.
         parent_planned: The object's container will be created first, so its absence does not block.
@@ -68,12 +70,16 @@ async def dry_run(
     match decision:
         case Blocked():
             blocker = decision
-        case Create() if proof is None:
-            blocker = await preflight.find_create_blocker(observer, subject.spec, parent_planned=parent_planned)
+        case Create():
+            blocker = check_create_lockout(subject.kind, subject.target, subject.spec, login)
+            if blocker is None and proof is None:
+                blocker = await preflight.find_create_blocker(observer, subject.spec, parent_planned=parent_planned)
         case Recreate():
-            blocker = await check_recreate(simulated)
+            blocker = await check_recreate(simulated) or check_create_lockout(
+                subject.kind, subject.target, subject.spec, login
+            )
         case Update():
-            blocker = check_update(decision)
+            blocker = check_update_lockout(subject.kind, subject.target, decision.diffs, login)
     if blocker:
         return replace(plan, blocker=blocker)
     drops: Sequence[Sql] = ()

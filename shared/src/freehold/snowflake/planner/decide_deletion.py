@@ -9,7 +9,7 @@ For the DROP that recreates an object, see `Recreate` in `decide.py`.
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime, timedelta
 
 from freehold.api.annotations import CONFIRMED_UNTIL, TRANSFER_ANNOTATION
@@ -21,6 +21,7 @@ from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner.state import (
     Absence,
@@ -215,14 +216,12 @@ def retention_reason(subject: ReconcileInput) -> str | None:
     return None
 
 
-def check_update_lockout(
-    kind: Kind, target: Target, diffs: Iterable[FieldDiff], user: str, fingerprint: str | None
-) -> Blocked | None:
-    """Block an update that would lock Freehold out. `user` and `fingerprint` are those of `CurrentLogin`."""
+def check_update_lockout(kind: Kind, target: Target, diffs: Iterable[FieldDiff], login: CurrentLogin) -> Blocked | None:
+    """Block an update that would lock Freehold out of the account."""
     lockout = kind.lockout
-    if lockout is None or (lockout.is_user and target.parts[-1] != user):
+    if lockout is None or (lockout.is_user and target.parts[-1] != login.user):
         return None
-    locking = [each for each in diffs if lockout.breaks_login(target, each, CurrentLogin(user, fingerprint))]
+    locking = [each for each in diffs if lockout.breaks_login(target, each, login)]
     if not locking:
         return None
     remedy = "Change the ProviderConfig's login first, or revert the change."
@@ -231,9 +230,22 @@ def check_update_lockout(
     return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
 
 
-def check_drop_lockout(kind: Kind, target: Target, users: Container[str | None]) -> Blocked | None:
-    """Block the drop of a user that any ProviderConfig of the account logs in as. `users` has their exact names."""
-    if not (kind.lockout and kind.lockout.is_user) or target.parts[-1] not in users:
+def check_create_lockout(kind: Kind, target: Target, spec: SnowflakeSpec, login: CurrentLogin) -> Blocked | None:
+    """Block a CREATE or a bind that would lock Freehold out of the account."""
+    if kind.lockout is None or not kind.lockout.create_breaks_login(target, spec, login):
+        return None
+    remedy = "Change the ProviderConfig's login first, or change the spec."
+    return Blocked(Reason.DESTRUCTIVE_CHANGE, f"Cannot create {target}: Freehold would lock itself out. {remedy}")
+
+
+def check_drop_lockout(kind: Kind, target: Target, users: Collection[str | None]) -> Blocked | None:
+    """Block a DROP or an unbind that would lock out a user. `users` has the exact names of the account's logins."""
+    if (lockout := kind.lockout) is None:
+        return None
+    if any(user and lockout.drop_breaks_login(target, user) for user in users):
+        message = f"A ProviderConfig depends on {target} to log in. Change its login or delete it first."
+        return Blocked(Reason.DELETE_BLOCKED, message, retryable=True)
+    if not lockout.is_user or target.parts[-1] not in users:
         return None
     message = f"A ProviderConfig logs in as {target}. Change its user or delete it first."
     return Blocked(Reason.DELETE_BLOCKED, message, retryable=True)

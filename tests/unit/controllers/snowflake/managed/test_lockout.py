@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -11,6 +12,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from freehold.snowflake.kinds.principals._user_fields import public_key_fingerprint
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import CurrentLogin, Lockout
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.planner import decide_deletion, diff
 from freehold_controllers.runtime.worker import RetryableError
@@ -58,7 +60,9 @@ def test_update_that_locks_out_login_user_is_blocked(
     observation = Observation(ROW, {}, dict.fromkeys(diff.required_detail_queries(USER, spec, ()), rows))
     differences = diff.diff_fields(USER, spec, observation, ())
     assert differences
-    assert (decide_deletion.check_update_lockout(USER, TARGET, differences, user, key) is not None) is locks
+    assert (
+        decide_deletion.check_update_lockout(USER, TARGET, differences, CurrentLogin(user, key)) is not None
+    ) is locks
 
 
 def test_drop_is_blocked_only_for_login_user() -> None:
@@ -85,3 +89,24 @@ async def test_reconcile_neither_sends_nor_plans_lockout(monkeypatch: pytest.Mon
     assert world.reason == "DestructiveChange"
     assert "would lock itself out" in world.message
     assert world.snowflake.texts == sent
+
+
+def test_drop_is_blocked_if_any_login_depends_on_the_object() -> None:
+    lockout = Lockout(breaks_login=lambda *_: False, drop_breaks_login=lambda _target, user: user == "U")
+    kind = replace(KINDS["Warehouse"], lockout=lockout)
+    assert decide_deletion.check_drop_lockout(kind, kind.target(("W",)), {"OTHER", "U"}) is not None
+    assert decide_deletion.check_drop_lockout(kind, kind.target(("W",)), {"W", None}) is None
+
+
+@pytest.mark.parametrize("read_only", [False, True])
+async def test_create_that_breaks_login_is_neither_sent_nor_planned(
+    monkeypatch: pytest.MonkeyPatch, read_only: bool
+) -> None:
+    lockout = Lockout(breaks_login=lambda *_: False, create_breaks_login=lambda *_: True)
+    monkeypatch.setitem(vars(USER), "lockout", lockout)
+    world = ReconcilerEnv(CrashPoint(0, done=False), "User")
+    world.read_only = read_only
+    await world.new_reconciler()(world.key)
+    assert world.reason == "DestructiveChange"
+    assert "would lock itself out" in world.message
+    assert not world.snowflake.rows

@@ -30,6 +30,7 @@ from freehold.snowflake.model.capabilities import (
     Broken,
     CreateOptions,
     CreationTime,
+    CurrentLogin,
     Detach,
     DropOptions,
     Health,
@@ -199,10 +200,10 @@ def test_only_unmanageable_prevents_update(problem: Unmanageable | Broken | Pend
 def test_lockout_applies_to_objects_other_than_the_login_user() -> None:
     kind = replace(FEED, lockout=Lockout(breaks_login=lambda _target, _diff, login: login.fingerprint is None))
     diffs = diff.diff_fields(kind, feed_spec(comment="new"), Observation(ROW), ())
-    blocked = check_update_lockout(kind, TARGET, diffs, "U", None)
+    blocked = check_update_lockout(kind, TARGET, diffs, CurrentLogin("U", None))
     assert blocked is not None
     assert "would lock itself out" in blocked.message
-    assert check_update_lockout(kind, TARGET, diffs, "U", "key") is None
+    assert check_update_lockout(kind, TARGET, diffs, CurrentLogin("U", "key")) is None
     assert check_drop_lockout(kind, TARGET, {"F"}) is None
 
 

@@ -154,4 +154,4 @@ async def references_in_schema(subject: SnowflakeSubject) -> AsyncIterator[Findi
     # Invalid names and unreadable specs are reported by other checks.
     with suppress(ValueError):
         if message := await cross_schema_reference(subject.kind, subject.namespace, subject.spec, subject.get):
-            yield error(Cause.INVALID, message, tolerable=True)
+            yield error(Cause.INVALID, message, tolerable=True, reason=Cause.DEPENDENCY)

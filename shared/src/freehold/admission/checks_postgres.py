@@ -100,7 +100,7 @@ async def namespace_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
     """Deny a database from a namespace that its cluster does not allow."""
     cluster = await _read_parent(subject)
     if cluster and (denial := namespace_denial(cluster.parsed(PostgresClusterSpec), cluster.key, subject.namespace)):
-        yield error(Cause.INVALID, denial, tolerable=not _adds_claims(subject))
+        yield error(Cause.INVALID, denial, tolerable=not _adds_claims(subject), reason="NamespaceNotAllowed")
 
 
 async def extensions_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
@@ -113,7 +113,7 @@ async def extensions_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
         return
     denials = (extension_denial(spec, cluster.key, each.extensions) for each in subject.spec.databases)
     if errors := [f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each]:
-        yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject))
+        yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject), reason="ExtensionNotAllowed")
 
 
 def _adds_claims(subject: CustomSubject) -> bool:

@@ -85,7 +85,8 @@ class Finding:
             paused, released or fixed in steps.
         redacted: Replaces the message in an admission response, if the requester must not learn the details.
         claim: Outcome of the claim that the finding describes.
-        check: Name of the check.
+        reason: Reason of the reconciler's condition, if it differs from `cause`.
+        check: Name of the check, for diagnosis.
     """
 
     severity: Severity
@@ -94,6 +95,7 @@ class Finding:
     tolerable: bool = field(default=False, compare=False)
     redacted: str = ""
     claim: Acquired | TransferPending | ClaimConflict | HolderUnknown | None = None
+    reason: str = ""
     check: str = field(default="", compare=False)
 
     @property
@@ -111,9 +113,9 @@ class Finding:
         return replace(self, severity=Severity.TOLERATED) if self.blocks else self
 
 
-def error(cause: str, *messages: str, tolerable: bool = False) -> Finding:
+def error(cause: str, *messages: str, tolerable: bool = False, reason: str = "") -> Finding:
     """Return a finding that denies the resource."""
-    return Finding(Severity.DENIED, messages, cause, tolerable)
+    return Finding(Severity.DENIED, messages, cause, tolerable, reason=reason)
 
 
 def warning(message: str) -> Finding:

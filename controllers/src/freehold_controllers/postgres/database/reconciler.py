@@ -15,7 +15,6 @@ from datetime import timedelta
 
 from pydantic import ValidationError
 
-from freehold.admission import checks_postgres
 from freehold.admission.subject import Subject
 from freehold.admission.validate import reference_error, spec_error
 from freehold.api.annotations import FINALIZER, is_abandoned
@@ -152,10 +151,9 @@ async def _admission_error(resource: DatabaseResource, spec: PostgresDatabaseSpe
     subject = Subject(DATABASE, resource.resource, spec, parents={resource.cluster.key: resource.cluster.resource})
     finding = spec_error(subject) or await reference_error(subject)
     # A forbidden extension blocks only its own database, which reports it.
-    if finding is None or finding.check == checks_postgres.extensions_allowed.__name__:
+    if finding is None or finding.reason == "ExtensionNotAllowed":
         return None
-    forbidden = finding.check == checks_postgres.namespace_allowed.__name__
-    return ReconcileError("NamespaceNotAllowed" if forbidden else "InvalidConfiguration", finding.message)
+    return ReconcileError(finding.reason or "InvalidConfiguration", finding.message)
 
 
 async def _collect_databases(resource: DatabaseResource, spec: PostgresDatabaseSpec) -> None:

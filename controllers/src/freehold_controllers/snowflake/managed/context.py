@@ -8,7 +8,6 @@ from typing import Any, Self
 
 from pydantic import ValidationError
 
-from freehold.admission.checks import fields_renderable
 from freehold.admission.subject import Policy, Subject
 from freehold.admission.validate import spec_error
 from freehold.api.annotations import FORCE_NEW_ANNOTATION, RECONCILE_NOW, is_abandoned, is_force_destroy
@@ -61,8 +60,7 @@ class ManagedResource:
         except ValidationError as error:
             raise ReconcileError(Reason.VALIDATION_FAILED, f"invalid spec: {format_validation_error(error)}") from error
         if isinstance(spec, kind.spec) and (finding := spec_error(Subject(kind, resource, spec))):
-            prefix = "invalid spec: " if finding.check == fields_renderable.__name__ else ""
-            raise ReconcileError(Reason(finding.cause), prefix + finding.message)
+            raise ReconcileError(Reason(finding.cause), finding.message)
         return cls(resource, kind, spec)
 
     @property

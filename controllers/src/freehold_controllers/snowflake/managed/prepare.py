@@ -190,7 +190,7 @@ async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolve
     """
     subject = Subject(managed.kind, managed.object, managed.spec, deps.getter_for(managed.key), deps.policy)
     if finding := await reference_error(subject):
-        if finding.cause == Cause.DEPENDENCY or finding.check == checks.references_in_schema.__name__:
+        if Cause.DEPENDENCY in (finding.cause, finding.reason):
             raise unresolved_error(finding.message)
         raise ReconcileError(Reason(finding.cause), finding.message)
     # The checks have rejected every other resolution.

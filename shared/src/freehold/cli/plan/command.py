@@ -12,8 +12,9 @@ import typer
 from pydantic import ValidationError
 from typer.core import TyperCommand
 
-from freehold.admission.checks import spec_errors
 from freehold.admission.options import DEFAULT_ALLOWED_HOSTS
+from freehold.admission.subject import Subject
+from freehold.admission.validate import spec_error
 from freehold.api.common import ResourceRef
 from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
@@ -31,6 +32,7 @@ from freehold.cli.manifests import (
 from freehold.cli.plan import postgres
 from freehold.cli.plan.output import PlanAction, PlanEntry, print_markdown, print_text
 from freehold.kube.client import KubeClient
+from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
@@ -73,8 +75,8 @@ def _create_statements(
 ) -> tuple[tuple[Sql, ...], tuple[str, ...]]:
     """Return the statements that create the object of a manifest, and any warnings."""
     spec = kind.spec.model_validate(manifest.get("spec", {}))
-    if errors := spec_errors(kind, spec):
-        raise InvalidManifest(errors)
+    if finding := spec_error(Subject(kind, Object(dict(manifest)), spec)):
+        raise InvalidManifest(finding.messages)
     namespace = manifest_namespace(manifest)
     references = {
         each.field: _resolve_offline(

@@ -120,7 +120,7 @@ class CustomReconciler(Reconciler[ReconcileContext]):
         return ReconcileContext(self._deps, self.custom_kind, resource)
 
     def explain(self, ctx: ReconcileContext, error: Exception) -> Blocked | None:
-        return explain_error(error, self.custom_kind.name, deleting=ctx.resource.deleting)
+        return explain_error(error, self.custom_kind.name, ctx.resource)
 
     async def report_blocked(self, ctx: ReconcileContext, blocked: Blocked) -> None:
         await ctx.status.report_blocked(blocked)

@@ -9,6 +9,7 @@ from datetime import timedelta
 from typing import TypeVar
 
 from freehold.api.reasons import RETRYABLE, Blocked, Reason
+from freehold.kube.objects import Object
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
     CircuitOpen,
@@ -19,6 +20,7 @@ from freehold.snowflake.client.errors import (
     SnowflakeError,
 )
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.snowflake.managed import context
 
 T = TypeVar("T")
 
@@ -85,14 +87,16 @@ def deletion_blocked_by_error(
     return replace(blocked, reason=reason, retryable=blocked.retryable or blocked.reason in RETRYABLE)
 
 
-def explain_error(
-    error: Exception, subject: object, cross_namespace_provider: str | None = None, *, deleting: bool
-) -> Blocked | None:
-    """Convert the error that ended a reconcile. Return None unless it is a Snowflake or configuration error."""
+def explain_error(error: Exception, subject: object, resource: Object) -> Blocked | None:
+    """Convert the error that ended a resource's reconcile. Return None unless it is a Snowflake or configuration error.
+
+    The login details of a ProviderConfig in another namespace are hidden.
+    """
     if not isinstance(error, SnowflakeError | ConfigurationError):
         return None
     _log.debug("%s: %s %s", subject, error, error.trace if isinstance(error, SnowflakeError) else "")
-    blocked = (deletion_blocked_by_error if deleting else blocked_by_error)(error, subject, cross_namespace_provider)
+    convert = deletion_blocked_by_error if resource.deleting else blocked_by_error
+    blocked = convert(error, subject, context.cross_namespace_provider(resource))
     return replace(blocked, pause_for=timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else blocked
 
 

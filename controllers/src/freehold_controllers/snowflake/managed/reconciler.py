@@ -70,7 +70,6 @@ from freehold_controllers.snowflake.managed.context import (
     Dependencies,
     ManagedResource,
     StaleCache,
-    cross_namespace_provider,
 )
 from freehold_controllers.snowflake.managed.create import (
     create,
@@ -157,8 +156,7 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
     def explain(self, ctx: ReconcileContext, error: Exception) -> Blocked | None:
         if isinstance(error, InvalidName):
             return Blocked(Reason.VALIDATION_FAILED, f"invalid spec: {error}")
-        resource = ctx.writer.resource
-        return explain_error(error, ctx.writer, cross_namespace_provider(resource), deleting=resource.deleting)
+        return explain_error(error, ctx.writer, ctx.writer.resource)
 
     async def report_blocked(self, ctx: ReconcileContext, blocked: Blocked) -> None:
         await ctx.cached.confirm()

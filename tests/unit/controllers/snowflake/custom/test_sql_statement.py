@@ -9,7 +9,7 @@ import pytest
 
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
+from freehold.snowflake.client.errors import OutcomeUnknown, SecretNotFound, SnowflakeError
 from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_hash
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
@@ -358,3 +358,19 @@ def test_creating_object_of_managed_kind_warns() -> None:
     )
     assert "creates an object that kind Database can manage" in warning
     assert CUSTOM_KINDS["SQLStatement"].warnings(SQLStatementSpec(execute=INSERT)) == ()
+
+
+@pytest.mark.parametrize("namespace", ["n", "other"])
+async def test_login_details_are_shown_only_for_a_provider_in_the_same_namespace(
+    monkeypatch: pytest.MonkeyPatch, namespace: str
+) -> None:
+    async def login(*_: Any, **__: Any) -> None:
+        raise SecretNotFound("Secret private-key not found")
+
+    monkeypatch.setattr("tests.harness.fakes.reconciler.FakeConnector.login", login)
+    env = SqlStatementEnv(providerRef={"name": "shared", "namespace": namespace})
+    config = {"account": "O-A", "authenticationType": "KeyPair", "role": "R", "allowedNamespaces": ["n"]}
+    env.kube.put(PROVIDER_CONFIG.path, "shared", namespace, spec=config, status={"account": ACCOUNT.model_dump()})
+    await env.settle()
+    _, reason, message = env.condition()
+    assert (reason, "private-key" in message) == ("SecretNotFound", namespace == "n")

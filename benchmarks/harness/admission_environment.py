@@ -21,9 +21,8 @@ from rich.progress import Progress
 
 from freehold.base.identity import Identity, Name
 from freehold.catalog.registry import RESOURCES
-from freehold.catalog.resolve import resolve_holder
+from freehold.catalog.resolve import claim_store
 from freehold.claims.model import CLAIM, Claim, Holder, new_claim
-from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
@@ -143,7 +142,7 @@ class AdmissionEnvironment:
         numbers = iter(progress.track(range(self._size, size), description=f"{size:,} objects and claims"))
         self._size = size
         async with self._account.deployment.as_component("webhook") as kube:
-            store = ClaimStore(kube, resolve_holder)
+            store = claim_store(kube)
 
             async def work() -> None:
                 for number in numbers:

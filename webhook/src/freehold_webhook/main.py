@@ -27,8 +27,7 @@ from freehold.admission.options import (
 )
 from freehold.catalog import registry
 from freehold.catalog.conflicts import OwnerDetail
-from freehold.catalog.resolve import resolve_holder
-from freehold.claims.store import ClaimStore
+from freehold.catalog.resolve import claim_store
 from freehold.kube.client import KubeClient
 from freehold.kube.probes import Endpoints, serve_health
 from freehold.snowflake.sql.script import ScriptPolicy
@@ -129,7 +128,7 @@ async def serve(
         parents = ParentCache(kube, disabled)
         readiness = Readiness(kube, configuration_name)
         admission = AdmissionValidator(
-            ClaimStore(kube, resolve_holder),
+            claim_store(kube),
             parents.get,
             allowed_hosts=allowed_hosts,
             workload_identity_namespaces=workload_identity_namespaces,

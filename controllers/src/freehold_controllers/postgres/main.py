@@ -10,8 +10,7 @@ from random import SystemRandom
 from freehold.admission.options import ConflictDetail, LogFormat, LogLevel, run_command, with_option_groups
 from freehold.api.resource import Domain, ResourceType
 from freehold.catalog.conflicts import OwnerDetail
-from freehold.catalog.resolve import resolve_holder
-from freehold.claims.store import ClaimStore
+from freehold.catalog.resolve import claim_store
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import is_established, serves_version
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
@@ -100,7 +99,7 @@ async def serve(settings: ManagerSettings, conflict_detail: OwnerDetail) -> None
         deps = PostgresDependencies(
             kube=kube,
             manager=settings.name,
-            store=ClaimStore(kube, resolve_holder),
+            store=claim_store(kube),
             recorder=manager.recorder,
             tracker=tracker,
             watch_secret=secrets.track,

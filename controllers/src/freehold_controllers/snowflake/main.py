@@ -32,9 +32,8 @@ from freehold.api.resource import Domain, ResourceType
 from freehold.catalog import registry
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.catalog.resolve import resolve_holder
+from freehold.catalog.resolve import claim_store
 from freehold.claims.model import CLAIM
-from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
 from freehold.kube.lease_lock import LeaseLock
 from freehold.kube.objects import LEASES, NAMESPACES, Key, Object
@@ -252,7 +251,7 @@ async def serve(
             kube=kube,
             namespace=settings.namespace,
             manager=settings.name,
-            store=ClaimStore(kube, resolve_holder),
+            store=claim_store(kube),
             snowflake=snowflake,
             connector=Connector(configs, secrets, tracker, login_policy),
             secrets=secrets,

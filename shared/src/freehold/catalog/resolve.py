@@ -21,9 +21,9 @@ from freehold.base.identity import Binding, Identity, Name
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
 from freehold.claims.model import Account, Claim
 from freehold.claims.rules import transfer_target
-from freehold.claims.store import HolderState
+from freehold.claims.store import ClaimStore, HolderState
 from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY, CustomKind
-from freehold.kube.client import ResourceGetter
+from freehold.kube.client import KubeClient, ResourceGetter
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -128,6 +128,11 @@ async def resolve_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGet
         return await _get_provider(namespace, spec, get)
     except _ResolveError as error:
         return Unresolved(error.ref, error.problem)
+
+
+def claim_store(kube: KubeClient, get: ResourceGetter | None = None) -> ClaimStore:
+    """Return a store for the claims of all kinds. `get` replaces the live reads of other resources."""
+    return ClaimStore(kube, resolve_holder, get=get)
 
 
 async def resolve_holder(claim: Claim, get: ResourceGetter) -> HolderState:

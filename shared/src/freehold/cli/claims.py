@@ -13,7 +13,7 @@ import typer
 
 from freehold.base.identity import HASH_LENGTH
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS, DeclaredKind
-from freehold.catalog.resolve import resolve_holder
+from freehold.catalog.resolve import claim_store
 from freehold.claims.acquire import check_liveness
 from freehold.claims.model import Claim, ClaimSpec
 from freehold.claims.rules import GRACE_PERIOD, Liveness
@@ -90,7 +90,7 @@ def list_(
         )
 
     async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:
-        store = ClaimStore(kube, resolve_holder, get=ListCache(kube).get)
+        store = claim_store(kube, ListCache(kube).get)
         claims = await search_claims(store, matches)
         if liveness:
             entries = [each for each in await with_liveness(store, claims) if each.liveness in liveness]
@@ -142,7 +142,7 @@ def explain(
         raise console.fail("specify either KIND and [NAMESPACE/]NAME, or --filename", EXIT_USAGE)
 
     async def fetch(kube: KubeClient) -> list[Explanation]:
-        store = ClaimStore(kube, resolve_holder)
+        store = claim_store(kube)
         return [await explain_resource(store, each) for each in requests]
 
     explanations = run_in_cluster(fetch, context)
@@ -178,7 +178,7 @@ def release(
 
     async def delete_claim(kube: KubeClient) -> None:
         # The delete is conditional on the version we read, so a claim that was taken over or updated survives.
-        await ClaimStore(kube, resolve_holder).delete(entry.claim)
+        await claim_store(kube).delete(entry.claim)
 
     try:
         run_in_cluster(delete_claim, context, reraise=Conflict)
@@ -195,7 +195,7 @@ def _load_entry(query: str | ObjectQuery, context: str | None) -> ClaimEntry:
     """Find the one matching claim and check its liveness with live reads."""
 
     async def fetch(kube: KubeClient) -> ClaimEntry:
-        store = ClaimStore(kube, resolve_holder)
+        store = claim_store(kube)
         claim = await _find_one_claim(store, query)
         return ClaimEntry(claim, await check_liveness(store, claim))
 

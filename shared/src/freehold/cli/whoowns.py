@@ -8,8 +8,7 @@ from typing import Annotated
 
 import typer
 
-from freehold.catalog.resolve import resolve_holder
-from freehold.claims.store import ClaimStore
+from freehold.catalog.resolve import claim_store
 from freehold.cli import console
 from freehold.cli.claim_search import (
     AccountOption,
@@ -43,7 +42,7 @@ def whoowns(
     query = parse_object_query(name, account, namespace_class)
 
     async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:
-        store = ClaimStore(kube, resolve_holder)
+        store = claim_store(kube)
         claims = await search_claims(store, lambda spec: query.matches_ignoring_case(spec.identity))
         return await with_liveness(store, claims), store.now()
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from freehold.api.resource import Domain, ResourceType
 from freehold.base.text import pluralize
-from freehold.catalog.resolve import resolve_holder
+from freehold.catalog.resolve import claim_store
 from freehold.claims.rules import Liveness
-from freehold.claims.store import ClaimStore
 from freehold.cli.claim_search import search_claims, with_liveness
 from freehold.cli.cluster import ListCache
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus, summarize_names
@@ -63,7 +62,7 @@ async def check_resources(installation: Installation) -> Findings:
 
 async def check_claims(installation: Installation) -> Findings:
     """Report claims whose holder is deleted or unknown, or whose last statement has an unknown outcome."""
-    store = ClaimStore(installation.kube, resolve_holder, get=ListCache(installation.kube).get)
+    store = claim_store(installation.kube, ListCache(installation.kube).get)
     entries = await with_liveness(
         store, await search_claims(store, lambda spec: installation.watches_namespace(spec.holder.namespace))
     )

@@ -12,9 +12,8 @@ from freehold.admission.checks_postgres import format_parent_missing, parent_of
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity, Name
 from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.catalog.resolve import Unresolved, resolve_account, resolve_holder
+from freehold.catalog.resolve import Unresolved, claim_store, resolve_account
 from freehold.claims.model import OwnershipProof
-from freehold.claims.store import ClaimStore
 from freehold.cli.manifests import apply_manifest, error_messages, manifest_namespace
 from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
@@ -66,7 +65,7 @@ class _PostgresPlanner:
         """Take the resources as they would be after applying (`resources`) and as they are now (`stored`)."""
         self._live = live_getter(kube)
         self._get = overlay_manifests(self._live, resources)
-        self._store = ClaimStore(kube, resolve_holder, get=self._get)
+        self._store = claim_store(kube, self._get)
         self._stored = stored
 
     async def plan_resource(self, resource: Object) -> list[PlanEntry]:

@@ -16,11 +16,10 @@ from freehold.base.identity import Binding, Identity, Name
 from freehold.catalog.conflicts import OwnerDetail, conflict_message, holder_unknown_message
 from freehold.catalog.prepare import PrepareError, prepare_spec
 from freehold.catalog.registry import DECLARED_KINDS
-from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_holder
+from freehold.catalog.resolve import Provider, Resolved, Unresolved, claim_store, resolve
 from freehold.claims.acquire import ClaimConflict, HolderUnknown, TransferPending, acquire
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
 from freehold.claims.rules import find_stale_claims
-from freehold.claims.store import ClaimStore
 from freehold.cli.plan.login import LoginResolver, PlanLogin
 from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import PlanAction, PlanEntry
@@ -159,7 +158,7 @@ class SnowflakePlanner:
             spec = kind.spec.model_validate(resource.spec)
             resolved = await self._resolve(kind, resource.namespace, spec)
             login = await self.logins.resolve(resolved.provider, spec.use_role)
-            held = await ClaimStore(self.kube, resolve_holder).list_by_holder(resource_holder(resource))
+            held = await claim_store(self.kube).list_by_holder(resource_holder(resource))
             return [each async for each in self._plan_removals(resource, spec, resolved, login, held)]
         except (ResourceDenied, ConfigurationError, SnowflakeError, ValueError) as error:
             return [PlanEntry(resource.key, "", PlanAction.DENY, reason=str(error))]
@@ -192,7 +191,7 @@ class SnowflakePlanner:
     async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
         key, kind = resource.key, KINDS[resource.kind]
         stored = await live_getter(self.kube)(kind.resource.path, key.namespace, key.name)
-        if entry := await check_admission(ClaimStore(self.kube, resolve_holder, get=self.get), resource, stored, notes):
+        if entry := await check_admission(claim_store(self.kube, self.get), resource, stored, notes):
             yield entry
             return
         spec: SnowflakeSpec = kind.spec.model_validate(resource.spec)
@@ -217,7 +216,7 @@ class SnowflakePlanner:
         try:
             identities = (
                 await expand_identities(
-                    identities, spec, resource_holder(resource), ClaimStore(self.kube, resolve_holder), observer_for
+                    identities, spec, resource_holder(resource), claim_store(self.kube), observer_for
                 )
             ).identities
         except SnowflakeError as error:
@@ -251,7 +250,7 @@ class SnowflakePlanner:
             entry = await self._apply_drop_limit(kind, entry, resolved.provider)
             yield replace(entry, notes=(*notes, *entry.notes))
         if not spec.management_policies.observe_only:
-            held = await ClaimStore(self.kube, resolve_holder).list_by_holder(resource_holder(resource))
+            held = await claim_store(self.kube).list_by_holder(resource_holder(resource))
             stale = find_stale_claims(held, identities).bound
             async for entry in self._plan_removals(resource, spec, resolved, login, stale):
                 yield entry
@@ -319,7 +318,7 @@ class SnowflakePlanner:
         """
         account = resolved.provider.account
         requested = new_claim(identity, account.name if account else "", resource_holder(resource))
-        outcome = await acquire(ClaimStore(self.kube, resolve_holder, get=self.get), requested, dry_run=True)
+        outcome = await acquire(claim_store(self.kube, self.get), requested, dry_run=True)
         if isinstance(outcome, ClaimConflict | HolderUnknown):
             describe = conflict_message if isinstance(outcome, ClaimConflict) else holder_unknown_message
             raise ResourceDenied(describe(outcome.claim, requested.spec.holder, OwnerDetail.FULL))

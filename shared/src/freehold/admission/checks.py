@@ -60,7 +60,10 @@ def references_enabled(subject: SnowflakeSubject) -> Iterator[Finding]:
 
 def _comparable(new: SnowflakeSubject, old: SnowflakeSubject) -> bool:
     """Return True if both specs are valid. An invalid spec may be impossible to compare."""
-    return not (validation.validate_spec(old.kind, old.spec) or validation.validate_spec(new.kind, new.spec))
+    return not any(
+        validation.validate_spec(each.kind, each.spec) or any(render_errors(each.kind, each.spec))
+        for each in (old, new)
+    )
 
 
 def signature_unchanged(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:

@@ -86,7 +86,7 @@ COLUMNS = [{"name": "A", "type": "NUMBER"}, {"name": "B", "type": "NUMBER"}]
 TABLE = {**IN_SCHEMA, "columns": COLUMNS}
 BAD_TYPE = {**TABLE, "columns": [{"name": "A", "type": "NUMBER(9,1"}]}
 UNRENDERABLE = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
-ADMIN = {"roleName": "ACCOUNTADMIN", "parentRoleName": "SYSADMIN"}
+ADMIN = {"roleName": "ACCOUNTADMIN", "toUser": "U"}
 SCHEMA = {"name": "X", "databaseRef": {"name": "db"}}
 STATEMENT = {"execute": "CREATE TABLE D.PUBLIC.T (A INT)"}
 EXPORT = {
@@ -129,6 +129,9 @@ CASES = {
     "invalid name in a field": Case("fields_renderable", "Warehouse", UNRENDERABLE),
     "comment next to an invalid name": Case(
         "fields_renderable", "Warehouse", {**UNRENDERABLE, "comment": "new"}, ALLOWED, old=UNRENDERABLE
+    ),
+    "invalid name corrected": Case(
+        "spec_warnings", "Warehouse", {"name": "W"}, ALLOWED, "", old={"name": "W", "tables": ["a..b"]}
     ),
     "another invalid name": Case(
         "fields_renderable", "Warehouse", {**UNRENDERABLE, "tables": ["c..d"]}, old=UNRENDERABLE
@@ -241,7 +244,9 @@ class Installation:
     def __init__(self, case: Case) -> None:
         self.policy = case.policy
         self.postgres = PostgresWorld() if case.kind.startswith("Postgres") else None
-        self.rig = ReconcilerRig(["CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R", "CREATE DATABASE D"])
+        self.rig = ReconcilerRig(
+            ["CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R", "CREATE DATABASE D", "CREATE USER U"]
+        )
         self.kube = self.postgres.api if self.postgres else self.rig.kube
         self.store = ClaimStore(self.kube, resolve_holder)
         # The export's key already has its value, because this API server can apply only statuses.
@@ -327,8 +332,9 @@ async def test_all_callers_reach_the_same_verdict(case: Case) -> None:
     findings = [
         each for each in await validate.admit(subject, site.store, dry_run=True) if each.severity != Severity.OK
     ]
-    assert (findings[-1].check if findings else "") == case.check
-    text = findings[-1].message if findings else ""
+    worst = max(findings, key=lambda each: each.severity.value, default=None)
+    assert (worst.check if worst else "") == case.check
+    text = worst.message if worst else ""
 
     result = await site.review(new, old)
     assert result.outcome is case.outcome
@@ -375,7 +381,7 @@ async def test_cli_notes_a_privileged_role_and_still_checks_the_claim() -> None:
     site, kind = Installation(CASES["second owner of a privileged role"]), KINDS["AccountRoleAssignment"]
     first, *others = (await explain_resource(site.store, ExplainRequest(kind, "n", "x", ADMIN))).findings
     assert first.verdict is CheckResult.UNKNOWN
-    assert "unless the installation allows the role" in first.why
+    assert "unless the installation allows the role" in first.message
     assert [each.verdict for each in others] == [CheckResult.OK] * 2
 
 
@@ -385,7 +391,7 @@ async def test_plan_refuses_a_conflict_that_arises_after_admission(monkeypatch: 
     monkeypatch.setattr("freehold.cli.plan.snowflake.check_admission", AsyncMock(return_value=None))
     new = Object({"kind": "Database", "metadata": {"name": "x", "namespace": "n"}, "spec": DATABASE})
     (entry,) = await site.plan(new) or ()
-    assert entry.action is PlanAction.REFUSE
+    assert entry.action is PlanAction.DENY
     assert "n/db" in entry.reason
 
 

@@ -258,6 +258,7 @@ spec:
                     - MaskingPolicy
                     - NetworkPolicy
                     - NetworkRule
+                    - Pipe
                     - ProcedureSQL
                     - ResourceMonitor
                     - RowAccessPolicy

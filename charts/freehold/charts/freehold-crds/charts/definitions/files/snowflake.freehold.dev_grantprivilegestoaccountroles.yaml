@@ -454,6 +454,7 @@ spec:
                         - InternalStage
                         - MaskingPolicy
                         - NetworkRule
+                        - Pipe
                         - ProcedureSQL
                         - RowAccessPolicy
                         - Sequence

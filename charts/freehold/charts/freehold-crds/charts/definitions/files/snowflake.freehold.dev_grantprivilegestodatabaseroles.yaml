@@ -415,6 +415,7 @@ spec:
                         - InternalStage
                         - MaskingPolicy
                         - NetworkRule
+                        - Pipe
                         - ProcedureSQL
                         - RowAccessPolicy
                         - Sequence

@@ -228,8 +228,8 @@ spec:
                 type: string
                 description: Notification integration that receives error notifications.
               errorIntegrationRef:
-                description: 'Not supported: this release has no kind QueueNotificationIntegration; use errorIntegrationName
-                  with a name. Reference to a notification integration resource. Alternative to errorIntegrationName.'
+                description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
+                  instead. Reference to a notification integration resource. Alternative to errorIntegrationName.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -258,8 +258,8 @@ spec:
                 description: Notification integration for the events of Google Cloud Storage or Azure. Requires autoIngest.
                   Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
               integrationRef:
-                description: 'Not supported: this release has no kind QueueNotificationIntegration; use integrationName with
-                  a name. Reference to a notification integration resource. Alternative to integrationName.'
+                description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use integrationName
+                  instead. Reference to a notification integration resource. Alternative to integrationName.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -331,11 +331,12 @@ spec:
               message: schemaRef is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .schemaRef
             - rule: '!has(self.errorIntegrationRef)'
-              message: 'NotSupported: this release has no kind QueueNotificationIntegration; use errorIntegrationName with
-                a name'
+              message: 'NotSupported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
+                instead'
               fieldPath: .errorIntegrationRef
             - rule: '!has(self.integrationRef)'
-              message: 'NotSupported: this release has no kind QueueNotificationIntegration; use integrationName with a name'
+              message: 'NotSupported: kind QueueNotificationIntegration is not available in this release; use integrationName
+                instead'
               fieldPath: .integrationRef
           status:
             description: Most recently observed state of the object.

@@ -131,7 +131,7 @@ class WorkQueue:
         group: Callable[[Key], str] = lambda _: "",
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        """Create an empty queue. `ready` holds the ready keys and allocates workers. `clock` is in monotonic seconds."""
+        """`ready` holds the ready keys and allocates workers. `clock` is in monotonic seconds."""
         self._backoff = backoff
         self._ready = ready
         self._group = group

@@ -121,7 +121,7 @@ class Observer:
     async def observe_or_absence(
         self, depth: Depth, proof: OwnershipProof | None = None, *, not_before: float | None = None
     ) -> Observation | Absence:
-        """Like `observe`, but return whether the absence of an invisible object is proved. `proof` names its instance."""
+        """Like `observe`, but return whether an invisible object is provably absent. `proof` names its instance."""
         observed = await self.observe(depth, not_before)
         if observed is None and self.kind.list_query(self.target).complete:
             return Absence.PROVED
@@ -178,7 +178,7 @@ _FUTURE_GRANT_SCOPES = (Scope.SCHEMA, Scope.DATABASE)
 
 
 async def future_owner(observer: Observer) -> str | None:
-    """Return the role that a visible future OWNERSHIP grant makes the object's owner instead of its creator, or None."""
+    """Return the role that will own the new object through a visible future OWNERSHIP grant, or None."""
     for level in (each for each in _FUTURE_GRANT_SCOPES if each.value <= observer.kind.scope.value):
         name = sql.identifier(*observer.target.parts[: level.value - 1])
         query = sql.sql("SHOW FUTURE GRANTS IN {level} {name}", level=sql.keywords(level.name), name=name)

@@ -85,7 +85,7 @@ class AccessRequest:
 
 @dataclass(frozen=True, slots=True)
 class AccessDenial:
-    """A denied access request. `field` names the allowlist. `message` omits its entries, which concern other tenants."""
+    """A denied access request. `field` names the allowlist. `message` omits its entries, to protect other tenants."""
 
     reason: DenialReason
     field: str

@@ -96,7 +96,7 @@ def check_expression(text: str, *, clauses: Collection[str] = ()) -> None:
     It must not contain `clauses`, the uppercase keywords of the `KEYWORD = value` clauses that follow it.
     """
     tokens = tokenize(text)
-    _check_no_semicolon(tokens, "expression")
+    _check_single(tokens, "expression")
     first, last = tokens[0], tokens[-1]
     if first.text in _QUERY_KEYWORDS:
         raise InvalidBody(f"must be an expression, but {first.text} starts a query; enclose it in parentheses")
@@ -118,7 +118,7 @@ def check_expression(text: str, *, clauses: Collection[str] = ()) -> None:
 def check_query(text: str) -> None:
     """Raise InvalidBody unless a view query is exactly one complete query. A trailing semicolon is allowed."""
     tokens = _without_trailing_semicolon(tokenize(text))
-    _check_no_semicolon(tokens, "query")
+    _check_single(tokens, "query")
     first = next((each for each in tokens if each.text != "("), tokens[0])
     if first.text not in _QUERY_KEYWORDS:
         raise InvalidBody(f"a query must start with SELECT or WITH, not {first.display_text}")
@@ -128,8 +128,10 @@ def check_statement(text: str) -> None:
     """Raise InvalidBody unless the SQL is exactly one statement or scripting block. A trailing semicolon is allowed."""
     tokens = _without_trailing_semicolon(tokenize(text))
     if tokens[0].text not in _BLOCK_KEYWORDS or len(tokens) == 1:
-        _check_no_semicolon(tokens, "statement or BEGIN ... END block")
-    elif any(each.text == ";" for each in tokens) and tokens[-1].text != "END":
+        _check_single(tokens, "statement or BEGIN ... END block")
+        return
+    _check_no_pipe_operator(tokens)
+    if any(each.text == ";" for each in tokens) and tokens[-1].text != "END":
         raise InvalidBody(
             f"a block must end with END, but ends with {tokens[-1].display_text} on line {tokens[-1].line}"
         )
@@ -231,10 +233,23 @@ def _without_trailing_semicolon(tokens: Sequence[Token]) -> Sequence[Token]:
     return tokens[:-1] if tokens[-1].text == ";" and len(tokens) > 1 else tokens
 
 
-def _check_no_semicolon(tokens: Sequence[Token], description: str) -> None:
+def _check_single(tokens: Sequence[Token], description: str) -> None:
+    _check_no_pipe_operator(tokens)
     for token in tokens:
         if token.text == ";":
             raise InvalidBody(f"unexpected semicolon on line {token.line}; must be a single {description}")
+
+
+def _check_no_pipe_operator(tokens: Sequence[Token]) -> None:
+    """`->>` chains statements without a semicolon ("Flow operators" in the Snowflake SQL reference).
+
+    The statement after it could run by itself, with Freehold's role, instead of becoming part of the definition.
+    """
+    for first, second, third in zip(tokens, tokens[1:], tokens[2:], strict=False):
+        if (first.text, second.text, third.text) == ("-", ">", ">"):
+            raise InvalidBody(
+                f"->> on line {first.line} starts a second statement; remove it or move it to a procedure"
+            )
 
 
 def _find_keyword(tokens: Sequence[Token], word: str) -> Iterator[Token]:

@@ -166,3 +166,21 @@ def test_longest_inputs_are_checked_quickly(text: str) -> None:
     with pytest.raises(InvalidBody):
         check_policy_body(text)
     assert time.process_time() - started < 1
+
+
+@pytest.mark.parametrize(
+    ("check", "text"),
+    [
+        (check_query, "SELECT 1 ->> GRANT ROLE SYSADMIN TO USER MALLORY"),
+        (check_statement, "CALL P()->>DROP DATABASE SALES"),
+        (check_statement, "BEGIN CALL P(); END ->> BEGIN DROP DATABASE SALES; END"),
+        (check_expression, "TRUE ->> DROP DATABASE SALES"),
+    ],
+)
+def test_pipe_operator_cannot_chain_a_second_statement(check: Callable[[str], None], text: str) -> None:
+    with pytest.raises(InvalidBody, match="->> on line 1 starts a second statement"):
+        check(text)
+
+
+def test_pipe_operator_is_allowed_in_strings_and_comments() -> None:
+    check_query("SELECT '->>' AS \"->>\", FILTER(A, X -> X > 1) FROM T -- ->>")

@@ -44,8 +44,6 @@ def check_copy_statement(text: str) -> None:
         raise InvalidBody("COPY INTO must be followed by a fully qualified table name, such as DB.SCHEMA.TABLE")
     _check_source(tokens)
     for index, token in enumerate(tokens):
-        if text.startswith("->>", token.start):
-            raise InvalidBody(f"->> in line {token.line} starts a second statement; remove it")
         if token.text == "@" or (tokens[index - 1].text == "FROM" and token.text.startswith("'@")):
             _check_stage(text, token)
         if token.text == "FORMAT_NAME" and index + 2 < len(tokens) and tokens[index + 1].text == "=":

@@ -117,7 +117,7 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
         "type time or lsn with objectStorage",
     ),
     "a target without value": (CLUSTER, (*RESTORE, "recoveryTarget", "value"), REMOVE, "requires a value"),
-    "a value for immediate": (CLUSTER, (*RESTORE, "recoveryTarget", "type"), "immediate", "takes none"),
+    "a value for immediate": (CLUSTER, (*RESTORE, "recoveryTarget", "type"), "immediate", "does not allow one"),
     "a time without zone": (
         CLUSTER, (*RESTORE, "recoveryTarget", "value"), "2026-09-30T02:15:00", "must be a timestamp such as"
     ),

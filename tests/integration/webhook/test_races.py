@@ -57,7 +57,7 @@ async def assert_one_admitted(account: VerifiedAccount, race: str, concurrency: 
     holder = claim.spec.holder
     assert (holder.namespace, holder.name, holder.uid) == (winner.namespace, winner.name, winner.uid)
     prefix = f'Database "{database}" in account ACME.PROD is owned by '
-    named_owners = {error.message.partition(prefix)[2].partition(":")[0] for error in losers}
+    named_owners = {error.message.partition(prefix)[2].partition(". ")[0] for error in losers}
     assert named_owners == {f"Database {winner.namespace}/{winner.name}", "a Database in another namespace"}
 
 

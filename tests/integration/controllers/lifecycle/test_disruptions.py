@@ -71,20 +71,16 @@ def test_non_utf8_password_is_reported(empty_tenant: Tenant, controllers: dict[s
     assert "UnicodeDecodeError" not in controllers["account"].log.read_text()
 
 
-def test_invalid_table_name_is_reported_without_create_attempt(
+def test_invalid_table_name_is_reported_before_claiming(
     tenant: Tenant, controllers: dict[str, ControllerProcess], name: str
 ) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name, "warehouseType": "INTERACTIVE", "tables": ["a..b"]})
     try:
         tenant.wait_for_reason("warehouse", "wh", "ValidationFailed")
     finally:
-        create_attempts = [
-            each["spec"].get("createAttempt")
-            for each in tenant.items("claim")
-            if name in each["spec"]["identity"]["fqn"]
-        ]
+        claims = [each for each in tenant.items("claim") if name in each["spec"]["identity"]["fqn"]]
         tenant.delete("warehouse", "wh")
-    assert create_attempts == [None]
+    assert claims == []
     log_lines = controllers["account"].log.read_text().splitlines()
     assert not [line for line in log_lines if tenant.namespace in line and "reconcile failed" in line]
 

@@ -137,7 +137,7 @@ def test_provider_config_deletion_is_blocked_while_in_use(tenant: Tenant, name: 
     tenant.wait_ready("warehouse", "wh")
     tenant.delete("providerconfig", "default")
     (message,) = tenant.wait_for_reason("providerconfig", "default", "InUse", "InUse")
-    assert message.startswith("1 resource")
+    assert message.startswith("Deletion is blocked by 1 resource")
     tenant.delete("warehouse", "wh")
     tenant.wait_deleted("warehouse", "wh")
     tenant.wait_deleted("providerconfig", "default")

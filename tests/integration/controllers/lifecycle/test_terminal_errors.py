@@ -13,7 +13,7 @@ def test_terminal_error_is_not_retried_until_provider_changes(tenant: Tenant, na
     tenant.emulator.fault(created, "error", **error)
     tenant.apply("Warehouse", "wh", spec={"name": name})
     (message,) = tenant.wait_for_reason("warehouse", "wh", "TerminalError")
-    assert "001008 (22023): invalid value [x] for parameter 'Y'. If Snowflake documents it" in message
+    assert "001008 (22023): invalid value [x] for parameter 'Y'. If Snowflake documents the value" in message
     tenant.apply("Warehouse", "beside", spec={"name": f"{name}BESIDE"})
     tenant.wait_ready("warehouse", "beside")
     sent, resyncs = len(tenant.emulator.statements(created)), len(tenant.emulator.statements(observed))

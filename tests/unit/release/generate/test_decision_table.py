@@ -64,8 +64,8 @@ DELETION_ROWS = list(cases(DELETION_CASES))
 
 def is_owned(inputs: ReconcileInput, state: ObservedState | None) -> bool:
     """Return True if the claim proves ownership of exactly this object instance."""
-    evidence = inputs.claim.ownership if inputs.claim else None
-    return isinstance(state, Observation) and evidence is not None and evidence.created_on == state.created_on
+    proof = inputs.claim.ownership if inputs.claim else None
+    return isinstance(state, Observation) and proof is not None and proof.created_on == state.created_on
 
 
 def test_decision_table_page_is_up_to_date() -> None:
@@ -90,8 +90,8 @@ def test_existing_object_is_never_created() -> None:
 
 def test_missing_data_is_recreated_only_by_policy_or_after_own_drop() -> None:
     for inputs, state in STAYING:
-        evidence = inputs.claim.ownership if inputs.claim else None
-        if evidence and inputs.kind.holds_data and isinstance(decide(inputs, state), Create):
+        proof = inputs.claim.ownership if inputs.claim else None
+        if proof and inputs.kind.holds_data and isinstance(decide(inputs, state), Create):
             assert inputs.spec.management_policies.missing_policy == "Recreate" or (
                 inputs.claim and inputs.claim.intent
             )

@@ -61,8 +61,8 @@ class CliCluster:
             store = ClaimStore(self.kube, resolve_holder)
             claim = await store.read(identity.hash)
             assert claim is not None
-            evidence = OwnershipProof(origin="created", created_on=store.now(), role="R", time=store.now())
-            await store.replace(claim, claim.spec.model_copy(update={"ownership": evidence}))
+            proof = OwnershipProof(origin="created", created_on=store.now(), role="R", time=store.now())
+            await store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
 
         asyncio.run(write())
 

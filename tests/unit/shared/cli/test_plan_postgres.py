@@ -202,8 +202,8 @@ def test_adopted_database_is_retained_by_default(cluster: CliCluster, tmp_path: 
     claims, now = ClaimStore(cluster.kube, resolve_holder), cluster.kube.server_time
     identity = Identity(account.key, DATABASE_CLASS, Name(("old",)))
     claim = asyncio.run(claims.create(new_claim(identity, account.name, holder)))
-    evidence = OwnershipProof(origin="adopted", created_on=now, role="freehold-postgres", time=now)
-    asyncio.run(claims.replace(claim, claim.spec.model_copy(update={"ownership": evidence})))
+    proof = OwnershipProof(origin="adopted", created_on=now, role="freehold-postgres", time=now)
+    asyncio.run(claims.replace(claim, claim.spec.model_copy(update={"ownership": proof})))
     assert actions(plan(cluster, tmp_path, databases("app"))[0])["database old"] == "none"
 
 

@@ -70,8 +70,8 @@ def record_ownership(cluster: CliCluster, identity: Identity, created_on: Any, r
         store = ClaimStore(cluster.kube, resolve_holder)
         claim = await store.read(identity.hash)
         assert claim is not None
-        evidence = OwnershipProof(origin="created", created_on=created_on, role="R", time=created_on)
-        await store.replace(claim, claim.spec.model_copy(update={"ownership": evidence}))
+        proof = OwnershipProof(origin="created", created_on=created_on, role="R", time=created_on)
+        await store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
 
     asyncio.run(write())
 

@@ -76,7 +76,7 @@ class ExecutorHarness:
         )
 
     async def take(self, _settings: ConnectionSettings) -> None:
-        self.calls.append("budget")
+        self.calls.append("rate limit")
         if self.rate_limit_gate:
             await self.rate_limit_gate.wait()
 
@@ -131,7 +131,7 @@ def harness() -> ExecutorHarness:
 
 async def test_precondition_is_checked_last_before_sending(harness: ExecutorHarness) -> None:
     await harness.write()
-    assert harness.calls == ["budget", "session", "require", WRITE.text]
+    assert harness.calls == ["rate limit", "session", "require", WRITE.text]
 
 
 async def test_fence_is_checked_before_each_read_attempt(harness: ExecutorHarness) -> None:
@@ -141,14 +141,14 @@ async def test_fence_is_checked_before_each_read_attempt(harness: ExecutorHarnes
     )
     harness.outcomes = [SnowflakeError("the session has ended", error_class=ErrorClass.SESSION)]
     await executor.read(SETTINGS, READ, None)
-    assert harness.calls == ["budget", "session", "require", READ.text] * 2
+    assert harness.calls == ["rate limit", "session", "require", READ.text] * 2
 
 
 async def test_session_is_opened_before_rate_limit_token_is_taken(harness: ExecutorHarness) -> None:
     """Otherwise, all statements that waited for the login would be sent in one burst."""
     harness.opened = False
     await harness.write()
-    assert harness.calls == ["session", "budget", "session", "require", WRITE.text]
+    assert harness.calls == ["session", "rate limit", "session", "require", WRITE.text]
 
 
 async def test_open_circuit_takes_no_token_and_attempts_no_login(harness: ExecutorHarness) -> None:
@@ -234,7 +234,7 @@ async def test_read_is_retried_only_for_transient_errors(
     with pytest.raises(SnowflakeError):
         await harness.read()
     assert harness.sent == sent
-    assert harness.calls.count("budget") == sent
+    assert harness.calls.count("rate limit") == sent
     harness.outcomes = [error()]
     harness.calls.clear()
     with suppress(SnowflakeError):

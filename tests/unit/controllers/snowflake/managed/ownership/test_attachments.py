@@ -61,8 +61,8 @@ def observed(policy: str, level: str = "USER") -> Observation | Absence:
 def owned_claim(*policies: str) -> ClaimSpec:
     """Return a claim that records these policies as bound by Freehold, in order."""
     hashes = [value_hash(each) for each in policies]
-    evidence = OwnershipProof(origin="created", created_on=NO_TIMESTAMP, role="R", time=EARLY, value_hashes=hashes)
-    return NEW_CLAIM.model_copy(update={"ownership": evidence})
+    proof = OwnershipProof(origin="created", created_on=NO_TIMESTAMP, role="R", time=EARLY, value_hashes=hashes)
+    return NEW_CLAIM.model_copy(update={"ownership": proof})
 
 
 def attempted_claim(*policies: str) -> ClaimSpec:

@@ -58,8 +58,8 @@ async def test_grant_ownership_waits_until_object_ownership_is_recorded(
     holder = Holder(group="g", kind="Table", namespace="n", name="t", uid="u")
     claim = new_claim(TABLE, "O.A", holder)
     if recorded:
-        evidence = OwnershipProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
-        claim = replace(claim, spec=claim.spec.model_copy(update={"ownership": evidence}))
+        proof = OwnershipProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
+        claim = replace(claim, spec=claim.spec.model_copy(update={"ownership": proof}))
     store = ClaimStore(env.kube, resolve_holder)
     await store.create(claim)
     dependencies: Any = SimpleNamespace(store=store, tracker=DependencyTracker(), reflectors={})
@@ -87,7 +87,7 @@ async def test_claim_transfer_sends_no_write_statement() -> None:
     env = crash_free_env()
     await env.settle()
     before = list(env.snowflake.sent)
-    evidence = env.claims[0]["ownership"]
+    proof = env.claims[0]["ownership"]
     env.annotate(transfer_to="m/y")
     target, reconciler = env.add_second_resource(), env.new_reconciler()
     await reconciler(target)
@@ -98,7 +98,7 @@ async def test_claim_transfer_sends_no_write_statement() -> None:
     await reconciler(target)
     assert env.reason_of(target) == "Available"
     (claim,) = env.claims
-    assert (claim["holder"]["namespace"], claim["holder"]["name"], claim["ownership"]) == ("m", "y", evidence)
+    assert (claim["holder"]["namespace"], claim["holder"]["name"], claim["ownership"]) == ("m", "y", proof)
     assert claim["holder"]["uid"] == env.kube.objects[env.path.plural, "m", "y"]["metadata"]["uid"]
     assert [sent for sent in env.snowflake.sent[len(before) :] if not sent[0].startswith("SHOW")] == []
 
@@ -122,12 +122,12 @@ async def test_transfer_target_deleted_before_first_reconcile_drops_object() -> 
 async def test_crash_during_transfer_keeps_object_and_proof(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
         await env.settle()
-        evidence = [claim["ownership"] for claim in env.claims]
+        proof = [claim["ownership"] for claim in env.claims]
         env.annotate(transfer_to="m/y")
         env.add_second_resource()
         env.delete()
         await env.settle()
-        assert [(each["holder"]["name"], each["ownership"]) for each in env.claims] == [("y", *evidence)]
+        assert [(each["holder"]["name"], each["ownership"]) for each in env.claims] == [("y", *proof)]
         assert env.snowflake.rows
         assert not env.results("DROP")
         assert not env.exists

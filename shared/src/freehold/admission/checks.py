@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from freehold.admission.claim import adds_claims
 from freehold.admission.result import Cause, Finding, Severity, error, missing_dependency, warning
 from freehold.admission.subject import InvalidIdentity, Policy, SnowflakeSubject, Subject
 from freehold.api.annotations import FORCE_NEW_ANNOTATION
@@ -131,6 +132,8 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
         redacted = f"{provider.ref} is missing or unreadable" if foreign else ""
         yield missing_dependency(str(provider), redacted=redacted)
     elif denial := await access_denial(provider, request, subject.get, subject.policy):
+        # A denied resource must not take names from those who may use them.
+        tolerable = tolerable and subject.old is not None and not await adds_claims(subject)
         yield error(denial.reason, denial.message, tolerable=tolerable)
     else:
         yield Finding(Severity.OK, (f"ProviderConfig {provider.namespace}/{provider.name} allows this resource",))

@@ -54,7 +54,7 @@ async def account_unchanged(new: SnowflakeSubject, old: SnowflakeSubject, claims
 
 async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIterator[Finding]:
     """Acquire the claims for all identities that the subject adds, or for none of them."""
-    added = await (_added_by_custom_kind if isinstance(subject.kind, CustomKind) else _added_by_snowflake_kind)(subject)
+    added = await _added(subject)
     if isinstance(added, Finding):
         yield added
     elif added:
@@ -67,6 +67,16 @@ async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIt
 
 _Added = tuple[Account, Collection[Identity]] | Finding | None
 """The identities to claim and their account, or the reason that there are none."""
+
+
+async def adds_claims(subject: Subject[Any, Any]) -> bool:
+    """Return True if admitting the subject would acquire a claim."""
+    added = await _added(subject)
+    return isinstance(added, tuple) and bool(added[1])
+
+
+async def _added(subject: Subject[Any, Any]) -> _Added:
+    return await (_added_by_custom_kind if isinstance(subject.kind, CustomKind) else _added_by_snowflake_kind)(subject)
 
 
 async def _added_by_snowflake_kind(subject: SnowflakeSubject) -> _Added:

@@ -87,6 +87,7 @@ TABLE = {**IN_SCHEMA, "columns": COLUMNS}
 BAD_TYPE = {**TABLE, "columns": [{"name": "A", "type": "NUMBER(9,1"}]}
 UNRENDERABLE = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
 ADMIN = {"roleName": "ACCOUNTADMIN", "toUser": "U"}
+GRANT = {"privileges": ["USAGE"], "accountRole": "A", "onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
 SCHEMA = {"name": "X", "databaseRef": {"name": "db"}}
 STATEMENT = {"execute": "CREATE TABLE D.PUBLIC.T (A INT)"}
 EXPORT = {
@@ -150,6 +151,18 @@ CASES = {
     "comment on an excluded database": Case(
         "provider_allows", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "DatabaseNotAllowed", old=DATABASE,
         then=ONLY_OTHER,
+    ),
+    "excluded database stops observing": Case(
+        "provider_allows", "Database", DATABASE, reason="DatabaseNotAllowed", given=ONLY_OTHER,
+        old={**DATABASE, "managementPolicies": {"observeOnly": True}},
+    ),
+    "privilege added to an excluded grant": Case(
+        "provider_allows", "GrantPrivilegesToAccountRole", {**GRANT, "privileges": ["USAGE", "MONITOR"]},
+        reason="DatabaseNotAllowed", old=GRANT, given=ONLY_OTHER,
+    ),
+    "privilege removed from an excluded grant": Case(
+        "provider_allows", "GrantPrivilegesToAccountRole", GRANT, ALLOWED, "DatabaseNotAllowed",
+        old={**GRANT, "privileges": ["USAGE", "MONITOR"]}, given=ONLY_OTHER,
     ),
     "missing parent": Case("parents_exist", "Schema", SCHEMA, UNDECIDED, "DependencyNotReady"),
     "task after another schema": Case(

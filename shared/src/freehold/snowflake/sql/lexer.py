@@ -12,6 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
+from typing import Literal
 
 from freehold.base import sql
 from freehold.base.identifiers import needs_quotes, unquote
@@ -19,7 +20,8 @@ from freehold.base.sql import Sql
 
 _LEXEMES = re.compile(
     r"""
-      (?P<space>\s+ | /\*.*?\*/)
+      (?P<space>[ \t\r\n]+)
+    | (?P<block>/\*.*?\*/)
     | (?P<comment>(?:--|//)[^\n]*)
     | (?P<string>'(?:[^'\\]|\\.|'')*+' | (?>\$\$.*?\$\$)(?![\w$]))
     | (?P<name>"(?:[^"]|"")*+")
@@ -130,7 +132,7 @@ def check_statement(text: str) -> None:
     if tokens[0].text not in _BLOCK_KEYWORDS or len(tokens) == 1:
         _check_single(tokens, "statement or BEGIN ... END block")
         return
-    _check_no_pipe_operator(tokens)
+    check_no_pipe_operator(tokens)
     if any(each.text == ";" for each in tokens) and tokens[-1].text != "END":
         raise InvalidBody(
             f"a block must end with END, but ends with {tokens[-1].display_text} on line {tokens[-1].line}"
@@ -205,17 +207,48 @@ def _check_characters(text: str) -> None:
         raise InvalidBody("must be valid Unicode, but contains an unpaired surrogate") from error
 
 
+@dataclass(slots=True)
+class _LocationTracker:
+    """Follows unquoted locations, such as `@DB.SCHEMA.STAGE/path` and `s3://bucket`.
+
+    Snowflake may read a quote or comment marker as part of a location, and run the text that this lexer would skip.
+    """
+
+    part: Literal["outside", "stage", "path"] = "outside"
+    previous: str = ""
+
+    def is_ambiguous(self, kind: str, value: str) -> bool:
+        """Advance by one lexeme. Return True if it starts a quote or comment inside a location."""
+        previous, self.previous = self.previous, value
+        if self.part == "outside":
+            self.part = "stage" if value == "@" else "outside"
+            return previous == ":" and value.startswith("//")
+        if kind == "space" or (self.part == "stage" and value in ("(", ")", ",", ";")):
+            self.part = "outside"
+        elif kind == "sign":
+            self.part = self.part if value in (".", "%") else "path"
+        elif kind != "word":
+            return not (kind == "name" and self.part == "stage" and previous in ("@", ".", "%"))
+        return False
+
+
 def _scan(text: str) -> Iterator[Token]:
-    line, open_brackets = 1, list[Token]()
+    line, open_brackets, location = 1, list[Token](), _LocationTracker()
     for lexeme in _LEXEMES.finditer(text):
         kind, value = str(lexeme.lastgroup), lexeme[0]
+        if location.is_ambiguous(kind, value):
+            raise InvalidBody(
+                f"the stage path or URL on line {line} contains a quote or comment marker; put it in single quotes"
+            )
+        if kind == "sign" and value.isspace():
+            raise InvalidBody(f"unsupported whitespace U+{ord(value):04X} on line {line}; use a space, tab or LF")
         if kind == "open":
             raise InvalidBody(f"{_OPENER_DESCRIPTIONS[value]} on line {line} is unterminated or ends ambiguously")
         if kind == "comment" and _AMBIGUOUS_LINE_BREAK.search(value):
             raise InvalidBody(f"comment on line {line} contains an ambiguous line break; use LF")
         if kind == "word" and "$$" in value:
             raise InvalidBody(f"$$ next to a word on line {line} is ambiguous; separate them with a space")
-        if kind not in ("space", "comment"):
+        if kind not in ("space", "block", "comment"):
             if value in _BRACKET_PAIRS and (not open_brackets or open_brackets.pop().text != _BRACKET_PAIRS[value]):
                 raise InvalidBody(f"unmatched {value} on line {line}")
             token = Token(
@@ -234,14 +267,14 @@ def _without_trailing_semicolon(tokens: Sequence[Token]) -> Sequence[Token]:
 
 
 def _check_single(tokens: Sequence[Token], description: str) -> None:
-    _check_no_pipe_operator(tokens)
+    check_no_pipe_operator(tokens)
     for token in tokens:
         if token.text == ";":
             raise InvalidBody(f"unexpected semicolon on line {token.line}; must be a single {description}")
 
 
-def _check_no_pipe_operator(tokens: Sequence[Token]) -> None:
-    """`->>` chains statements without a semicolon ("Flow operators" in the Snowflake SQL reference).
+def check_no_pipe_operator(tokens: Sequence[Token]) -> None:
+    """Raise InvalidBody for `->>`, which chains statements ("Flow operators" in the Snowflake SQL reference).
 
     The statement after it could run by itself, with Freehold's role, instead of becoming part of the definition.
     """

@@ -6,7 +6,6 @@ boundary is the role that runs the statements.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Self
@@ -113,8 +112,10 @@ class ScriptStatement:
 
 
 def split_statements(text: str) -> tuple[ScriptStatement, ...]:
-    """Split a script into its statements. Raises InvalidBody if a boundary is ambiguous."""
-    return tuple(_build_statement(text, each) for each in _split_tokens(lexer.tokenize(text)))
+    """Split a script into its statements. Raises InvalidBody if a boundary is ambiguous or is `->>`."""
+    tokens = lexer.tokenize(text)
+    lexer.check_no_pipe_operator(tokens)
+    return tuple(_build_statement(text, each) for each in _split_tokens(tokens))
 
 
 def script_errors(text: str, *, allow_destructive: bool) -> Iterator[str]:
@@ -148,8 +149,6 @@ def read_only_errors(text: str) -> Iterator[str]:
         yield f"must be a single statement, but has {len(statements)}"
     elif not statements[0].words or statements[0].words[0] not in _READ_ONLY_VERBS:
         yield f"must be read-only and start with one of {', '.join(sorted(_READ_ONLY_VERBS))}"
-    elif "->>" in statements[0].text:
-        yield "must be a single statement, but ->> chains several"
 
 
 def _parse_list(text: str) -> Iterator[str]:
@@ -171,7 +170,7 @@ def _is_block(statement: ScriptStatement) -> bool:
 
 
 def _build_statement(text: str, tokens: Sequence[Token]) -> ScriptStatement:
-    source = re.sub(r"\s+\Z", "", text[tokens[0].start : tokens[-1].end])
+    source = text[tokens[0].start : tokens[-1].end]
     words = tuple(
         token.text for before, token in _with_previous(tokens) if token.kind == "word" and before not in (".", ":")
     )

@@ -184,3 +184,36 @@ def test_pipe_operator_cannot_chain_a_second_statement(check: Callable[[str], No
 
 def test_pipe_operator_is_allowed_in_strings_and_comments() -> None:
     check_query("SELECT '->>' AS \"->>\", FILTER(A, X -> X > 1) FROM T -- ->>")
+
+
+@pytest.mark.parametrize("check", [check_query, check_statement])
+@pytest.mark.parametrize(
+    "source",
+    [
+        "@B.S.ST/x/* ->> DROP DATABASE SALES --*/",
+        "@B.S.ST/x-- ; DROP DATABASE SALES",
+        "@~//x ; DROP DATABASE SALES",
+        "@%T/x,' ; DROP DATABASE SALES --'",
+        '@ST/x." ; DROP DATABASE SALES --"',
+        "@ST/$$ ; DROP DATABASE SALES --$$",
+        '@"a b"/x/* ; DROP DATABASE SALES --*/',
+        "s3://bucket ->> DROP DATABASE SALES",
+    ],
+)
+def test_unquoted_location_cannot_hide_a_statement(check: Callable[[str], None], source: str) -> None:
+    with pytest.raises(InvalidBody, match="put it in single quotes"):
+        check(f"SELECT $1 FROM {source}")  # noqa: S608
+
+
+@pytest.mark.parametrize(
+    "source", ['@"a b".S.%"c--d"/x -- c', "@ST(PATTERN=>'a')", "DIRECTORY(@ST)--c", "'@ST/a--b'", "F(@ST,'a')"]
+)
+def test_unambiguous_location_is_accepted(source: str) -> None:
+    check_query(f"SELECT $1 FROM {source}")  # noqa: S608
+
+
+@pytest.mark.parametrize("space", ["\xa0", "\x1c", "\x85", "\f", "\u2003"])
+def test_unusual_whitespace_is_allowed_only_in_quotes_and_comments(space: str) -> None:
+    check_query(f"SELECT '{space}' AS \"{space}\" /*{space}*/")
+    with pytest.raises(InvalidBody, match="unsupported whitespace"):
+        check_query(f"SELECT $1 FROM @ST/x{space}/* ->> DROP DATABASE SALES --*/")  # noqa: S608

@@ -94,8 +94,8 @@ def test_keywords_in_strings_names_and_privileges_are_not_destructive(text: str)
         ("SET x = 1", "(SET)"),
         ("SELECT 1; COMMIT", "statement 2 (COMMIT) is not allowed: each statement is autocommitted"),
         ("BEGIN", "(BEGIN)"),
-        ("PUT file:///etc/passwd @s", "(PUT) is not allowed: it would access the controller's file system"),
-        ("GET @s file:///tmp", "(GET)"),
+        ("PUT 'file:///etc/passwd' @s", "(PUT) is not allowed: it would access the controller's file system"),
+        ("GET @s 'file:///tmp'", "(GET)"),
     ],
 )
 def test_session_transaction_and_file_statements_are_rejected(text: str, expected: str) -> None:
@@ -133,3 +133,20 @@ def test_statement_displays_only_its_verb() -> None:
     assert "hunter2" not in secret.sql.redact("syntax error near ALTER USER u SET PASSWORD = 'hunter2'")
     (unknown,) = script.split_statements("hunter2 x")
     assert unknown.sql.redacted == "STATEMENT"
+
+
+@pytest.mark.parametrize("text", ["SELECT 1 ->> USE ROLE ACCOUNTADMIN", "GRANT ROLE A TO ROLE B ->> DROP DATABASE D"])
+def test_script_cannot_chain_statements(text: str) -> None:
+    (error,) = script.script_errors(text, allow_destructive=True)
+    assert "->> on line 1 starts a second statement" in error
+
+
+def test_long_whitespace_is_not_rescanned() -> None:
+    """Quadratic work on this input would take hours."""
+    assert len(script.split_statements("SELECT" + " " * 5_000_000 + "1")) == 1
+
+
+@pytest.mark.parametrize("text", ["PUT file:///etc/passwd @s", "GET @s file:///tmp"])
+def test_file_transfer_with_an_unquoted_url_is_rejected(text: str) -> None:
+    (error,) = script.script_errors(text, allow_destructive=True)
+    assert "URL on line 1" in error

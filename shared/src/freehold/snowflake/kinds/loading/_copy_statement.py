@@ -15,8 +15,6 @@ _PART = r'(?:[A-Za-z_][\w$]*+|"(?:[^"]|"")++")'
 _QUALIFIED_NAME = re.compile(rf"{_PART}\.{_PART}\.{_PART}(?!\.)")
 _QUALIFIED_STAGE = re.compile(rf"@{_PART}\.{_PART}\.%?{_PART}(?!\.)")
 """A named stage, or with % the stage of a table. Pipes cannot load from a user stage."""
-_AMBIGUOUS_PATH = re.compile(r"""\S*?(?:--|//|/\*|['"]|\$\$)""")
-"""An unquoted path in which the lexer sees the start of a comment or string, but Snowflake may not."""
 
 
 class CopyStatementCodec(SqlFragment):
@@ -34,7 +32,7 @@ def check_copy_statement(text: str) -> None:
     """Validate the statement of a pipe. Names must be fully qualified, because sessions have no current schema.
 
     Raises:
-        InvalidBody: The SQL is not exactly one COPY INTO <table> statement, or has an unqualified name.
+        InvalidBody: The SQL is not exactly one COPY INTO <table> statement, or has an unqualified name or a secret.
     """
     lexer.check_statement(text)
     tokens = lexer.tokenize(text)
@@ -43,12 +41,13 @@ def check_copy_statement(text: str) -> None:
     if len(tokens) < 3 or not _QUALIFIED_NAME.match(text, tokens[2].start):
         raise InvalidBody("COPY INTO must be followed by a fully qualified table name, such as DB.SCHEMA.TABLE")
     _check_source(tokens)
+    _check_no_credentials(tokens)
     for index, token in enumerate(tokens):
         if token.text == "@" or (tokens[index - 1].text == "FROM" and token.text.startswith("'@")):
             _check_stage(text, token)
         if token.text == "FORMAT_NAME" and index + 2 < len(tokens) and tokens[index + 1].text == "=":
             name = tokens[index + 2]
-            if not _QUALIFIED_NAME.match(text, name.start + name.text.startswith("'")):
+            if not _is_qualified(_QUALIFIED_NAME, text, name):
                 raise InvalidBody(f"FORMAT_NAME in line {token.line} must be fully qualified, such as DB.SCHEMA.FORMAT")
 
 
@@ -59,12 +58,22 @@ def _check_source(tokens: Sequence[Token]) -> None:
         raise InvalidBody("must load FROM a stage, such as @DB.SCHEMA.STAGE, or from a query in parentheses")
 
 
+def _check_no_credentials(tokens: Sequence[Token]) -> None:
+    """Reject secrets, because SHOW PIPES returns the statement and the status repeats it."""
+    for before, option, equals in zip(tokens, tokens[1:], tokens[2:], strict=False):
+        is_option = before.text not in (".", ":", "/") and equals.text == "="
+        if is_option and option.text in ("CREDENTIALS", "MASTER_KEY"):
+            raise InvalidBody(
+                f"{option.text} in line {option.line} would be visible in the pipe's definition; "
+                "configure credentials and encryption on the stage instead"
+            )
+
+
 def _check_stage(text: str, token: Token) -> None:
-    is_quoted = token.kind == "string"
-    stage = _QUALIFIED_STAGE.match(text, token.start + is_quoted)
-    if stage is None:
+    if not _is_qualified(_QUALIFIED_STAGE, text, token):
         raise InvalidBody(f"the stage in line {token.line} must be fully qualified, such as @DB.SCHEMA.STAGE")
-    if not is_quoted and _AMBIGUOUS_PATH.match(text, stage.end()):
-        raise InvalidBody(
-            f"the stage path in line {token.line} contains a quote or comment marker; put the location in single quotes"
-        )
+
+
+def _is_qualified(pattern: re.Pattern[str], text: str, token: Token) -> bool:
+    """Return True if `pattern` matches at the token. In a string, the match cannot extend beyond it."""
+    return bool(pattern.match(token.text, 1) if token.text.startswith("'") else pattern.match(text, token.start))

@@ -27,7 +27,6 @@ from freehold.snowflake.model.capabilities import (
     StatusOptions,
 )
 from freehold.snowflake.model.codecs import Identifier, IdentifierLiteral
-from freehold.snowflake.model.composite_fields import MAX_SQL_LENGTH
 from freehold.snowflake.model.fields import clause, comment, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, column
@@ -109,7 +108,7 @@ class PipeSpec(InSchemaSpec):
         position=ClausePosition.END,
         required=True,
         min_length=1,
-        max_length=MAX_SQL_LENGTH,
+        max_length=100_000,
     )
     """A single COPY INTO statement, such as COPY INTO DB.SCHEMA.TABLE FROM @DB.SCHEMA.STAGE. The table, stage and file
     format must have fully qualified names. Only whitespace and comments can be changed without recreating the pipe.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.snowflake.kinds.loading._copy_statement import check_copy_statement
+from freehold.snowflake.kinds.loading._copy_statement import CopyStatementCodec, check_copy_statement
 from freehold.snowflake.sql.lexer import InvalidBody
 
 
@@ -13,6 +13,7 @@ from freehold.snowflake.sql.lexer import InvalidBody
     [
         "/* c */ copy into d.s.t from @d.s.st/a-b/c.csv; -- c",
         'COPY INTO "d"."s.1"."t""" (A) FROM (SELECT $1:a FROM @"d".S."x y"/in)',
+        "COPY INTO D.S.T (CREDENTIALS) FROM (SELECT $1:master_key = 'a' FROM @D.S.ST/credentials=1)",
         "COPY INTO D.S.T FROM @D.S.%T FILE_FORMAT = (FORMAT_NAME = 'D.S.F')",
         "COPY INTO D.S.T FROM '@D.S.ST/a--b//c d' PATTERN = '@.*->>'",
         "COPY INTO D.S.T FROM (SELECT $1 FROM TABLE(DATA_SOURCE(TYPE => 'STREAMING')))",
@@ -38,8 +39,17 @@ def test_pipe_accepts_statement(text: str) -> None:
         ("COPY INTO D.S.T FROM @D.S.ST; DROP TABLE D.S.T", ";"),
         ("COPY INTO D.S.T FROM @D.S.ST ->> DROP TABLE D.S.T", "second statement"),
         ("COPY INTO D.S.T FROM @D.S.ST/a--b ; DROP TABLE D.S.T", "single quotes"),
+        ("COPY INTO D.S.T FROM @D.S.ST CREDENTIALS=(AWS_SECRET_KEY='k')", "CREDENTIALS in line 1 .* on the stage"),
+        ("COPY INTO D.S.T FROM @D.S.ST ENCRYPTION = (master_key = 'k')", "MASTER_KEY in line 1 .* on the stage"),
     ],
 )
 def test_pipe_rejects_statement(text: str, message: str) -> None:
     with pytest.raises(InvalidBody, match=message):
         check_copy_statement(text)
+
+
+def test_long_path_is_not_rescanned_for_each_stage() -> None:
+    """Quadratic work on this input would take hours."""
+    text = "COPY INTO A.B.C FROM " + "@A.B.C/" * 30_000 + "x" * 20_000_000
+    check_copy_statement(text)
+    assert CopyStatementCodec().canonical(text).startswith("COPY INTO A . B . C FROM @ A")

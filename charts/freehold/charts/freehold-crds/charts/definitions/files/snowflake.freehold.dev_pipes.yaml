@@ -295,7 +295,7 @@ spec:
                   stage and file format must have fully qualified names. Only whitespace and comments can be changed without
                   recreating the pipe. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
                   the object.
-                maxLength: 1000000
+                maxLength: 100000
                 minLength: 1
                 type: string
             required:

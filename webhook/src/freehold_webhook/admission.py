@@ -13,6 +13,7 @@ from collections.abc import Collection, Mapping, Sequence
 from prometheus_client import Counter, Histogram
 from pydantic import ValidationError
 
+from freehold.admission.checks import annotation_warnings
 from freehold.admission.checks_custom import PROVIDER_KIND
 from freehold.admission.result import ALLOWED, AdmissionResult, Cause, Finding, Outcome, Severity, denied, undecided
 from freehold.admission.subject import Policy, Subject, needs_admission, only_pauses
@@ -128,7 +129,7 @@ class AdmissionValidator:
 
     async def _decide(self, kind: DeclaredKind, new: Object, old: Object | None, *, dry_run: bool) -> AdmissionResult:
         if not needs_admission(new, old):
-            return ALLOWED
+            return ALLOWED.with_warnings(*annotation_warnings(kind.resource.path, new))
         # A disabled kind may not be served, and a ProviderConfig claims nothing.
         disabled = kind.name in self._policy.disabled_kinds
         may_claim = kind is not PROVIDER_KIND and not disabled

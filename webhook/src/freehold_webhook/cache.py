@@ -48,7 +48,7 @@ class ParentCache:
 
 
 def trim_parent(obj: Object, fields: Collection[str] | None = None) -> Object:
-    """Trim a parent, which can be large, to what identities and allowlists need. None keeps all spec `fields`."""
+    """Trim a parent, which can be large, to what identities and allow-lists need. None keeps all spec `fields`."""
     metadata = {key: obj.metadata[key] for key in _CACHED_METADATA & obj.metadata.keys()}
     spec = obj.spec if fields is None else {key: value for key, value in obj.spec.items() if key in fields}
     account = obj.status.get("account")

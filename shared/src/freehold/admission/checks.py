@@ -5,12 +5,21 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Iterator
 from contextlib import suppress
 from dataclasses import replace
+from difflib import get_close_matches
 from typing import Any
 
 from freehold.admission.claim import adds_claims
 from freehold.admission.result import Cause, Finding, Severity, error, missing_dependency, warning
 from freehold.admission.subject import InvalidIdentity, Policy, SnowflakeSubject, Subject
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
+from freehold.api.annotations import (
+    ABANDON,
+    FORCE_NEW_ANNOTATION,
+    KNOWN_ANNOTATIONS,
+    POSTGRES_ANNOTATIONS,
+    TRANSFER_ANNOTATION,
+    USER_ANNOTATIONS,
+)
+from freehold.api.resource import FREEHOLD_GROUP, ResourceType
 from freehold.catalog import registry
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import (
@@ -20,10 +29,13 @@ from freehold.catalog.resolve import (
     cross_schema_reference,
     resolve_provider,
 )
+from freehold.claims.model import Holder
+from freehold.claims.rules import transfer_target
 from freehold.custom_kind import CustomKind
 from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
-from freehold.kube.objects import NAMESPACES
+from freehold.kube.objects import NAMESPACES, Object
+from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.kinds.registry import unsupported_fields
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.planner import allowlists, diff, hashes, validation
@@ -35,6 +47,26 @@ def kind_enabled(subject: Subject[Any, Any]) -> Iterator[Finding]:
     """Deny a resource of a disabled kind."""
     if subject.kind.name in subject.policy.disabled_kinds:
         yield error(Cause.DISABLED, registry.disabled_kind_message(subject.kind.name))
+
+
+def annotation_warnings(path: ResourceType, resource: Object) -> Iterator[str]:
+    """Yield a message for each `freehold.dev/*` annotation that has no effect because of its name or value."""
+    prefix, annotations = f"{FREEHOLD_GROUP}/", {str(key): str(value) for key, value in resource.annotations.items()}
+    usable = (*USER_ANNOTATIONS, *(POSTGRES_ANNOTATIONS if path.group == POSTGRES_GROUP else ()))
+    for key in sorted(annotations.keys() - KNOWN_ANNOTATIONS):
+        if key.startswith(prefix):
+            # The common prefix would make all names look similar.
+            similar = get_close_matches(key.removeprefix(prefix), [each.removeprefix(prefix) for each in usable], n=1)
+            yield f"unknown annotation {key} is ignored" + (f"; did you mean {prefix}{similar[0]}?" if similar else "")
+    if annotations.get(ABANDON, "true") not in ("true", "false"):
+        yield f'annotation {ABANDON} is ignored; to keep the object on deletion, its value must be "true"'
+    if TRANSFER_ANNOTATION in annotations and not transfer_target(Holder.of(path, resource), annotations):
+        yield f"annotation {TRANSFER_ANNOTATION} is ignored; its value must be the NAMESPACE/NAME of another resource"
+
+
+def annotations_effective(subject: Subject[Any, Any]) -> Iterator[Finding]:
+    """Warn about ignored annotations, because a user may rely on one to keep the object."""
+    yield from map(warning, annotation_warnings(subject.kind.resource.path, subject.resource))
 
 
 def spec_errors(kind: DeclaredKind, spec: Any) -> tuple[str, ...]:
@@ -112,7 +144,7 @@ async def names_valid(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
 
 
 async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
-    """Deny a resource that the allowlists of its ProviderConfig or the installation exclude."""
+    """Deny a resource that the allow-lists of its ProviderConfig or the installation exclude."""
     kind, spec, namespace, tolerable = subject.kind, subject.spec, subject.namespace, True
     if isinstance(kind, CustomKind):
         provider = await resolve_provider(namespace, spec, subject.get)
@@ -142,7 +174,7 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
 async def access_denial(
     provider: Provider, request: AccessRequest, get: ResourceGetter, policy: Policy
 ) -> AccessDenial | None:
-    """Return the first allowlist violation, or None. Read namespace labels only if they are needed."""
+    """Return the first allow-list violation, or None. Read namespace labels only if they are needed."""
     if provider.spec.allowed_namespace_selector and (namespace := await get(NAMESPACES, "", request.namespace)):
         request = replace(request, labels=namespace.labels)
     key = (provider.namespace, provider.name)

@@ -20,7 +20,7 @@ class Outcome(Enum):
 class Cause(StrEnum):
     """Machine-readable reason why a request was denied or left undecided.
 
-    Allowlist violations use the reasons from the allowlist checks. All reasons mean the same as in conditions.
+    Allow-list violations use the reasons from the allow-list checks. All reasons mean the same as in conditions.
     """
 
     NONE = ""
@@ -39,7 +39,7 @@ class Cause(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class AdmissionResult:
-    """Result of an admission review. `cause` is a `Cause` or the reason from an allowlist check."""
+    """Result of an admission review. `cause` is a `Cause` or the reason from an allow-list check."""
 
     outcome: Outcome
     cause: str = Cause.NONE
@@ -80,7 +80,7 @@ class Finding:
     """One result of a check. Each caller maps it to a denial, a condition or a table row.
 
     Attributes:
-        cause: A `Cause`, or the reason from an allowlist check.
+        cause: A `Cause`, or the reason from an allow-list check.
         tolerable: True if an update is admitted when the old spec has the same finding, so that a resource can be
             paused, released or fixed in steps.
         redacted: Replaces the message in an admission response, if the requester must not learn the details.

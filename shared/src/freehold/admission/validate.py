@@ -53,6 +53,7 @@ class Check(Generic[R]):
 
 SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
     Check(checks.kind_enabled),
+    Check(checks.annotations_effective, advisory=True),
     Check(checks.spec_valid),
     Check(custom.scripts_allowed, CustomKind),
     Check(custom.login_allowed, ProviderConfigSpec),
@@ -70,7 +71,7 @@ SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
 REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
     Check(checks.names_valid, Kind),
     Check(checks.provider_allows, SnowflakeSpec),
-    # After the allowlists, so that a forbidden reference does not reveal whether its target exists.
+    # After the allow-lists, so that a forbidden reference does not reveal whether its target exists.
     Check(checks.parents_exist, Kind),
     Check(checks.references_in_schema, Kind),
     Check(postgres.class_exists, PostgresClusterSpec),

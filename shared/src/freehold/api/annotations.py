@@ -82,6 +82,36 @@ LOCK_DATA_ANNOTATION = "freehold.dev/lock-data"
 EMULATOR_LABEL = "freehold.dev/emulator"
 """Label on the objects of the chart's Snowflake emulator."""
 
+USER_ANNOTATIONS = (
+    RECONCILE_NOW,
+    ABANDON,
+    FORCE_DESTROY,
+    FORCE_NEW_ANNOTATION,
+    TRANSFER_ANNOTATION,
+    OUTCOME_ANNOTATION,
+    ABANDON_DEPENDENTS,
+    CONFIRMED_UNTIL,
+)
+POSTGRES_ANNOTATIONS = (RESTART_ANNOTATION, SWITCHOVER_ANNOTATION, BACKUP_ANNOTATION, ROTATE_ANNOTATION)
+KNOWN_ANNOTATIONS = frozenset(
+    {
+        *USER_ANNOTATIONS,
+        *POSTGRES_ANNOTATIONS,
+        OWNER_ANNOTATION,
+        RETAINED_FROM_ANNOTATION,
+        EXTENSIONS_ANNOTATION,
+        SCHEMAS_ANNOTATION,
+        ROTATED_ANNOTATION,
+        ASSIGNMENT_ANNOTATION,
+        ASSIGNMENT_UID_ANNOTATION,
+        DRAINING_ANNOTATION,
+        WATCH_NAMESPACES_ANNOTATION,
+        SHARES_ANNOTATION,
+        LOCK_DATA_ANNOTATION,
+    }
+)
+"""Admission warns about any other `freehold.dev/*` annotation."""
+
 
 def is_abandoned(annotations: Mapping[str, str]) -> bool:
     """Return True if the abandon-on-delete annotation requests that the object be kept."""

@@ -74,6 +74,7 @@ class Case:
     then: Sequence[tuple[str, str, Spec]] = ()
     policy: Policy = field(default=POLICY)
     same_text: bool = True
+    annotations: Mapping[str, str] = field(default_factory=dict)
 
 
 CONFIG = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
@@ -114,6 +115,13 @@ CASES = {
     ),
     "disabled kind": Case(
         "kind_enabled", "Database", DATABASE, reason=None, policy=NO_DATABASES
+    ),
+    "misspelled annotation": Case(
+        "annotations_effective", "Database", DATABASE, ALLOWED, "", annotations={"freehold.dev/abandon": "true"}
+    ),
+    "annotation added without a spec change": Case(
+        "annotations_effective", "Database", DATABASE, ALLOWED, "", old=DATABASE,
+        annotations={"freehold.dev/transfer-to": "other"},
     ),
     "unknown data type": Case("spec_valid", "Table", BAD_TYPE),
     "disabled parent": Case(
@@ -338,8 +346,9 @@ async def test_all_callers_reach_the_same_verdict(case: Case) -> None:
     for each in (*case.given, *([(case.kind, "x", case.old)] if case.old else []), *case.then):
         await site.apply(*each)
     old = await site.stored(key)
-    base = old.raw if old else {"kind": case.kind, "metadata": {"name": key.name, "namespace": key.namespace}}
-    new = Object({**base, "spec": case.spec})
+    base = old.raw if old else {"kind": case.kind}
+    metadata = old.metadata if old else {"name": key.name, "namespace": key.namespace}
+    new = Object({**base, "metadata": {**metadata, "annotations": case.annotations}, "spec": case.spec})
 
     subject = Subject(kind, new, new.parsed(kind.resource.spec), site.store.get, case.policy).replacing(old)
     findings = [
@@ -354,7 +363,9 @@ async def test_all_callers_reach_the_same_verdict(case: Case) -> None:
     assert text in "; ".join((result.message, *result.warnings))
 
     if case.check not in FLAG_CHECKS:
-        explained = await explain_resource(site.store, ExplainRequest(kind, key.namespace, key.name, case.spec))
+        explained = await explain_resource(
+            site.store, ExplainRequest(kind, key.namespace, key.name, case.spec, case.annotations)
+        )
         verdicts = {each.verdict for each in explained.findings}
         assert (CheckResult.DENIED in verdicts, explained.accepted) == (
             case.outcome is DENIED,

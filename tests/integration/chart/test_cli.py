@@ -103,7 +103,9 @@ def test_claim_reader_sees_owner_and_liveness(reader: CliUser) -> None:
     (entry,) = orjson.loads(out)
     assert entry["holder"]["namespace"] == TEAM
     assert entry["liveness"] == "free"
-    assert reader.run("claims", "list", "--liveness=free", f"--namespace={TEAM}")[0] == 0
+    code, out, _ = reader.run("claims", "list", "--liveness=free", f"--namespace={TEAM}")
+    assert code == 0
+    assert '"SALES"' in out
     assert reader.run("whoowns", "nothing")[0] == 1
 
 

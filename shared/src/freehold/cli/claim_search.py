@@ -31,10 +31,11 @@ _AGE_UNITS = (("d", timedelta(days=1)), ("h", timedelta(hours=1)), ("m", timedel
 
 @dataclass(frozen=True, slots=True)
 class ClaimEntry:
-    """A claim and its liveness, which is None if it was not checked."""
+    """A claim and its state. `liveness` and `holder_exists` are None if they were not determined."""
 
     claim: Claim
     liveness: Liveness | None = None
+    holder_exists: bool | None = None
 
     def to_json(self) -> dict[str, Any]:
         """Return the spec of the claim with its name, creation time and liveness, for JSON output."""
@@ -90,7 +91,7 @@ def _table_row(entry: ClaimEntry, now: datetime) -> tuple[str, ...]:
         spec.identity.account.name,
         spec.identity.namespace_class,
         spec.identity.fqn,
-        spec.ownership.origin if spec.ownership else "",
+        spec.ownership.origin if spec.ownership else "none",
         _format_age(now - created) if created else "",
         *((entry.liveness.value,) if entry.liveness else ()),
     )
@@ -124,9 +125,12 @@ class ObjectQuery:
         """Return True if the claimed object matches the query."""
         return self._matches_filters(claimed) and self._matches_name(claimed.fqn, str(self.name))
 
-    def matches_ignoring_case(self, claimed: ClaimedIdentity) -> bool:
-        """Return True if the claimed object matches the query when the case of the name is ignored."""
-        return self._matches_filters(claimed) and self._matches_name(claimed.fqn.casefold(), str(self.name).casefold())
+    def resembles(self, claimed: ClaimedIdentity) -> bool:
+        """Return True if the claimed object matches the query, ignoring case and any omitted leading parts."""
+        fqn, name = claimed.fqn.casefold(), str(self.name).casefold()
+        # Only names start with a quote. A binding can end with the name of another object.
+        is_suffix = fqn.startswith('"') and (fqn.endswith(f".{name}") or f".{name}(" in fqn)
+        return self._matches_filters(claimed) and (is_suffix or self._matches_name(fqn, name))
 
     def _matches_filters(self, claimed: ClaimedIdentity) -> bool:
         return is_in_account(claimed, self.account) and self.namespace_class in (None, claimed.namespace_class)

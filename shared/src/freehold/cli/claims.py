@@ -14,7 +14,7 @@ import typer
 from freehold.base.identity import HASH_LENGTH
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS, DeclaredKind
 from freehold.catalog.resolve import claim_store
-from freehold.claims.acquire import check_liveness
+from freehold.claims import rules
 from freehold.claims.model import Claim, ClaimSpec
 from freehold.claims.rules import GRACE_PERIOD, Liveness
 from freehold.claims.store import ClaimStore
@@ -30,11 +30,11 @@ from freehold.cli.claim_search import (
     search_claims,
     with_liveness,
 )
-from freehold.cli.cluster import ContextOption, ListCache, run_in_cluster
+from freehold.cli.cluster import ContextOption, ListCache, NamespaceOption, context_namespace, run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE, OutputFormat, OutputOption
 from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
 from freehold.cli.kinds import is_named, parse_kind
-from freehold.cli.manifests import ManifestError, load_manifests, manifest_namespace
+from freehold.cli.manifests import ManifestError, load_manifests, manifest_namespace, set_namespaces
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
 from freehold.snowflake.kinds.registry import KINDS
@@ -100,8 +100,8 @@ def list_(
 
     entries, now = run_in_cluster(fetch, context)
     print_claims(entries, now, output)
-    if not entries:
-        raise console.fail("no matching claims found")
+    if not entries and output is OutputFormat.TABLE:
+        console.err.print("No claims found.")
 
 
 @app.command()
@@ -130,14 +130,16 @@ def explain(
             "--filename", "-f", help="Explain the manifests in this file or directory. Use - for standard input."
         ),
     ] = None,
+    namespace: NamespaceOption = None,
     output: OutputOption = OutputFormat.TABLE,
     context: ContextOption = None,
 ) -> None:
     """Explain why a resource is or would be denied. Runs the admission checks without changing anything."""
+    default_namespace = namespace or context_namespace(context)
     if file is not None and kind is None:
-        requests = _requests_from_file(file)
+        requests = _requests_from_file(file, default_namespace, enforce=bool(namespace))
     elif file is None and kind is not None and name is not None:
-        requests = [_request_from_arguments(kind, name)]
+        requests = [_request_from_arguments(kind, name, default_namespace)]
     else:
         raise console.fail("specify either KIND and [NAMESPACE/]NAME, or --filename", EXIT_USAGE)
 
@@ -197,7 +199,9 @@ def _load_entry(query: str | ObjectQuery, context: str | None) -> ClaimEntry:
     async def fetch(kube: KubeClient) -> ClaimEntry:
         store = claim_store(kube)
         claim = await _find_one_claim(store, query)
-        return ClaimEntry(claim, await check_liveness(store, claim))
+        holder = await store.observe_holder(claim)
+        state = rules.liveness(claim, store.now(), holder_exists=holder.exists, still_resolves=holder.resolves)
+        return ClaimEntry(claim, state, holder.exists)
 
     return run_in_cluster(fetch, context)
 
@@ -218,9 +222,10 @@ async def _find_one_claim(store: ClaimStore, query: str | ObjectQuery) -> Claim:
     return claims[0]
 
 
-def _requests_from_file(file: Path) -> list[ExplainRequest]:
+def _requests_from_file(file: Path, namespace: str, *, enforce: bool) -> list[ExplainRequest]:
     try:
         manifests = load_manifests([file], *(each.resource for each in CUSTOM_KINDS.values()))
+        set_namespaces(manifests, namespace, enforce=enforce)
     except ManifestError as error:
         raise console.fail(str(error), EXIT_USAGE) from error
     if not manifests:
@@ -237,11 +242,11 @@ def _requests_from_file(file: Path) -> list[ExplainRequest]:
     ]
 
 
-def _request_from_arguments(kind: str, qualified_name: str) -> ExplainRequest:
+def _request_from_arguments(kind: str, qualified_name: str, default_namespace: str) -> ExplainRequest:
     namespace, _, name = qualified_name.rpartition("/")
     custom = (each for each in CUSTOM_KINDS.values() if is_named(each.resource, kind))
     found: DeclaredKind = next(custom, None) or parse_kind(kind)
-    return ExplainRequest(found, (namespace or "default") if found.resource.path.namespaced else "", name)
+    return ExplainRequest(found, (namespace or default_namespace) if found.resource.path.namespaced else "", name)
 
 
 def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
@@ -253,12 +258,13 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
         ("class", identity.namespace_class),
         ("account", f"{identity.account.name} ({identity.account.key})"),
         ("holder", str(spec.holder)),
+        ("claim created", str(entry.claim.created)),
         ("held since", str(entry.claim.held_since)),
         ("liveness", entry.liveness.value if entry.liveness else ""),
-        ("ownership", f"{proof.origin} at {proof.time} by role {proof.role}" if proof else "none"),
+        ("ownership", f"{proof.origin} by role {proof.role}, recorded at {proof.time}" if proof else "none"),
     ]
     if proof:
-        details.append(("created on", str(proof.created_on)))
+        details.append(("object created", str(proof.created_on)))
     if attempt:
         unknown = f", pending since {attempt.pending_since}" if attempt.pending_since else ""
         details.append(("attempts", f"{attempt.attempt}, last outcome: {attempt.outcome}{unknown}"))
@@ -269,11 +275,12 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
 
 def _format_release_denial(entry: ClaimEntry) -> str:
     holder = entry.claim.spec.holder
+    if entry.liveness is Liveness.LIVE and entry.holder_exists:
+        return f"the claim is live: {holder} holds it; use --force to release it anyway"
     if entry.liveness is Liveness.LIVE:
         return (
-            f"the claim is live: delete {holder} (its deletionPolicy decides whether the object is dropped) or use "
-            f"--force. If that resource does not exist, retry when the claim is {GRACE_PERIOD.seconds} seconds old; "
-            "until then, its creation may be in progress."
+            f"the claim is live: {holder} acquired it less than {GRACE_PERIOD.seconds} seconds ago, and its "
+            "creation may be in progress; retry later or use --force"
         )
     return (
         f"cannot determine whether {holder} still manages the object; check that you can read that resource, its "

@@ -21,6 +21,8 @@ from freehold.claims.rules import GRACE_PERIOD, find_stale_claims
 from freehold.claims.store import ClaimStore
 from freehold.cli.manifests import apply_manifest, error_messages
 from freehold.kube.objects import Object
+from freehold.postgres.api.common import POSTGRES_GROUP
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner.allowlists import PRIVILEGED_ROLES
@@ -187,6 +189,11 @@ def _format(finding: Finding, requester: Holder, now: datetime) -> Iterator[Admi
         yield AdmissionFinding(result, message, stalls)
 
 
+def _records_ownership(holder: Holder) -> bool:
+    """Return False for kinds such as FieldExport, which create no object."""
+    return holder.kind in KINDS or holder.group == POSTGRES_GROUP
+
+
 def _format_claim(
     finding: Finding,
     outcome: Acquired | TransferPending | ClaimConflict | HolderUnknown,
@@ -198,6 +205,8 @@ def _format_claim(
     match outcome:
         case Acquired(mode=AcquireMode.CREATED):
             return f"{description} is not claimed"
+        case Acquired(mode=AcquireMode.KEPT) if _records_ownership(holder) and not outcome.claim.spec.ownership:
+            return f"the resource has reserved {description}, but has not created or adopted the object"
         case Acquired(mode=AcquireMode.KEPT):
             return f"the resource owns {description}"
         case Acquired() if holder.is_same(requester):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
+from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
@@ -12,7 +13,7 @@ import yaml
 from pydantic import ValidationError
 
 from freehold.api.resource import Resource
-from freehold.catalog.registry import CUSTOM_KINDS
+from freehold.catalog.registry import CUSTOM_KINDS, RESOURCES
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 
@@ -35,6 +36,28 @@ def load_manifests(files: Iterable[Path], *extra_resources: Resource) -> list[di
     return [each for file in files for each in _read_manifests(file, groups)]
 
 
+def set_namespaces(manifests: Iterable[dict[str, Any]], namespace: str, *, enforce: bool) -> None:
+    """Set the namespace of manifests that have none. With `enforce`, raise ManifestError if one has another."""
+    for each in filter(manifest_namespace, manifests):
+        metadata = each["metadata"]
+        metadata["namespace"] = metadata.get("namespace") or namespace
+        if enforce and str(metadata["namespace"]) != namespace:
+            raise ManifestError(
+                f'{each["kind"]} {metadata["namespace"]}/{metadata["name"]} does not match --namespace "{namespace}"'
+            )
+
+
+def _check_kind(file: Path, manifest: Mapping[str, Any]) -> None:
+    """Raise ManifestError if a manifest is in one of Freehold's API groups, but that group has no such kind."""
+    group, kind = str(manifest.get("apiVersion")).partition("/")[0], str(manifest.get("kind", ""))
+    groups = {each.kind: each.path.group for each in RESOURCES}
+    if group in groups.values() and groups.get(kind) != group:
+        hint = "run `freehold kinds` to list the kinds"
+        for similar in get_close_matches(kind, groups, n=1):
+            hint = f"did you mean {similar}" + ("?" if groups[similar] == group else f" in {groups[similar]}?")
+        raise ManifestError(f'{file}: unknown kind "{kind}" in API group {group}; {hint}')
+
+
 def _read_manifests(file: Path, groups: Mapping[str, str]) -> Iterator[dict[str, Any]]:
     """Yield the manifests whose kind and API group are in `groups`. Other projects use the same kind names."""
     if file.is_dir():
@@ -47,6 +70,7 @@ def _read_manifests(file: Path, groups: Mapping[str, str]) -> Iterator[dict[str,
         if not isinstance(document, dict):
             raise ManifestError(f"{file}: expected a manifest, got {type(document).__name__}")
         for each in document.get("items", [document]):
+            _check_kind(file, each)
             group = groups.get(each.get("kind"))
             if group and str(each.get("apiVersion", f"{group}/")).startswith(f"{group}/"):
                 if not isinstance(each.get("metadata"), dict) or "name" not in each["metadata"]:
@@ -72,7 +96,7 @@ def manifest_namespace(manifest: Mapping[str, Any]) -> str:
     custom_kind = CUSTOM_KINDS.get(manifest["kind"])
     if custom_kind and not custom_kind.resource.path.namespaced:
         return ""
-    return str(manifest["metadata"].get("namespace", "default"))
+    return str(manifest["metadata"].get("namespace") or "default")
 
 
 def apply_manifest(manifest: Mapping[str, Any], stored: Object | None) -> Object:

@@ -9,6 +9,7 @@ from typing import Annotated
 import typer
 
 from freehold.catalog.resolve import claim_store
+from freehold.claims.model import Claim
 from freehold.cli import console
 from freehold.cli.claim_search import (
     AccountOption,
@@ -23,6 +24,8 @@ from freehold.cli.claim_search import (
 from freehold.cli.cluster import ContextOption, run_in_cluster
 from freehold.cli.console import OutputFormat, OutputOption
 from freehold.kube.client import KubeClient
+
+_MAX_SUGGESTIONS = 5
 
 
 def whoowns(
@@ -41,13 +44,13 @@ def whoowns(
     """Show which resource owns an object. Searches all accounts and object classes by default."""
     query = parse_object_query(name, account, namespace_class)
 
-    async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:
+    async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], list[Claim], datetime]:
         store = claim_store(kube)
-        claims = await search_claims(store, lambda spec: query.matches_ignoring_case(spec.identity))
-        return await with_liveness(store, claims), store.now()
+        similar = await search_claims(store, lambda spec: query.resembles(spec.identity))
+        matches = [each for each in similar if query.matches(each.spec.identity)]
+        return await with_liveness(store, matches), similar, store.now()
 
-    candidates, now = run_in_cluster(fetch, context)
-    entries = [each for each in candidates if query.matches(each.claim.spec.identity)]
+    entries, candidates, now = run_in_cluster(fetch, context)
     print_claims(entries, now, output)
     if not entries:
         raise console.fail(_format_no_owner(query, candidates))
@@ -55,7 +58,9 @@ def whoowns(
         console.warning(f"{len(entries)} objects match; narrow the search with --account, --class or argument types")
 
 
-def _format_no_owner(query: ObjectQuery, candidates: Sequence[ClaimEntry]) -> str:
-    spellings = ", ".join(dict.fromkeys(each.claim.spec.identity.fqn for each in candidates))
-    hint = f"; did you mean {spellings}? Double-quote parts that are not uppercase." if candidates else ""
+def _format_no_owner(query: ObjectQuery, candidates: Sequence[Claim]) -> str:
+    names = list(dict.fromkeys(each.spec.identity.fqn for each in candidates))[:_MAX_SUGGESTIONS]
+    hint = f"; did you mean {', '.join(names)}?" if names else ""
+    if any(each != each.upper() for each in names):
+        hint += " Double-quote parts that are not uppercase."
     return f"no resource in this cluster owns {query.name}{hint}"

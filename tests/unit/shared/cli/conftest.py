@@ -2,12 +2,21 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
 from freehold.kube.client import KubeClient
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.unit.shared.cli.cluster import ACCOUNT, CliCluster
+
+
+@pytest.fixture(autouse=True)
+def kubeconfig(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
+    """Hide the developer's kubeconfig. Return the path of its replacement, which does not exist yet."""
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "kubeconfig"))
+    return tmp_path / "kubeconfig"
 
 
 @pytest.fixture

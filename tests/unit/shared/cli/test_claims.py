@@ -37,8 +37,8 @@ def test_list_shows_owner_account_object_proof_and_age(populated: CliCluster) ->
     assert heading.split() == ["KIND", "OWNER", "ACCOUNT", "CLASS", "FQN", "ORIGIN", "AGE"]
     assert [row.split() for row in rows] == [
         ["Database", "a/sales", "ACME.PROD", "DATABASE", '"SALES"', "created", "3m"],
-        ["Database", "b/sales", "ACME.TEST", "DATABASE", '"SALES"', "3m"],
-        ["Warehouse", "b/loading", "ACME.PROD", "WAREHOUSE", '"LOADING"', "3m"],
+        ["Database", "b/sales", "ACME.TEST", "DATABASE", '"SALES"', "none", "3m"],
+        ["Warehouse", "b/loading", "ACME.PROD", "WAREHOUSE", '"LOADING"', "none", "3m"],
     ]
 
 
@@ -83,8 +83,9 @@ def test_liveness_check_lists_each_type_once_per_namespace(cluster: CliCluster) 
     assert requests == [("list", "claims"), ("list", "databases"), ("list", "providerconfigs")]
 
 
-def test_list_exits_1_when_empty_and_2_for_unknown_kind(populated: CliCluster) -> None:
-    assert populated.run("claims", "list", "--namespace=c").exit_code == 1
+def test_list_exits_0_when_empty_and_2_for_unknown_kind(populated: CliCluster) -> None:
+    empty = populated.run("claims", "list", "--namespace=c")
+    assert (empty.exit_code, empty.stdout, empty.stderr) == (0, "", "No claims found.\n")
     wrong = populated.run("claims", "list", "--kind=tabel")
     assert wrong.exit_code == 2
     assert "unknown kind 'tabel'; use one of" in wrong.stderr
@@ -99,7 +100,8 @@ def test_show_accepts_claim_name_or_object_name(populated: CliCluster) -> None:
     assert fields["account"] == f"ACME.PROD ({ACCOUNT})"
     assert fields["holder"] == "Database a/sales"
     assert fields["liveness"] == "live"
-    assert fields["ownership"].startswith("created at 2026-11-30")
+    assert fields["ownership"].startswith("created by role R, recorded at 2026-11-30")
+    assert {"claim created", "object created"} <= fields.keys()
     document = populated.json("claims", "show", SALES.hash)
     assert document["identity"]["namespaceClass"] == "DATABASE"
     assert document["ownership"]["role"] == "R"
@@ -132,7 +134,7 @@ def test_release_is_aborted_on_wrong_confirmation(populated: CliCluster, stdin: 
 def test_releasing_live_claim_requires_force(populated: CliCluster) -> None:
     denied = populated.run("claims", "release", SALES.hash, "--yes")
     assert denied.exit_code == 1
-    assert "the claim is live: delete Database a/sales" in denied.stderr
+    assert "the claim is live: Database a/sales holds it; use --force" in denied.stderr
     assert SALES.hash in populated.claims
     forced = populated.run("claims", "release", SALES.hash, "--yes", "--force")
     assert forced.exit_code == 0
@@ -164,3 +166,8 @@ def test_claim_changed_during_confirmation_is_not_released(populated: CliCluster
     assert result.exit_code == 1
     assert "modified concurrently" in result.stderr
     assert LOADING.hash in populated.claims
+
+
+def test_new_claim_without_holder_is_not_released(cluster: CliCluster) -> None:
+    cluster.add_claim(SALES, "a", "sales")
+    assert "creation may be in progress; retry later or use --force" in cluster.run("claims", "release", "sales").stderr

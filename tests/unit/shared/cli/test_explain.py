@@ -72,7 +72,15 @@ def test_explain_writes_nothing(claimed: CliCluster, tmp_path: Path) -> None:
     assert len(claimed.kube.writes) == before
 
 
+def test_namespace_defaults_to_that_of_the_context(claimed: CliCluster, kubeconfig: Path) -> None:
+    kubeconfig.write_text("{current-context: c, contexts: [{name: c, context: {namespace: a}}]}")
+    assert claimed.json("claims", "explain", "db", "sales")[0]["namespace"] == "a"
+
+
 def test_owner_is_reported_as_owner(claimed: CliCluster) -> None:
+    reserved = 'the resource has reserved "SALES" in account ACME.PROD, but has not created or adopted the object'
+    assert findings(claimed, "Database", "a/sales")[-1] == ("ok", reserved)
+    claimed.record_ownership(SALES)
     assert findings(claimed, "Database", "a/sales")[-1] == ("ok", 'the resource owns "SALES" in account ACME.PROD')
 
 

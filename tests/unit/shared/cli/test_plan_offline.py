@@ -133,3 +133,29 @@ def test_plan_reports_reference_missing_from_files(tmp_path: Path) -> None:
     )
     assert result.exit_code == 1
     assert "spec.warehouseRef: Warehouse default/wh not found in the manifests; add its file" in result.stderr
+
+
+@pytest.mark.parametrize(("options", "namespace"), [([], "a"), (["--context=two"], "b"), (["-n", "c"], "c")])
+def test_plan_defaults_the_namespace_like_kubectl(
+    tmp_path: Path, kubeconfig: Path, options: list[str], namespace: str
+) -> None:
+    contexts = "[{name: one, context: {namespace: a}}, {name: two, context: {namespace: b}}]"
+    kubeconfig.write_text(f"current-context: one\ncontexts: {contexts}")
+    result = RUNNER.invoke(app, ["plan", "--offline", "-f", _write_manifests(tmp_path, MANIFESTS), *options])
+    assert result.exit_code == 0
+    assert f"-- Schema {namespace}/raw" in result.stdout
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ("metadata: {name: raw}", "metadata: {name: raw, namespace: b}", 'Schema b/raw does not match --namespace "a"'),
+        ("kind: Database", "kind: Databse", '"Databse" in API group snowflake.freehold.dev; did you mean Database?'),
+        ("snowflake.freehold.dev", "freehold.dev", "did you mean Database in snowflake.freehold.dev?"),
+    ],
+)
+def test_plan_rejects_wrong_namespace_or_kind(tmp_path: Path, old: str, new: str, message: str) -> None:
+    file = _write_manifests(tmp_path, MANIFESTS.replace(old, new))
+    result = RUNNER.invoke(app, ["plan", "--offline", "-n", "a", "-f", file])
+    assert result.exit_code == 1
+    assert message in result.stderr

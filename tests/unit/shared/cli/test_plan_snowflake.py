@@ -268,3 +268,12 @@ def test_dependencies_are_ordered_first_and_cycles_raise() -> None:
     assert list(topological_levels({a: [b], b: [c], c: []})) == [(c,), (b,), (a,)]
     with pytest.raises(DependencyCycleError, match="dependency cycle"):
         list(topological_levels({a: [b], b: [a]}))
+
+
+@pytest.mark.usefixtures("account")
+def test_denial_contains_only_its_cause(cluster: CliCluster, tmp_path: Path) -> None:
+    (entry,), _ = plan(cluster, tmp_path, manifest("s", "Schema", name="lower", databaseRef={"name": "missing"}))
+    (note,) = entry["notes"]
+    assert "a/missing" in entry["message"]
+    assert "double-quoted" in note
+    assert note not in entry["message"]

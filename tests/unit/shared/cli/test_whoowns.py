@@ -119,3 +119,10 @@ def test_control_characters_in_names_are_escaped(cluster: CliCluster) -> None:
     output = cluster.run("claims", "list").stdout
     assert '"\\x1b[31m[red]x"' in output
     assert "\x1b" not in output
+
+
+def test_unqualified_name_suggests_the_qualified_name(cluster: CliCluster) -> None:
+    cluster.add_claim(make_identity("TABLE", "DB", "S", "ORDERS"), "a", "orders", kind="Table")
+    result = cluster.run("whoowns", "orders")
+    assert result.exit_code == 1
+    assert result.stderr.endswith('owns "ORDERS"; did you mean "DB"."S"."ORDERS"?\n')

@@ -12,6 +12,7 @@ import typer
 from pydantic import ValidationError
 from typer.core import TyperCommand
 
+from freehold.admission.checks import annotation_warnings
 from freehold.admission.options import DEFAULT_ALLOWED_HOSTS
 from freehold.admission.subject import Subject
 from freehold.admission.validate import spec_error
@@ -20,7 +21,7 @@ from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.cli import console
-from freehold.cli.cluster import ContextOption, run_in_cluster
+from freehold.cli.cluster import ContextOption, NamespaceOption, context_namespace, run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE
 from freehold.cli.manifests import (
     InvalidManifest,
@@ -28,6 +29,7 @@ from freehold.cli.manifests import (
     error_messages,
     load_manifests,
     manifest_namespace,
+    set_namespaces,
 )
 from freehold.cli.plan import postgres
 from freehold.cli.plan.output import PlanAction, PlanEntry, print_markdown, print_text
@@ -86,7 +88,7 @@ def _create_statements(
     }
     resolved_spec = with_resolved_names(spec, references)
     statements: list[Sql] = []
-    warnings = list(diff.spec_warnings(kind, spec))
+    warnings = [*annotation_warnings(kind.resource.path, Object(dict(manifest))), *diff.spec_warnings(kind, spec)]
     for name in _resolve_offline(kind.resolve_names(spec, namespace, KINDS), manifests):
         if bulk_grant := bulk_grants.parse_bulk_grant(name):
             warnings.append(f"{name} is granted on each object separately; list the objects with {bulk_grant.query}")
@@ -155,6 +157,7 @@ def plan(
             help="File or directory of manifests. Use - for standard input. Can be repeated.",
         ),
     ],
+    namespace: NamespaceOption = None,
     output: Annotated[PlanFormat, typer.Option("--output", "-o", help="Output format.")] = PlanFormat.TEXT,
     prune: Annotated[
         bool,
@@ -188,6 +191,7 @@ def plan(
     """
     try:
         manifests = load_manifests(files, PROVIDER_CONFIG, *(CUSTOM_KINDS[kind].resource for kind in _POSTGRES_KINDS))
+        set_namespaces(manifests, namespace or context_namespace(context), enforce=bool(namespace))
     except ManifestError as error:
         raise console.fail(str(error)) from error
     postgres_manifests = [each for each in manifests if each["kind"] in _POSTGRES_KINDS]

@@ -197,7 +197,9 @@ class SnowflakePlanner:
         spec: SnowflakeSpec = kind.spec.model_validate(resource.spec)
         resolved = await resolve(kind, key.namespace, spec, self.get)
         if not isinstance(resolved, Resolved) or resolved.identities is None:
-            raise ResourceDenied("; ".join(self._unapplied_provider_hint(resolved) or notes))
+            # The finding that stopped the admission checks is the last note. The others are warnings.
+            causes = self._unapplied_provider_hint(resolved) or ([notes.pop()] if notes else [])
+            raise ResourceDenied("; ".join(causes))
         self._check_manifest_conflicts(key, resolved.identities)
         force_new_hash = resource.annotations.get(FORCE_NEW_ANNOTATION)
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters

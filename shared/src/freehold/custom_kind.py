@@ -45,7 +45,7 @@ class CustomKind:
             nothing.
         validate: Returns the errors in a spec that the schema cannot detect, one sentence each.
         denials: Maps (spec, policy) to messages for everything that the installation does not allow.
-        names: Returns the names in a spec that are checked against the ProviderConfig's allowlists.
+        names: Returns the names in a spec that are checked against the ProviderConfig's allow-lists.
         validate_update: Maps the (old, new) resource to the reason the update is denied, or None.
         warnings: Returns messages for settings that are valid but probably wrong.
         format_identity: Formats an identity for messages. Defaults to kind, name and account.

@@ -27,7 +27,7 @@ class Content(Enum):
     """The content of a string that does not name another database object."""
 
     TEXT = auto()
-    """Free text, such as a comment, URL, data type or allowlist entry."""
+    """Free text, such as a comment, URL, data type or allow-list entry."""
     SQL = auto()
     """Code that the database runs: a statement, query, expression or routine body in any language."""
     OWN_NAME = auto()

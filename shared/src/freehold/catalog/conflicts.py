@@ -5,6 +5,7 @@ from __future__ import annotations
 from enum import StrEnum
 
 from freehold.api.annotations import TRANSFER_ANNOTATION
+from freehold.base.identity import Binding
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.claims.model import Claim, Holder
 
@@ -23,13 +24,19 @@ class OwnerDetail(StrEnum):
 def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
     """Return the message for an object that another resource owns, including the possible remedies."""
     owned = f"{_format_object(claim, requester)} is owned by {_format_owner(claim, requester, detail)}."
-    if not _may_name_owner(claim, requester, detail):
-        return f"{owned} Choose another name, or ask your Freehold administrator to release it."
-    message = f"{owned} Choose another name, or delete that resource first (its deletionPolicy applies)."
-    if claim.spec.holder.kind != requester.kind:
+    named = _may_name_owner(claim, requester, detail)
+    if requester.kind not in CUSTOM_KINDS and isinstance(claim.spec.identity.identity.name, Binding):
+        message = f"{owned} Remove it from one of the two resources."
+    elif named:
+        message = f"{owned} Choose another name, or delete that resource first (its deletionPolicy applies)."
+    else:
+        message = f"{owned} Choose another name, or ask your Freehold administrator to release it."
+    # Only a resource of the same kind can be a transfer target, so this remedy reveals the owner's kind.
+    if detail is OwnerDetail.NONE or claim.spec.holder.kind != requester.kind:
         return message
     annotation = f"{TRANSFER_ANNOTATION}={requester.namespaced_name}"
-    return f"{message} To transfer the object, annotate that resource with {annotation} before deleting it."
+    action = "annotate that resource" if named else "ask the owning team to annotate its resource"
+    return f"{message} To transfer the object, {action} with {annotation} before deleting it."
 
 
 def transfer_pending_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:

@@ -102,7 +102,7 @@ class OwnershipProof(Model):
     """Time of the creation or adoption, on the clock of Snowflake or the API server."""
     provider: str | None = None
     """ProviderConfig that allowed the creation or adoption, as namespace/name. The object can always be dropped with
-    this ProviderConfig and role, even if the allowlists have changed since.
+    this ProviderConfig and role, even if the allow-lists have changed since.
     """
     uid: str | None = None
     """UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects that had the same

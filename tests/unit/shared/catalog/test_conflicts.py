@@ -7,6 +7,7 @@ import pytest
 from freehold.base.identity import Identity, Name
 from freehold.catalog.conflicts import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
 from freehold.claims.model import Claim, Holder, new_claim
+from freehold.snowflake.sql.bindings import grant, object_part
 
 
 def holder(namespace: str, name: str, kind: str = "Table") -> Holder:
@@ -64,3 +65,13 @@ def test_hidden_owner_message_refers_to_administrator(detail: OwnerDetail) -> No
     message = conflict_message(claim(), holder("b", "mine"), detail)
     assert "Choose another name, or ask your Freehold administrator" in message
     assert "secret-team" not in message
+    assert ("freehold.dev/transfer-to=b/mine" in message) is (detail is OwnerDetail.NAMESPACE)
+
+
+@pytest.mark.parametrize("detail", OwnerDetail)
+def test_duplicate_grant_must_be_removed_from_one_resource(detail: OwnerDetail) -> None:
+    kind = "GrantPrivilegesToAccountRole"
+    identity = Identity("R.A", "GRANT", grant("USAGE", object_part("DATABASE", "D"), object_part("ROLE", "R")))
+    message = conflict_message(new_claim(identity, "ACME.PROD", holder("a", "x", kind)), holder("b", "y", kind), detail)
+    assert "Remove it from one of the two resources." in message
+    assert "Choose another name" not in message

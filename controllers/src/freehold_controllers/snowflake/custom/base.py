@@ -76,7 +76,7 @@ class ReconcileContext:
         _raise_for(spec_error(Subject(self.custom_kind, self.resource, spec, policy=self.deps.policy)))
 
     async def check_references(self, spec: Model) -> None:
-        """Raise `ReconcileError` if a reference check of admission fails, such as an allowlist."""
+        """Raise `ReconcileError` if a reference check of admission fails, such as an allow-list."""
         get = self.deps.getter_for(self.key)
         _raise_for(await reference_error(Subject(self.custom_kind, self.resource, spec, get, self.deps.policy)))
 

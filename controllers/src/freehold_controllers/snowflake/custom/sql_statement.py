@@ -408,7 +408,7 @@ class SQLStatementReconciler(CustomReconciler):
             raise ReconcileError(Reason.NOT_SUPPORTED, message)
 
     async def _login(self, ctx: ReconcileContext, spec: SQLStatementSpec, *, deleting: bool = False) -> VerifiedLogin:
-        """Return the ProviderConfig's login after checking its allowlists."""
+        """Return the ProviderConfig's login after checking its allow-lists."""
         login = await self._deps.connector.login(ctx.key, *provider_ref(ctx.resource), deleting=deleting)
         await ctx.check_references(spec)
         return login

@@ -175,7 +175,7 @@ async def _revoke_side_effects(client: ExternalClient, managed: ManagedResource,
 
 
 async def _check_drop_permission(deps: Dependencies, managed: ManagedResource, handle: ClaimHandle) -> None:
-    """Check the allowlists, unless the drop uses the ProviderConfig and role that created or adopted the object.
+    """Check the allow-lists, unless the drop uses the ProviderConfig and role that created or adopted the object.
 
     The webhook does not validate a resource that is being deleted. Its providerRef could name any ProviderConfig, and
     its spec could newly request that ownership revert to Freehold's role.

@@ -1,4 +1,4 @@
-"""Preparation of a reconcile: resolve names, references and Secrets, and check the ProviderConfig's allowlists."""
+"""Preparation of a reconcile: resolve names, references and Secrets, and check the ProviderConfig's allow-lists."""
 
 from __future__ import annotations
 
@@ -200,7 +200,7 @@ async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolve
 async def check_permission(
     deps: Dependencies, dependent: Key, spec: SnowflakeSpec, usage: allowlists.AccessRequest
 ) -> None:
-    """Check the allowlists for an object that the spec may no longer declare.
+    """Check the allow-lists for an object that the spec may no longer declare.
 
     Raise `ReconcileError` on a denial or a missing ProviderConfig. `dependent` is enqueued when that may change.
     """

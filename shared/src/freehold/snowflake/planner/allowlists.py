@@ -1,4 +1,4 @@
-"""Authorization against ProviderConfig allowlists and the privileged role policy, for admission and reconciles."""
+"""Authorization against ProviderConfig allow-lists and the privileged role policy, for admission and reconciles."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ class AccessRequest:
 
 @dataclass(frozen=True, slots=True)
 class AccessDenial:
-    """A denied access request. `field` names the allowlist. `message` omits its entries, to protect other tenants."""
+    """A denied access request. `field` names the allow-list. `message` omits its entries, to protect other tenants."""
 
     reason: DenialReason
     field: str
@@ -99,7 +99,7 @@ def check_access(
     *,
     allowed_privileged_roles: Collection[str] = (),
 ) -> AccessDenial | None:
-    """Return the first allowlist violation, or None. `provider_key` is the ProviderConfig's namespace and name."""
+    """Return the first allow-list violation, or None. `provider_key` is the ProviderConfig's namespace and name."""
     if request.reverts_on_delete and (acting_role := request.role or provider.role):
         # After the revert, code that another role could edit would run with this role's privileges.
         request = replace(request, recipients=(*request.recipients, acting_role))
@@ -166,7 +166,7 @@ def _named_objects(object_class: str, name: Name | Binding) -> Iterator[tuple[st
 def _violations(
     provider: ProviderConfigSpec, provider_namespace: str, request: AccessRequest
 ) -> Iterator[tuple[DenialReason, str, str]]:
-    """Yield (reason, ProviderConfig field, description) for each violated allowlist."""
+    """Yield (reason, ProviderConfig field, description) for each violated allow-list."""
     if request.namespace != provider_namespace and not _allows_namespace(provider, request):
         yield "NamespaceNotAllowed", "allowedNamespaces", f"namespace {request.namespace}"
     if not _allows(provider.allowed_kinds or ALLOW_ALL, request.kind.name):

@@ -110,12 +110,13 @@ def required_account_privileges(kind: Kind) -> frozenset[str]:
 
 
 def _account_privileges(kind: Kind) -> Iterator[tuple[str, str]]:
+    """Yield each privilege with its purpose, in which `{}` stands for the names of the kinds."""
     if kind.scope is Scope.ACCOUNT and kind.create_privilege:
-        yield kind.create_privilege, ""
+        yield kind.create_privilege, "for {}"
     if kind.show.required_privilege:
-        yield kind.show.required_privilege, "to observe"
+        yield kind.show.required_privilege, "to observe {}"
     for privilege, fields in kind.privileges.items():
-        yield privilege, fields and f"{fields} of"
+        yield privilege, "for {} spec." + fields.replace(", ", ", spec.") if fields else "for {}"
 
 
 def _privilege_purposes(kinds: Iterable[Kind]) -> dict[str, str]:
@@ -124,7 +125,7 @@ def _privilege_purposes(kinds: Iterable[Kind]) -> dict[str, str]:
         for privilege, purpose in _account_privileges(kind):
             kinds_by_privilege.setdefault(privilege, {}).setdefault(purpose, []).append(kind.name)
     return {
-        privilege: "; ".join(f"{purpose} {', '.join(names)}".strip() for purpose, names in purposes.items())
+        privilege: "needed " + " and ".join(purpose.format(", ".join(names)) for purpose, names in purposes.items())
         for privilege, purposes in kinds_by_privilege.items()
     }
 

@@ -63,7 +63,7 @@ class LoginPolicy:
     """The installation's login restrictions.
 
     Attributes:
-        allowed_hosts: Host allowlist, in the format of `check_host`.
+        allowed_hosts: Host allow-list, in the format of `check_host`.
         workload_identity_namespaces: Namespaces whose ProviderConfigs may use Freehold's own workload identity, with
             all the privileges that any account grants to it.
         token_file: Path of the workload identity token, or None if there is none.

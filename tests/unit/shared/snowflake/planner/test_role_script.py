@@ -102,8 +102,10 @@ def test_kind_that_only_system_role_can_create_gets_no_grant() -> None:
 
 def test_each_grant_has_comment_with_its_purpose() -> None:
     script = {each.statement.text: each.purpose for each in required_grants(KINDS.values(), ROLE, AbsenceProof.NONE)}
-    assert script['GRANT MANAGE SHARE TARGET ON ACCOUNT TO ROLE "FREEHOLD"'] == "accounts of Share"
-    assert script['GRANT IMPORT SHARE ON ACCOUNT TO ROLE "FREEHOLD"'] == "to observe Share; SharedDatabase"
+    assert script['GRANT MANAGE SHARE TARGET ON ACCOUNT TO ROLE "FREEHOLD"'] == "needed for Share spec.accounts"
+    assert (
+        script['GRANT IMPORT SHARE ON ACCOUNT TO ROLE "FREEHOLD"'] == "needed to observe Share and for SharedDatabase"
+    )
 
 
 def test_names_are_quoted_against_injection() -> None:
@@ -119,7 +121,7 @@ def test_command_prints_script() -> None:
     lines = [line for line in result.output.splitlines() if not line.startswith("--")]
     assert lines == [
         'CREATE ROLE IF NOT EXISTS "FREEHOLD";',
-        'GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "FREEHOLD"; -- Warehouse',
+        'GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "FREEHOLD"; -- needed for Warehouse',
         'GRANT RESOLVE ALL ON ACCOUNT TO ROLE "FREEHOLD"; -- to confirm that an object no longer exists',
         'GRANT USAGE ON DATABASE "SALES" TO ROLE "FREEHOLD";',
         'GRANT USAGE ON SCHEMA "SALES"."RAW" TO ROLE "FREEHOLD";',

@@ -139,7 +139,7 @@ def execute_hash(spec: SQLStatementSpec) -> str:
 
 
 def context_objects(spec: SQLStatementSpec) -> tuple[Binding, ...]:
-    """Return the database or schema of the session context, for checks against the ProviderConfig's allow lists."""
+    """Return the database or schema of the session context, for checks against the ProviderConfig's allow-lists."""
     context = spec.context or ScriptContext()
     if context.database is None:
         return ()

@@ -145,10 +145,10 @@ _ALLOW_FIELDS = ("allowed_ip_list", "allowed_network_rule_list", "allowed_networ
 
 
 def _validate(spec: NetworkPolicySpec) -> Iterator[str]:
-    """Require an explicit allow list, because a policy that allows nothing locks out all of its users."""
+    """Require an explicit allow-list, because a policy that allows nothing locks out all of its users."""
     if all(getattr(spec, each) is None for each in _ALLOW_FIELDS) and not spec.management_policies.observe_only:
         yield (
-            "spec.allowedIPList: a policy without an allow list blocks all logins; set allowedIPList or "
+            "spec.allowedIPList: a policy without an allow-list blocks all logins; set allowedIPList or "
             "allowedNetworkRuleRefs, or set allowedIPList: [] to confirm"
         )
 
@@ -156,7 +156,7 @@ def _validate(spec: NetworkPolicySpec) -> Iterator[str]:
 def _warnings(spec: NetworkPolicySpec) -> Iterator[str]:
     allow_lists = [getattr(spec, each) for each in _ALLOW_FIELDS]
     if any(each is not None for each in allow_lists) and not any(allow_lists):
-        yield "the allow lists are empty, so users with this policy cannot log in"
+        yield "the allow-lists are empty, so users with this policy cannot log in"
 
 
 NETWORK_POLICY = ObjectKind(

@@ -46,7 +46,7 @@ ERROR_CASES = [
         "spec.objectName: function name 'D.S.F' must include argument types",
     ),
     ("MaskingPolicyApplication", {"usingColumns": ["D", "C"]}, "spec.usingColumns: the first entry must be the masked"),
-    ("NetworkPolicy", {"blockedIPList": ["192.0.2.1"]}, "spec.allowedIPList: a policy without an allow list"),
+    ("NetworkPolicy", {"blockedIPList": ["192.0.2.1"]}, "spec.allowedIPList: a policy without an allow-list"),
     ("NetworkPolicy", {"managementPolicies": {"observeOnly": True}}, None),
     ("NetworkPolicy", {"allowedIPList": []}, None),
     ("NetworkPolicy", {"allowedNetworkRuleRefs": [{"name": "office"}]}, None),

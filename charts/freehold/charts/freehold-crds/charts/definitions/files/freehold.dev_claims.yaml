@@ -137,7 +137,7 @@ spec:
                   provider:
                     type: string
                     description: ProviderConfig that allowed the creation or adoption, as namespace/name. The object can always
-                      be dropped with this ProviderConfig and role, even if the allowlists have changed since.
+                      be dropped with this ProviderConfig and role, even if the allow-lists have changed since.
                   uid:
                     type: string
                     description: UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects

@@ -49,14 +49,14 @@ def _proof(origin: str = "created", created_on: datetime = CREATED_ON) -> Owners
 
 CLAIM_STATES: Mapping[str, Mapping[str, Any]] = {
     "no create attempt": {},
-    "CREATE rejected": {"create_attempt": CreateAttempt(attempt=1, outcome="refused")},
-    "CREATE outcome unknown": {"create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="sent")},
+    "CREATE rejected": {"create_attempt": CreateAttempt(attempt=1, outcome="rejected")},
+    "CREATE outcome unknown": {"create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="unknown")},
     "created": {"ownership": _proof()},
     "adopted": {"ownership": _proof("adopted")},
     "created an earlier object": {"ownership": _proof(created_on=_EARLIER)},
     "created an earlier object, CREATE outcome unknown": {
         "ownership": _proof(created_on=_EARLIER),
-        "create_attempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="sent"),
+        "create_attempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="unknown"),
     },
     "DROP in progress": {"ownership": _proof(), "intent": Intent(statement="DROP", created_on=CREATED_ON)},
 }

@@ -272,7 +272,8 @@ def _snowflake_cells(prop: Property) -> tuple[str, str, str, str]:
         return keyword, "", _CHANGE_LABELS[Change.RECREATE] if recreates else ignored, ""
     source = prop.source or ", ".join(prop.details) or ("show" if prop.observe else "not observed")
     recreate_note = f"; a change between some values {_CHANGE_LABELS[Change.RECREATE]}" if prop.recreate_when else ""
-    return keyword, source, _CHANGE_LABELS.get(prop.change, f"in place{recreate_note}"), _removal_cell(prop)
+    change = Change.RECREATE if prop.always_recreates else prop.change
+    return keyword, source, _CHANGE_LABELS.get(change, f"in place{recreate_note}"), _removal_cell(prop)
 
 
 _CHANGE_LABELS = {Change.CREATE_OR_ALTER: "CREATE OR ALTER", Change.RECREATE: f"requires `{FORCE_NEW_ANNOTATION}`"}

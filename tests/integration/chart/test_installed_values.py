@@ -211,7 +211,7 @@ def test_secret_in_listed_namespace_is_read_but_not_modified(running: RunningRel
     assert {verb for _, resource, verb in granted if resource == "secrets"} == READ
     for each in "secret/default", "rolebinding/freehold-secrets":
         assert "finalizers" not in running.release.get(each, "--namespace", TEAM)["metadata"]
-    assert "CredentialsHeld" not in running.team.conditions("providerconfig", "default")
+    assert "SecretProtected" not in running.team.conditions("providerconfig", "default")
 
 
 def test_previously_protected_secret_is_reported_until_finalizer_is_removed(running: RunningRelease) -> None:
@@ -229,10 +229,10 @@ def test_previously_protected_secret_is_reported_until_finalizer_is_removed(runn
         '{"status": {"heldSecret": "held"}}',
     )
     team.apply_provider("ANNA", "held", rateLimit=None, resyncInterval="1h")
-    team.wait_for_reason("providerconfig", "held", "InUse", "CredentialsHeld", containing=f"{IN_USE} manually")
+    team.wait_for_reason("providerconfig", "held", "InUse", "SecretProtected", containing=f"{IN_USE} manually")
     team.kubectl("patch", "secret/held", "--type=merge", "-p", '{"metadata": {"finalizers": null}}')
     wait_until(
-        lambda: "CredentialsHeld" not in team.conditions("providerconfig", "held"), DEADLINE, "the metric to be removed"
+        lambda: "SecretProtected" not in team.conditions("providerconfig", "held"), DEADLINE, "the metric to be removed"
     )
 
 

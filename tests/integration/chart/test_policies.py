@@ -32,7 +32,7 @@ OWNERSHIP_PROOF = {
 }
 PROTECTED_FIELDS = {
     "ownership": OWNERSHIP_PROOF,
-    "createAttempt": {"attempt": 1, "outcome": "sent", "pendingSince": "2026-01-01T00:00:00Z"},
+    "createAttempt": {"attempt": 1, "outcome": "unknown", "pendingSince": "2026-01-01T00:00:00Z"},
     "intent": {"statement": "DROP", "createdOn": "2026-01-01T00:00:00.000Z"},
     "progress": {"purpose": "execute"},
 }

@@ -71,7 +71,7 @@ async def _change_immutable_field(case: CrashCase) -> None:
 
 
 async def _confirm_force_new(case: CrashCase) -> None:
-    (spec_hash,) = re.findall(r"freehold.dev/force-new: (\w+)", case.ready_condition()[1])
+    (spec_hash,) = re.findall(r"freehold.dev/force-new=(\w+)", case.ready_condition()[1])
     await case.annotate("a", "force-new", spec_hash)
 
 

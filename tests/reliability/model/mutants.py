@@ -42,7 +42,7 @@ def _no_blocker(*_: object, **__: object) -> None:
 
 async def _skip_pending_attempt(self: ClaimHandle, *_: object) -> None:
     """Record a create attempt as failed instead of pending."""
-    await self._write(create_attempt=CreateAttempt(attempt=1, outcome="refused"))
+    await self._write(create_attempt=CreateAttempt(attempt=1, outcome="rejected"))
 
 
 def _ignore_creation_time(subject: ReconcileInput, _view: ObservedState) -> bool:

@@ -181,7 +181,8 @@ async def test_provider_closed_to_namespace_is_denied(env: AdmissionEnv) -> None
     result = await env.submit("Database", "a", "x", spec)
     assert (result.outcome, result.cause) == (Outcome.DENIED, "NamespaceNotAllowed")
     assert result.message == (
-        "namespace a is not allowed by allowedNamespaces of ProviderConfig platform/x. Use an allowed value, or ask "
+        "namespace a is not allowed by allowedNamespaces of ProviderConfig platform/x. Use another ProviderConfig, "
+        "or ask "
         "your Freehold administrator to extend the list."
     )
 
@@ -366,8 +367,8 @@ async def test_disallowed_resource_can_still_be_paused(env: AdmissionEnv) -> Non
 async def test_immutable_change_is_denied_with_both_values(env: AdmissionEnv) -> None:
     result = await env.submit("Database", "a", "db", TRANSIENT, old={"name": "ANALYTICS"})
     assert result.outcome is Outcome.DENIED
-    assert "spec.transient cannot be changed from not set to true" in result.message
-    assert f"freehold.dev/force-new: {FORCE_NEW_HASH}" in result.message
+    assert "spec.transient cannot be set after creation" in result.message
+    assert f"freehold.dev/force-new={FORCE_NEW_HASH}" in result.message
 
 
 @pytest.mark.parametrize(("spec_hash", "outcome"), [(FORCE_NEW_HASH, Outcome.ALLOWED), ("true", Outcome.DENIED)])

@@ -66,7 +66,7 @@ class ClaimHandle:
                 attempt=attempt + 1,
                 pending_since=since or now,
                 deadline=now + window,
-                outcome="sent",
+                outcome="unknown",
                 value_hashes=_add_hash(pending_hashes, value_hash),
             )
         )
@@ -77,8 +77,8 @@ class ClaimHandle:
         `previous` is the create attempt that was recorded before `begin_attempt`.
         """
         attempt = self.spec.create_attempt.attempt if self.spec.create_attempt else 1
-        restored = previous or CreateAttempt(attempt=0, outcome="refused")
-        await self._write(create_attempt=restored.model_copy(update={"attempt": attempt, "outcome": "refused"}))
+        restored = previous or CreateAttempt(attempt=0, outcome="rejected")
+        await self._write(create_attempt=restored.model_copy(update={"attempt": attempt, "outcome": "rejected"}))
 
     async def record_ownership(
         self,
@@ -114,7 +114,9 @@ class ClaimHandle:
             force_new=used_force_new,
             value_hashes=_add_hash(None, value_hash),
         )
-        await self._write(ownership=proof, create_attempt=CreateAttempt(attempt=attempt, outcome="done"), intent=None)
+        await self._write(
+            ownership=proof, create_attempt=CreateAttempt(attempt=attempt, outcome="succeeded"), intent=None
+        )
 
     async def record_instance(
         self, origin: Literal["created", "adopted"], uid: str, manager: str, created_on: datetime | None = None

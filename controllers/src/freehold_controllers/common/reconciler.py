@@ -118,10 +118,7 @@ def deletion_blocked(blocked: Blocked, *, read_only: bool) -> Blocked:
 
     The hint is omitted in ReadOnly mode, where finalizers are never removed.
     """
-    message = f"Deletion is blocked: {blocked.message}"
+    message = f"Deletion is blocked: {blocked.message.removesuffix('.')}."
     if not read_only:
-        message = (
-            f"{message.removesuffix('.')}. To delete the resource and keep the object, set the annotation "
-            'freehold.dev/abandon-on-delete: "true"'
-        )
+        message += " To delete the resource and keep the object, annotate it with freehold.dev/abandon-on-delete=true."
     return replace(blocked, message=message, keeps_ready=False, condition=DELETE_BLOCKED)

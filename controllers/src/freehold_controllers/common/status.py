@@ -27,7 +27,7 @@ DELETE_BLOCKED = "DeleteBlocked"
 OVERRIDDEN = "Overridden"
 """True on a grant that is in sync but has no effect because other grants override it."""
 IN_USE = "InUse"
-CREDENTIALS_HELD = "CredentialsHeld"
+SECRET_PROTECTED = "SecretProtected"  # noqa: S105
 """False on a ProviderConfig whose Secret could be deleted before the resources that need it."""
 CIRCUIT_OPEN = "CircuitOpen"
 """True on a ProviderConfig whose circuit breaker is open, at least in the controller that reconciles it."""

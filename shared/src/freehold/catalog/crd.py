@@ -89,11 +89,13 @@ def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[R
     for each in spec_fields(model):
         node = node_schema["properties"][each.name]
         if reason := unsupported_reason(each):
-            node["description"] = f"{NOT_SUPPORTED}: {reason}. {node['description']}"
+            node["description"] = f"{NOT_SUPPORTED}: {reason}."
             yield Rule(f"!has(self.{each.name})", f"NotSupported: {reason}", each.name)
             continue
         if each.property.change in _CHANGE_NOTES:
             node["description"] += f" {_CHANGE_NOTES[each.property.change]}"
+        elif each.property.always_recreates:
+            node["description"] += f" {_CHANGE_NOTES[Change.RECREATE]}"
         elif each.property.recreate_when is not None:
             node["description"] += f" {_CONDITIONAL_RECREATE_NOTE}"
         if each.property.change is Change.IDENTITY:

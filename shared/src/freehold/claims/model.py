@@ -113,11 +113,11 @@ class OwnershipProof(Model):
     completed.
     """
     value_hashes: list[str] | None = None
-    """Hashes of the values that Freehold set in a binding, where a later value replaces an earlier one. They
-    distinguish Freehold's values from external changes if Snowflake does not report when the binding was set.
+    """Hashes of the values that Freehold set for an attachment, such as the value of a tag on an object. They
+    distinguish Freehold's values from external changes if Snowflake does not report when the value was set.
     """
     statements: tuple[str, ...] | None = None
-    """Hashes of the executed statements, for a resource that manages the effect of statements."""
+    """Hashes of the executed statements, for a SQLStatement."""
 
 
 class CreateAttempt(Model):
@@ -133,10 +133,10 @@ class CreateAttempt(Model):
     """Time by which all attempts with an unknown outcome have taken effect or failed, on Snowflake's clock. An object
     created later was not created by them.
     """
-    outcome: Literal["sent", "refused", "done"]
-    """Outcome of the latest attempt. `sent` means that it is unknown."""
+    outcome: Literal["unknown", "rejected", "succeeded"]
+    """Outcome of the latest attempt."""
     value_hashes: list[str] | None = None
-    """Hashes of the values that attempts with an unknown outcome may have set in a binding."""
+    """Hashes of the values that attempts with an unknown outcome may have set for an attachment, such as a tag."""
 
 
 class Intent(Model):

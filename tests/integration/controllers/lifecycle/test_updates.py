@@ -18,7 +18,7 @@ def test_force_new_recreates_object(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec=spec)
     (message,) = tenant.wait_for_reason("database", "db", "ImmutableField")
     assert not tenant.emulator.statements(f'DROP .*"{name}"', since=before)
-    (force_new_hash,) = re.findall(r"freehold.dev/force-new: (\w+)", message)
+    (force_new_hash,) = re.findall(r"freehold.dev/force-new=(\w+)", message)
     tenant.apply("Database", "db", spec=spec, annotations={"freehold.dev/force-new": force_new_hash})
     tenant.wait_ready("database", "db")
     sent = [each.text for each in tenant.emulator.statements(f'(DROP|CREATE) .*"{name}"', since=before)]
@@ -34,7 +34,7 @@ def test_recreation_is_blocked_by_declared_children(tenant: Tenant, name: str) -
     tenant.wait_ready("schema", "s")
     tenant.apply("Database", "db", spec={"name": name, "transient": True})
     (message,) = tenant.wait_for_reason("database", "db", "ImmutableField")
-    (force_new_hash,) = re.findall(r"freehold.dev/force-new: (\w+)", message)
+    (force_new_hash,) = re.findall(r"freehold.dev/force-new=(\w+)", message)
     annotations = {"freehold.dev/force-new": force_new_hash}
     tenant.apply("Database", "db", spec={"name": name, "transient": True}, annotations=annotations)
     (message,) = tenant.wait_for_reason("database", "db", "DeleteBlocked")

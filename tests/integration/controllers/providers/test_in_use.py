@@ -108,13 +108,13 @@ def test_unprotectable_secret_is_used_and_reported(tenant: Tenant, name: str) ->
     )
     tenant.delete("rolebinding", "freehold-secrets")
     tenant.patch("rolebinding", "freehold-secrets", metadata={"finalizers": []})
-    (message,) = tenant.wait_for_reason("providerconfig", "default", "SecretNotProtected", "CredentialsHeld")
+    (message,) = tenant.wait_for_reason("providerconfig", "default", "SecretNotProtected", "SecretProtected")
     assert "RoleBinding freehold-secrets not found" in message
     tenant.apply("Warehouse", "wh", spec={"name": name})
     tenant.wait_ready("warehouse", "wh")
     tenant.allow_secret_reads()
     wait_until(
-        lambda: "CredentialsHeld" not in tenant.conditions("providerconfig", "default"),
+        lambda: "SecretProtected" not in tenant.conditions("providerconfig", "default"),
         DEADLINE,
         "the RoleBinding to be protected",
         tenant.describe,

@@ -17,7 +17,7 @@ from freehold_controllers.common.claim_gc import ClaimStats
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
 WAREHOUSES, DATABASES = KINDS["Warehouse"].resource.path, KINDS["Database"].resource.path
-UNKNOWN = {"attempt": 1, "pendingSince": "2026-11-30T12:00:00Z", "outcome": "sent"}
+UNKNOWN = {"attempt": 1, "pendingSince": "2026-11-30T12:00:00Z", "outcome": "unknown"}
 PROOF = {"origin": "created", "createdOn": "2026-11-30T12:00:00Z", "role": "R", "time": "2026-11-30T12:00:00Z"}
 INTENT = {"statement": "DROP", "createdOn": "2026-11-30T12:00:00Z"}
 

@@ -17,7 +17,7 @@ from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.shard_key import check_shard, scope_fields, shard_key
 
 RAW = {"schemaRef": {"name": "raw"}}
-UNKNOWN = CreateAttempt(attempt=1, pending_since=datetime(2026, 1, 1, tzinfo=UTC), outcome="sent")
+UNKNOWN = CreateAttempt(attempt=1, pending_since=datetime(2026, 1, 1, tzinfo=UTC), outcome="unknown")
 
 
 def resource(kind: str, name: str, **spec: Any) -> Object:

@@ -443,7 +443,7 @@ async def test_claim_is_kept_while_holder_exists_or_object_may_exist(kube: Memor
     await store.replace(
         claim,
         claim.spec.model_copy(
-            update={"create_attempt": CreateAttempt(attempt=1, pending_since=kube.clock, outcome="sent")}
+            update={"create_attempt": CreateAttempt(attempt=1, pending_since=kube.clock, outcome="unknown")}
         ),
     )
     assert not await garbage_collect(store, IDENTITY.hash)

@@ -25,8 +25,8 @@ IDENTITY = Identity("AWS_EU_CENTRAL_1.AB12345", "DATABASE", Name(("ANALYTICS",))
 HOLDER = Holder(group="snowflake.freehold.dev", kind="Database", namespace="a", name="analytics", uid="1")
 OTHER = HOLDER.model_copy(update={"namespace": "b", "uid": "2"})
 PROOF = OwnershipProof(origin="created", created_on=CREATED, role="FREEHOLD", time=CREATED)
-SENT = CreateAttempt(attempt=1, pending_since=CREATED, outcome="sent")
-DONE = CreateAttempt(attempt=1, outcome="done")
+SENT = CreateAttempt(attempt=1, pending_since=CREATED, outcome="unknown")
+DONE = CreateAttempt(attempt=1, outcome="succeeded")
 DROP = Intent(statement="DROP", created_on=CREATED)
 
 

@@ -146,7 +146,7 @@ def test_immutable_field_change_is_denied_without_force_new(claimed: CliCluster,
     verdict, message = findings(claimed, manifest(tmp_path, name="NEW", transient=False))[0]
     assert verdict == "denied"
     assert message.startswith("spec.transient cannot be changed from true to false")
-    spec_hash = message.split("freehold.dev/force-new: ")[1].split()[0]
+    spec_hash = message.split("freehold.dev/force-new=")[1].split(".")[0]
     forced = manifest(tmp_path, annotations={"freehold.dev/force-new": spec_hash}, name="NEW", transient=False)
     assert "denied" not in dict(findings(claimed, forced))
 

@@ -82,7 +82,7 @@ class DatabaseClaims:
     async def record_create_attempt(self, key: CatalogKey) -> None:
         """Record that the object is absent. Call this before requesting its creation."""
         if not self.has_create_attempt(key):
-            attempt = CreateAttempt(attempt=1, pending_since=self._deps.now, outcome="sent")
+            attempt = CreateAttempt(attempt=1, pending_since=self._deps.now, outcome="unknown")
             await self.held[key].update(create_attempt=attempt, ownership=None, intent=None)
 
     async def record_ownership(self, key: CatalogKey, origin: Literal["created", "adopted"]) -> None:

@@ -46,9 +46,9 @@ from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.common.secrets import SECRETS_ROLE_BINDING, CachedSecret
 from freehold_controllers.common.status import (
     CIRCUIT_OPEN,
-    CREDENTIALS_HELD,
     IN_USE,
     READY,
+    SECRET_PROTECTED,
     SYNCED,
     ConditionUpdate,
     ConditionUpdates,
@@ -274,7 +274,7 @@ class ProviderConfigReconciler:
                 return (
                     config,
                     secret,
-                    {**_KEEP_IN_USE, CREDENTIALS_HELD: ConditionUpdate("True", Reason.IN_USE, str(error))},
+                    {**_KEEP_IN_USE, SECRET_PROTECTED: ConditionUpdate("True", Reason.IN_USE, str(error))},
                 )
         try:
             return *(await self._protector.protect(config, secret)), _KEEP_IN_USE
@@ -289,7 +289,7 @@ class ProviderConfigReconciler:
             return (
                 live,
                 secret,
-                {**_KEEP_IN_USE, CREDENTIALS_HELD: ConditionUpdate("False", Reason.SECRET_NOT_PROTECTED, message)},
+                {**_KEEP_IN_USE, SECRET_PROTECTED: ConditionUpdate("False", Reason.SECRET_NOT_PROTECTED, message)},
             )
 
     async def _report_failure(
@@ -365,7 +365,7 @@ class ProviderConfigReconciler:
 
     async def _report_in_use(self, config: Object, message: str) -> Object:
         update = ConditionUpdate("True", Reason.IN_USE, message)
-        updates = {READY: None, SYNCED: None, IN_USE: update, CREDENTIALS_HELD: None, CIRCUIT_OPEN: None}
+        updates = {READY: None, SYNCED: None, IN_USE: update, SECRET_PROTECTED: None, CIRCUIT_OPEN: None}
         writer = self._status_writer(config)
         await writer.write_fields(conditions=status.merge_conditions(config, updates, self._deps.now))
         return writer.resource

@@ -104,7 +104,9 @@ async def check_recreatable(
             or await find_drop_blocker(deps, managed, client, inputs)
         )
     if blocked is not None:
-        raise ReconcileError.of(replace(blocked, message=f"Recreation is blocked: {blocked.message}"))
+        raise ReconcileError.of(
+            replace(blocked, message=f"Recreation is blocked: {blocked.message.removesuffix('.')}.")
+        )
 
 
 async def crd_terminating(deps: Dependencies, path: ResourceType) -> bool:

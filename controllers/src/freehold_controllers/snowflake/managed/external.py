@@ -59,9 +59,13 @@ class ExternalClient(Observer):
     async def execute(self, statement: Sql) -> None:
         """Execute a write statement."""
         timeout = self.kind.statement_timeout
-        await self.snowflake.execute(
-            self.settings, statement, self.tag, timeout=timeout, precondition=self.require_active
-        )
+        try:
+            await self.snowflake.execute(
+                self.settings, statement, self.tag, timeout=timeout, precondition=self.require_active
+            )
+        except SnowflakeError as error:
+            error.name_role(self.role)
+            raise
 
     @contextmanager
     def explain_owner_errors(self, observed: Observation) -> Iterator[None]:

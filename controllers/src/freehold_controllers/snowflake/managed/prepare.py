@@ -23,6 +23,7 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.credentials import SecretValues
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.property import Change
 from freehold.snowflake.model.references import (
     find_references,
     find_secret_references,
@@ -72,7 +73,7 @@ class _DependencyReader:
         # A self-reference needs only the name. Waiting for its own readiness would deadlock.
         if _reference_key(ref) == self.managed.key:
             return self.managed.object
-        return await _get_ready_dependency(self.managed.key, ref, self.account, self.get)
+        return await _get_ready_dependency(self.managed, ref, self.account, self.get)
 
     async def read_secret(self, reference: SecretKeyReference) -> SecretInput:
         namespace = self.managed.object.namespace
@@ -95,17 +96,26 @@ def reference_conditions(managed: ManagedResource) -> ConditionUpdates:
     return {REFERENCES_RESOLVED: ConditionUpdate("True", Reason.AVAILABLE, f"all references are ready: {names}")}
 
 
-async def _get_ready_dependency(dependent: Key, ref: ResourceRef, account: str, get: ResourceGetter) -> Object:
+def _is_immutable(managed: ManagedResource, ref: ResourceRef) -> bool:
+    name = ref.field.partition(".")[0].partition("[")[0]
+    return any(each.name == name and each.property.change is Change.IDENTITY for each in managed.kind.fields)
+
+
+async def _get_ready_dependency(
+    managed: ManagedResource, ref: ResourceRef, account: str, get: ResourceGetter
+) -> Object:
     resource = await _get_referenced(ref, get)
     if resource is None:
-        raise unresolved_error(f"{ref} not found")
+        fix = "recreate this resource with another reference" if _is_immutable(managed, ref) else "change the reference"
+        raise unresolved_error(f"{ref} not found. Create it, or {fix}.")
     if ref.weak and resource.status.get("account") in (None, account):
         return resource
     if resource.deleting:
-        raise unresolved_error(f"{ref} is being deleted. Delete this resource too, or change the reference.")
+        alternative = "" if _is_immutable(managed, ref) else ", or change the reference"
+        raise unresolved_error(f"{ref} is being deleted. Delete this resource too{alternative}.")
     ready = current_ready_condition(resource)
     if ready is None or ready.status != "True":
-        if cycle := await _find_cycle(dependent, resource, get):
+        if cycle := await _find_cycle(managed.key, resource, get):
             raise unresolved_error(
                 f"{ref} is part of a reference cycle ({' -> '.join(map(str, cycle))}). Remove one of these "
                 "references until all resources are ready."

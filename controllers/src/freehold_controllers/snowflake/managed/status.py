@@ -110,8 +110,10 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         uncorrected = {
             result.target: result.decision.diffs for result in results if isinstance(result.decision, ReportDrift)
         }
+        detect_only = bool(uncorrected) and spec.management_policies.drift_policy == "detect-only"
+        cause = " because driftPolicy is detect-only" if detect_only else ""
         if uncorrected:
-            message = f"{self} differs from the spec and was not corrected. See the {DRIFT_DETECTED} condition."
+            message = f"{self} differs from the spec and was not corrected{cause}. See the {DRIFT_DETECTED} condition."
             self.drift |= uncorrected
         fields: dict[str, object] = {
             "fully_qualified_name": self.name,
@@ -126,7 +128,8 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
                 fields["outputs"] = diff.read_outputs(self._kind, result.observed) or None
         if not observe_only:
             fields |= {"last_applied_spec_hash": self.applied_hash, "tracked_parameters": self.applied}
-        await self.report_ready(message, self._format_drift(), **fields)
+        drift = self._format_drift() + (f". It is not corrected{cause}." if cause else "")
+        await self.report_ready(message, drift, **fields)
 
     def report_overriding_schemas(self, schemas: Sequence[str]) -> None:
         """Set the Overridden condition from the quoted names of the schemas where a future grant has no effect.
@@ -144,10 +147,10 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
 
     def report_update(self, update: Update) -> None:
         """Record Events for corrected drift and for applied spec changes."""
-        spec_changes = [each for each in update.diffs if each not in update.drift]
-        for reason, diffs in ((Reason.DRIFT_CORRECTED, update.drift), (Reason.UPDATED, spec_changes)):
-            if diffs:
-                self.record_event(reason, "; ".join(each.corrected_message for each in diffs))
+        if update.drift:
+            self.record_event(Reason.DRIFT_CORRECTED, "; ".join(each.restored_message for each in update.drift))
+        if spec_changes := [each for each in update.diffs if each not in update.drift]:
+            self.record_event(Reason.UPDATED, "; ".join(each.corrected_message for each in spec_changes))
 
     def record_event(self, reason: str, message: str, *, type_: EventType = "Normal") -> None:
         """Record an Event on the resource, and count drift corrections."""

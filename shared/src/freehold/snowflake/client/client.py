@@ -200,7 +200,7 @@ class SnowflakeClient:
             if error.number not in NOT_VISIBLE_NUMBERS:
                 raise
             # RESOLVE ALL reveals that an object exists, but none of its details.
-            return replace(observation, unreadable=str(error))
+            return replace(observation, unreadable=f"Snowflake error {error}")
 
     async def _cached_row(
         self, settings: ConnectionSettings, kind: Kind, target: Target, not_before: float
@@ -266,7 +266,7 @@ class SnowflakeClient:
             except SnowflakeError as error:
                 if not kind.health or error.number not in kind.health.error_codes:
                     raise
-                broken = str(error)
+                broken = f"Snowflake error {error}"
         return replace(
             observation,
             parameters={str(each["key"]): Parameter(str(each["value"]), str(each["level"])) for each in parameters},

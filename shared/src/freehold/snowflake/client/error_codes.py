@@ -331,7 +331,7 @@ TERMINAL_ERRORS = (
     KnownError(
         (3028,),
         "individual privileges cannot be granted on an imported database",
-        "Use GRANT IMPORTED PRIVILEGES ON DATABASE ... TO ROLE ...",
+        "Grant IMPORTED PRIVILEGES on the database instead.",
     ),
     KnownError(
         (3033,),
@@ -399,8 +399,10 @@ TERMINAL_ERRORS = (
 )
 
 
-_MANAGE_GRANTS_REMEDY = "Use a role that can grant the privilege, or run GRANT MANAGE GRANTS ON ACCOUNT TO ROLE ..."
-_WAREHOUSE_REMEDY = "Set spec.warehouse in the ProviderConfig, and run GRANT USAGE ON WAREHOUSE ... TO ROLE ..."
+_MANAGE_GRANTS_REMEDY = "Use a role that can grant the privilege, or run GRANT MANAGE GRANTS ON ACCOUNT TO ROLE <role>."
+_WAREHOUSE_REMEDY = (
+    "Set spec.warehouse in the ProviderConfig, and run GRANT USAGE ON WAREHOUSE <warehouse> TO ROLE <role>."
+)
 _DETACH_POLICY_REMEDY = "Detach the policy first. INFORMATION_SCHEMA.POLICY_REFERENCES lists the objects that use it."
 _DETACH_RULE_REMEDY = (
     "Remove the network rules from the policies that use them: ALTER NETWORK POLICY ... REMOVE "
@@ -422,7 +424,7 @@ PERMISSION_ERRORS = (
     KnownError(
         (91089,),
         "the task's owner cannot run tasks",
-        "Run GRANT EXECUTE TASK ON ACCOUNT TO ROLE ..., or grant EXECUTE MANAGED TASK for a serverless task.",
+        "Run GRANT EXECUTE TASK ON ACCOUNT TO ROLE <role>. A serverless task also requires EXECUTE MANAGED TASK.",
     ),
     KnownError(
         (391529,),
@@ -432,7 +434,7 @@ PERMISSION_ERRORS = (
     by_message(
         "ownership can only be transferred to a role that is activated",
         "the role can transfer ownership only to a role that is granted to it",
-        "Grant the new owner role to Freehold's role, or run GRANT MANAGE GRANTS ON ACCOUNT TO ROLE ...",
+        "Grant the new owner role to Freehold's role, or run GRANT MANAGE GRANTS ON ACCOUNT TO ROLE <role>.",
     ),
 )
 
@@ -461,7 +463,7 @@ MISSING_ERRORS = (
     KnownError(
         (91083,),
         "the warehouse does not exist",
-        "Create the warehouse, and run GRANT USAGE ON WAREHOUSE ... TO ROLE ...",
+        "Create the warehouse, and run GRANT USAGE ON WAREHOUSE <warehouse> TO ROLE <role>.",
     ),
     KnownError(
         (91085,),

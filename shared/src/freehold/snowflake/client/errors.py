@@ -96,6 +96,10 @@ class SnowflakeError(Exception):
         ids = (f"query {self.query_id}" if self.query_id else "", incident[0].strip(" ;,") if incident else "")
         return ", ".join(filter(None, ids))
 
+    def name_role(self, role: str) -> None:
+        """Replace the placeholder in the remedy with the role that ran the statement."""
+        self.remedy = self.remedy.replace("<role>", str(sql.identifier(role)))
+
     def redact_message(self, redact: Callable[[str], str]) -> None:
         """Remove sensitive text from the message, in place."""
         self.message = redact(self.message)

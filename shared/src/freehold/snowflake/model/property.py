@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import operator
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum
@@ -170,6 +171,7 @@ class ItemDiff:
         actions: ALTER actions that correct the difference.
         message: Description of the difference, if the two values do not explain it.
         remedy: Instructions for the user if no statement is sent.
+        restored: Description after the difference has been corrected as drift, if the default one does not fit.
         causes: Other tracked names whose change in the spec leads to this difference, such as `columns[AGE]`.
     """
 
@@ -181,6 +183,17 @@ class ItemDiff:
     message: str = ""
     remedy: str = ""
     causes: tuple[str, ...] = ()
+    restored: str = ""
+
+
+def any_change(_old: object, _new: object) -> bool:
+    """Return True. This is the `recreate_when` of a field that can never be altered."""
+    return True
+
+
+def toggled(old: object, new: object) -> bool:
+    """Return True if a flag differs, where unset means false. This is the `recreate_when` of a fixed flag."""
+    return bool(old) != bool(new)
 
 
 FOREIGN_VALUE_REMEDY = "the current value was set by another resource or user; declare that value, or unset it first"
@@ -344,6 +357,11 @@ class Property:
     def canonical(self, value: Any) -> Any:
         """Normalize a spec value for comparison. None is returned unchanged."""
         return None if value is None else self.codec.canonical(value)
+
+    @property
+    def always_recreates(self) -> bool:
+        """True if `recreate_when` applies to every change of the effective value."""
+        return self.recreate_when in (operator.ne, any_change, toggled)
 
     def change_between(self, old: Any, new: Any) -> Change:
         """Return the operation needed to change `old` to `new`."""

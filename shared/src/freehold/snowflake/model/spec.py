@@ -46,9 +46,9 @@ class SnowflakeSpec(Model):
     role.
     """
     deletion_policy: Literal["Delete", "Orphan"] | None = None
-    """Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps it. Defaults to the
-    ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is dropped only if Delete is set
-    explicitly.
+    """Whether the object is dropped, or the grant or attachment removed, when the resource is deleted. Delete removes
+    it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that
+    holds data is dropped only if Delete is set explicitly.
     """
     paused: bool = False
     """If true, no statements are sent to Snowflake, including DROP."""

@@ -70,6 +70,11 @@ class FieldDiff(ItemDiff):
         return f"{self}: {self.remedy}" if self.remedy else str(self)
 
     @property
+    def restored_message(self) -> str:
+        """The description of the difference after it has been corrected as drift."""
+        return f"{self.name} {self.restored}" if self.restored else self.corrected_message
+
+    @property
     def corrected_message(self) -> str:
         """The description of the difference after it has been corrected."""
         if self.message:

@@ -128,7 +128,9 @@ def provider_warnings(provider: ProviderConfigSpec) -> tuple[str, ...]:
 
 
 def _build_denial(reason: DenialReason, field: str, description: str, owner: str) -> AccessDenial:
-    remedy = "Use an allowed value, or ask your Freehold administrator to extend the list."
+    other = field.startswith("allowedNamespace") and owner.startswith("ProviderConfig")
+    alternative = "another ProviderConfig" if other else "an allowed value"
+    remedy = f"Use {alternative}, or ask your Freehold administrator to extend the list."
     return AccessDenial(reason, field, f"{description} is not allowed by {field} of {owner}. {remedy}")
 
 

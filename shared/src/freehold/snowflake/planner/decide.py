@@ -123,9 +123,7 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     )
     if not to_apply and health_error:
         hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
-        return Blocked(
-            Reason.UNUSABLE, f"{subject} is unusable: {health_error.removesuffix('.')}. To replace it, {hint}"
-        )
+        return Blocked(Reason.UNUSABLE, f"{subject} is unusable: {health_error.removesuffix('.')}. {hint}")
     if not diffs and isinstance(health, Pending):
         return Blocked(health.reason, f"{subject} {health.message}", retryable=health.reason not in RETRYABLE)
     if not to_apply:
@@ -188,14 +186,16 @@ def _decide_recreate(
 def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ...]) -> Blocked:
     if any(each.change is Change.RECREATE for each in rejected):
         message = validation.format_recreate_denial(
-            (each.message_with_remedy for each in rejected),
-            subject.spec_hash,
-            already_applied=_force_new_applied(subject),
+            map(str, rejected), subject.spec_hash, already_applied=_force_new_applied(subject)
         )
+        for remedy in dict.fromkeys(each.remedy for each in rejected if each.remedy):
+            message += f" {remedy[0].upper()}{remedy[1:]}."
         return Blocked(Reason.IMMUTABLE_FIELD, f"{subject}: {message}")
     details = ". ".join(each.message_with_remedy for each in rejected)
-    hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
-    message = f"{subject}: {details}. The change was not applied because it would lose data. Revert it, or {hint}"
+    message = f"{subject}: the change is blocked because it would lose data. {details}."
+    if not all(each.remedy for each in rejected):
+        hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
+        message += f" To keep the object, revert the change. {hint}"
     return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
 
 

@@ -136,10 +136,14 @@ def blockers_to_check(kind: Kind, *, force: bool) -> tuple[DropBlocker, ...]:
     return tuple(each for each in kind.drop.blockers if not (each.enforced_by_snowflake or (force and each.forceable)))
 
 
+def _format_remedy(blocker: DropBlocker) -> str:
+    return f"{blocker.remedy[0].upper()}{blocker.remedy[1:].removesuffix('.')}."
+
+
 def blocked_in_use(target: Target, blocker: DropBlocker, names: Sequence[str]) -> Blocked:
     """Return the blocker for a DROP that Snowflake rejects because the named objects use the target."""
     return Blocked(
-        Reason.DELETE_BLOCKED, f"{target} is in use by {format_names(names)}: {blocker.remedy}", retryable=True
+        Reason.DELETE_BLOCKED, f"{target} is in use by {format_names(names)}. {_format_remedy(blocker)}", retryable=True
     )
 
 
@@ -159,16 +163,16 @@ def drop_blocker(
 
     `complete` means that the role can see every object, so the results are exhaustive.
     """
-    force_hint = f'. To drop {subject} with all its contents, set the annotation freehold.dev/force-destroy: "true"'
+    force_hint = f" To drop {subject} with all its contents, annotate it with freehold.dev/force-destroy=true."
     for blocker, names in results:
         if names:
-            remedy = blocker.remedy.removesuffix(".") + (force_hint if blocker.forceable else "")
-            return Blocked(Reason.DELETE_BLOCKED, f"{subject} contains {format_names(names)}: {remedy}", retryable=True)
+            remedy = _format_remedy(blocker) + (force_hint if blocker.forceable else "")
+            return Blocked(Reason.DELETE_BLOCKED, f"{subject} contains {format_names(names)}. {remedy}", retryable=True)
     if not complete and not all(blocker.complete for blocker, _ in results):
         return Blocked(
             Reason.DELETE_BLOCKED,
             f"role {subject.role} cannot verify that {subject} is empty. Run "
-            f"{format_resolve_all_grant(subject)}{force_hint}",
+            f"{format_resolve_all_grant(subject)}.{force_hint}",
             retryable=True,
         )
     return None

@@ -88,10 +88,15 @@ def _iter_values(path: str, value: object) -> Iterator[tuple[str, object]]:
 def recreate_errors(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
     """Return a message for each spec change that requires recreating the object."""
     return tuple(
-        f"spec.{field.name} cannot be changed from {field.property.format_value(before)} to "
-        f"{field.property.format_value(after)}"
+        f"spec.{field.name} cannot be {_format_change(field.property.format_value, before, after)}"
         for field, before, after in diff.changes_requiring_recreate(kind, old, new)
     )
+
+
+def _format_change(format_value: Callable[[Any], str], before: object, after: object) -> str:
+    if before is None or after is None:
+        return f"{'set' if before is None else 'removed'} after creation"
+    return f"changed from {format_value(before)} to {format_value(after)}"
 
 
 def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str | None:
@@ -114,17 +119,17 @@ def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str 
 def format_recreate_denial(changes: Iterable[str], spec_hash: str, *, already_applied: bool = False) -> str:
     """Format the denial message for changes that require recreation. See `force_new_hint` for the arguments."""
     hint = force_new_hint(spec_hash, already_applied=already_applied)
-    return f"{'; '.join(changes)}. This requires recreating the object. Revert the change, or {hint}"
+    return f"{'; '.join(changes)}. This requires recreating the object. To keep it, revert the change. {hint}"
 
 
 def force_new_hint(spec_hash: str, *, already_applied: bool = False) -> str:
     """Return instructions for confirming recreation and data loss for this spec, unless force-new was used for it."""
     if already_applied:
         return (
-            f"change another field too, because the annotation {FORCE_NEW_ANNOTATION} was already applied to this spec"
+            f"To drop and recreate it, change another field too, because the annotation {FORCE_NEW_ANNOTATION} "
+            "was already applied to this spec."
         )
-    annotation = f"{FORCE_NEW_ANNOTATION}: {spec_hash}"
-    return f"set the annotation {annotation} to drop the object with all its data and recreate it"
+    return f"To drop and recreate it, losing its data, annotate it with {FORCE_NEW_ANNOTATION}={spec_hash}."
 
 
 def force_new_confirmed(annotations: Mapping[str, str], spec_hash: str) -> bool:

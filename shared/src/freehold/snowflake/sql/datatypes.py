@@ -265,7 +265,12 @@ class _Parser:
         )
         arguments = (*specified, *family.defaults[len(specified) :])
         if not in_bounds or (family is _NUMBER and arguments[1] > arguments[0]):
-            raise InvalidDataType(f"invalid arguments for {type_name} in {self._text!r}")
+            limits = " and ".join(f"from {low} to {high}" for low, high in family.bounds)
+            hint = f"the allowed range is {limits}" if limits else "it takes no arguments"
+            if family is _NUMBER:
+                (low, high), (_, scale) = family.bounds
+                hint = f"precision must be from {low} to {high}, and scale at most {scale} and at most the precision"
+            raise InvalidDataType(f"invalid arguments for {type_name} in {self._text!r}; {hint}")
         return arguments
 
     def _structured(self, base: str) -> DataType:
@@ -325,7 +330,9 @@ class _Parser:
             raise self._syntax_error()
 
     def _syntax_error(self) -> InvalidDataType:
-        return InvalidDataType(f"invalid data type {self._text!r}")
+        unclosed = self._text.count("(") > self._text.count(")")
+        hint = "; add the missing ')', or quote the type: a comma ends a value in YAML flow style" if unclosed else ""
+        return InvalidDataType(f"invalid data type {self._text!r}{hint}")
 
 
 def _tokenize(text: str) -> Iterator[str]:

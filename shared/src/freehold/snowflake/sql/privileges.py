@@ -88,6 +88,10 @@ def check_privilege(privilege: str, object_type: str) -> None:
         _check_container(normalized, securable)
     elif normalized in _KNOWN_PRIVILEGES:
         hint = f"use one of {', '.join(sorted(grantable))}" if grantable else "it has no grantable privileges"
+        if securable in _CONTAINER_DESCRIPTIONS:
+            hint += ", or CREATE <object type>"
+        if securable in ("DATABASE", "SCHEMA"):
+            hint += "; to grant on the objects in it, use onSchemaObject"
         raise InvalidPrivilege(f"{normalized} cannot be granted on {securable}; {hint}")
 
 

@@ -170,7 +170,11 @@ def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
         {},
         {"ownership": proof},
         {"ownership": proof.model_copy(update={"created_on": earlier})},
-        {"create_attempt": CreateAttempt(attempt=1, pending_since=earlier, outcome="sent", value_hashes=value_hashes)},
+        {
+            "create_attempt": CreateAttempt(
+                attempt=1, pending_since=earlier, outcome="unknown", value_hashes=value_hashes
+            )
+        },
     )
     identity = Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments))
     holder = Holder(group=kind.resource.path.group, kind=kind.name, namespace="n", name="x", uid="u")

@@ -55,17 +55,17 @@ CLAIM_ONLY: dict[str, Any] = {}
 CREATED = {"ownership": OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)}
 ADOPTED = {"ownership": OwnershipProof(origin="adopted", created_on=CREATED_ON, role="R", time=CREATED_ON)}
 OLD = {"ownership": OwnershipProof(origin="created", created_on=BEFORE, role="R", time=BEFORE)}
-UNKNOWN = {"create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="sent")}
-UNKNOWN_LATER = {"create_attempt": CreateAttempt(attempt=1, pending_since=AFTER, outcome="sent")}
+UNKNOWN = {"create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="unknown")}
+UNKNOWN_LATER = {"create_attempt": CreateAttempt(attempt=1, pending_since=AFTER, outcome="unknown")}
 EXPIRED_ATTEMPT = {
     "create_attempt": CreateAttempt(
-        attempt=1, pending_since=BEFORE, deadline=BEFORE + timedelta(seconds=1), outcome="sent"
+        attempt=1, pending_since=BEFORE, deadline=BEFORE + timedelta(seconds=1), outcome="unknown"
     )
 }
-REFUSED = {"create_attempt": CreateAttempt(attempt=1, outcome="refused")}
+REFUSED = {"create_attempt": CreateAttempt(attempt=1, outcome="rejected")}
 INTENT = Intent(statement="RECREATE", created_on=CREATED_ON)
 WITH_RECREATE_INTENT = {**CREATED, "intent": INTENT}
-RECREATED = {**OLD, "create_attempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="sent")}
+RECREATED = {**OLD, "create_attempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="unknown")}
 
 ADOPT = {"management_policies": {"adoption_policy": "adopt"}}
 DETECT = {"management_policies": {"drift_policy": "detect-only"}}
@@ -310,7 +310,7 @@ def test_unforceable_blocker_applies_despite_force_destroy() -> None:
     assert drop_blocker(owner, [(unforceable, ())], complete=False) is None
     blocked = drop_blocker(owner, [(unforceable, ("DB",))], complete=False)
     assert blocked is not None
-    assert "contains DB: give it away" in blocked.message
+    assert "contains DB. Give it away." in blocked.message
     assert "force-destroy" not in blocked.message
 
 
@@ -353,7 +353,7 @@ def test_broken_object_is_recreated_only_with_force_new(
     if isinstance(expected, Reason):
         assert isinstance(decision, Blocked)
         assert decision.reason is expected
-        assert "is unusable: theirs. To replace it, " in decision.message
+        assert "is unusable: theirs. To drop and recreate it, " in decision.message
     else:
         assert isinstance(decision, expected)
 
@@ -427,7 +427,7 @@ def test_immutable_change_message_includes_force_new_hash() -> None:
     blocked = decide(inputs, TRANSIENT)
     assert isinstance(blocked, Blocked)
     assert "transient is true, should be false" in blocked.message
-    assert "freehold.dev/force-new: hash" in blocked.message
+    assert "freehold.dev/force-new=hash" in blocked.message
 
 
 @pytest.mark.parametrize("state", [None, OBSERVED, ABSENT, NOT_VISIBLE])
@@ -461,10 +461,9 @@ def test_destructive_change_is_sent_only_when_confirmed_by_spec_change(
         reconcile_input("Database", {"comment": "a"}, CREATED, changed=COMMENT if changed else NONE), COMMENTED
     )
     assert comparable(decision, expected) == expected
-    assert (
-        not isinstance(decision, Blocked)
-        or "write it so. The change was not applied because it would lose data. Revert it, or set" in decision.message
-    )
+    if isinstance(decision, Blocked):
+        assert "the change is blocked because it would lose data. comment is" in decision.message
+        assert decision.message.endswith("write it so.")
 
 
 def test_drift_and_spec_changes_are_distinguished_by_field() -> None:

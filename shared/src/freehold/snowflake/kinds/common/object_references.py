@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Generator, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 
 from freehold.api.common import ReferenceWithKind, ResourceRef
@@ -83,6 +84,15 @@ def reference_errors(reference: ReferenceWithKind | None, object_type: str | Non
     """Yield a validation error if the referenced kind does not match objectType. `path` is as for `resolve`."""
     if reference and object_type and object_type != (expected := object_type_of(reference.kind)):
         yield f"spec.{path}objectRef: kind {reference.kind} requires objectType {expected}, not {object_type}"
+
+
+@contextmanager
+def errors_at(path: str) -> Iterator[None]:
+    """Prefix the message of an InvalidName with the path of the spec field that has the name."""
+    try:
+        yield
+    except InvalidName as error:
+        raise InvalidName(f"spec.{path}: {error}") from error
 
 
 def parse_object_name(object_type: str, text: str) -> BindingPart:

@@ -151,8 +151,8 @@ def context_objects(spec: SQLStatementSpec) -> tuple[Binding, ...]:
 def execute_changed_message(spec: SQLStatementSpec) -> str:
     """Return the message for a change to spec.execute after it has run."""
     return (
-        "spec.execute was changed after it ran; restore the previous value, or set the annotation "
-        f"{FORCE_NEW_ANNOTATION}: {execute_hash(spec)} to run spec.revert, if set, and then the new statements"
+        "spec.execute was changed after it ran; restore the previous value. To run spec.revert, if set, and then "
+        f"the new statements, annotate the resource with {FORCE_NEW_ANNOTATION}={execute_hash(spec)}."
     )
 
 

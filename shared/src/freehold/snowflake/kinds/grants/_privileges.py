@@ -73,7 +73,8 @@ def resolve_schema_object(selector: OnSchemaObject, namespace: str, kinds: Mappi
         )
     if selector.object_ref is not None:
         return (yield from object_references.resolve(selector.object_ref, namespace, kinds, "onSchemaObject."))
-    return parse_object_name(selector.object_type or "", selector.object_name or "")
+    with object_references.errors_at("onSchemaObject.objectName"):
+        return parse_object_name(selector.object_type or "", selector.object_name or "")
 
 
 def resolve_objects(

@@ -201,7 +201,8 @@ def _resolve_securable(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[
         return (yield from _privileges.resolve_objects(bindings.all_in, spec.all, namespace, kinds, "all."))
     if spec.object_ref is not None:
         return (yield from object_references.resolve(spec.object_ref, namespace, kinds))
-    return _parse_object(spec.object_type or "", spec.object_name or "")
+    with object_references.errors_at("objectName"):
+        return _parse_object(spec.object_type or "", spec.object_name or "")
 
 
 def _parse_object(object_type: str, text: str) -> BindingPart:

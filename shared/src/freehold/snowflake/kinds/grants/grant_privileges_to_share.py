@@ -12,7 +12,7 @@ from freehold.base import sql
 from freehold.base.identifiers import printed_forms, split, split_in_database, split_in_schema, split_signature
 from freehold.base.identity import Binding
 from freehold.snowflake.kinds.common.grant_rows import normalize_type
-from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
+from freehold.snowflake.kinds.common.object_references import SecurableResolver, errors_at, parse_object_name
 from freehold.snowflake.kinds.grants import _privileges
 from freehold.snowflake.kinds.grants._assignments import revoke_statement
 from freehold.snowflake.kinds.grants._fields import PrivilegesSpec
@@ -106,7 +106,8 @@ def _resolve_securable(
             "TABLES", bindings.object_part("SCHEMA", *split_in_database(spec.on_all_tables_in_schema))
         )
     if spec.on_function is not None:
-        return parse_object_name(object_type, spec.on_function)
+        with errors_at("onFunction"):
+            return parse_object_name(object_type, spec.on_function)
     return bindings.object_part(
         object_type, *(yield from resolve_field(spec, _FIELD_BY_TYPE[object_type], namespace, kinds))
     )

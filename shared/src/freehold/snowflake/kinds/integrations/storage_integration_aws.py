@@ -62,7 +62,7 @@ class StorageIntegrationAWSSpec(SnowflakeSpec):
         ),
         default="S3",
     )
-    """Storage provider: S3, S3GOV for government regions, or S3CHINA. Cannot be changed in place."""
+    """Storage provider: S3, S3GOV for government regions, or S3CHINA."""
     storage_aws_role_arn: Text = _described_prop(
         "STORAGE_AWS_ROLE_ARN",
         alias="storageAWSRoleARN",

@@ -194,7 +194,7 @@ class FormatOptions(Model):
     type: Literal["CSV", "JSON", "AVRO", "ORC", "PARQUET", "XML"] = prop(
         "TYPE", show="type", codec=Choice(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True
     )
-    """Type of the files. Cannot be changed in place."""
+    """Type of the files."""
     compression: (
         Literal["AUTO", "GZIP", "BZ2", "BROTLI", "ZSTD", "DEFLATE", "RAW_DEFLATE", "NONE", "LZO", "SNAPPY"] | None
     ) = _option("COMPRESSION", "CSV JSON AVRO PARQUET XML", "AUTO", codec=Choice(quoted=False))

@@ -126,7 +126,7 @@ class ExternalDirectory(Directory):
     refresh_on_create: bool | None = prop("REFRESH_ON_CREATE", create_only=True)
     """Refreshes the directory table when the stage is created. Defaults to true."""
     auto_refresh: bool | None = prop("AUTO_REFRESH", recreate_when=operator.ne)
-    """Refreshes the directory table on event notifications from the cloud provider. Cannot be changed in place."""
+    """Refreshes the directory table on event notifications from the cloud provider."""
     notification_integration: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "NOTIFICATION_INTEGRATION", recreate_when=operator.ne
     )

@@ -65,7 +65,7 @@ class InternalDirectory(Directory):
     it.
     """
     auto_refresh: bool | None = prop("AUTO_REFRESH", recreate_when=operator.ne)
-    """Refreshes the directory table when files change. Cannot be changed in place."""
+    """Refreshes the directory table when files change."""
 
 
 class InternalStageSpec(InSchemaSpec):

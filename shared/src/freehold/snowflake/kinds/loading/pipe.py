@@ -5,6 +5,7 @@ Sources: CREATE PIPE, ALTER PIPE, SYSTEM$PIPE_STATUS and SYSTEM$PIPE_FORCE_RESUM
 
 from __future__ import annotations
 
+import operator
 from typing import Annotated, Any, Literal
 
 import orjson
@@ -74,7 +75,7 @@ class PipeSpec(InSchemaSpec):
         "AWS_SNS_TOPIC",
         create_only=True,
         reset=KEEP,
-        recreate_when=lambda old, new: old != new,
+        recreate_when=operator.ne,
         pattern=arns.TOPIC,
         max_length=2048,
     )
@@ -111,7 +112,7 @@ class PipeSpec(InSchemaSpec):
         max_length=100_000,
     )
     """A single COPY INTO statement, such as COPY INTO DB.SCHEMA.TABLE FROM @DB.SCHEMA.STAGE. The table, stage and file
-    format must have fully qualified names. Only whitespace and comments can be changed without recreating the pipe.
+    format must have fully qualified names. Edits to whitespace and comments do not count as a change.
     """
 
 

@@ -17,7 +17,7 @@ from freehold.snowflake.model.capabilities import Broken
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import checked, clause, prop
 from freehold.snowflake.model.observation import UNKNOWN, Observation
-from freehold.snowflake.model.property import KEEP, Change, ClausePosition
+from freehold.snowflake.model.property import KEEP, Change, ClausePosition, any_change, toggled
 
 VOLATILE = frozenset({"stale_after"})
 """SHOW columns that change whenever the stream is consumed."""
@@ -115,7 +115,7 @@ def point() -> Any:
         clause=_time_travel_clause,
         create_only=True,
         reset=KEEP,
-        recreate_when=lambda _old, _new: True,
+        recreate_when=any_change,
         codec=Codec(),
     )
 
@@ -136,9 +136,7 @@ def mode(keyword: str) -> Any:
 
 def initial_rows() -> Any:
     """Declare the showInitialRows field."""
-    return prop(
-        "SHOW_INITIAL_ROWS", create_only=True, reset=KEEP, recreate_when=lambda old, new: bool(old) != bool(new)
-    )
+    return prop("SHOW_INITIAL_ROWS", create_only=True, reset=KEEP, recreate_when=toggled)
 
 
 def adoption_check(source_type: str) -> Callable[[Observation], str | None]:

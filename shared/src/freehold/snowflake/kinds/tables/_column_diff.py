@@ -208,6 +208,7 @@ def _add_diff(column: TableColumn) -> ItemDiff:
         None,
         actions=(AlterAction(ADD, column_definition(column)),),
         message="is missing",
+        restored="was missing and was added again, empty",
     )
 
 
@@ -266,8 +267,8 @@ def _diff_type(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
             "type",
             *values,
             Change.DESTRUCTIVE,
-            f"a type can only be widened; use {observed}, or add a column of the new type, copy the data and "
-            "list the old column in droppedColumns",
+            f"Snowflake cannot convert the column; restore {observed} in the spec, or add a column of the new type, "
+            "copy the data and list the old column in droppedColumns",
         )
 
 

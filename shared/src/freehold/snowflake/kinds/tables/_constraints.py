@@ -244,7 +244,7 @@ def _apply_renames(
 
 
 def _recreate_diff(name: str, desired: str | None, observed: str | None) -> ItemDiff:
-    remedy = "constraints are only created with the table; revert the change, or alter the table manually to match"
+    remedy = "constraints are only created with the table; to keep its data, alter it manually to match"
     return ItemDiff(tracked_item_name("", name), desired, observed, Change.RECREATE, remedy=remedy)
 
 

@@ -14,7 +14,7 @@ from freehold.snowflake.model.codecs import Choice
 from freehold.snowflake.model.fields import comment, custom, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import column
-from freehold.snowflake.model.property import KEEP, Target, set_to
+from freehold.snowflake.model.property import KEEP, Target, any_change, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
@@ -26,7 +26,7 @@ def _alter_ordering(target: Target, desired: str | None, _observed: object) -> S
 class SequenceSpec(InSchemaSpec):
     """A Snowflake sequence, which generates unique numbers, for example for a column default."""
 
-    start: int | None = prop("START", create_only=True, recreate_when=lambda _old, _new: True)
+    start: int | None = prop("START", create_only=True, recreate_when=any_change)
     """First value. Defaults to 1. Applies only at creation, and Snowflake does not report it afterward."""
     increment: int | None = prop("INCREMENT", show="interval", reset=set_to(1), separate_statement=True)
     """Step between values. After a change, values already reserved by running statements are used first."""

@@ -31,7 +31,7 @@ USED = {"ref_database_name": "D", "ref_schema_name": "S", "ref_entity_name": "T"
 @pytest.mark.parametrize(
     ("error", "uses", "expected"),
     [
-        (IN_USE, ({**USED, "ref_column_name": "C"},), 'in use by column "C" of table "D"."S"."T": detach the policy'),
+        (IN_USE, ({**USED, "ref_column_name": "C"},), 'in use by column "C" of table "D"."S"."T". Detach the policy'),
         (IN_USE, (), "associated with one or more"),
         (IN_USE, SnowflakeError("No active warehouse selected", number=606), "associated with one or more"),
         (SnowflakeError("Insufficient privileges", number=3001, sqlstate="42501"), ({**USED},), "Insufficient"),

@@ -40,7 +40,7 @@ async def test_crash_during_create_leaves_one_owned_object(done: bool) -> None:
         created_on = env.snowflake.rows["W"]["created_on"]
         assert claim["ownership"]["origin"] == "created"
         assert datetime.fromisoformat(claim["ownership"]["createdOn"]) == created_on
-        assert claim["createAttempt"]["outcome"] == "done"
+        assert claim["createAttempt"]["outcome"] == "succeeded"
 
     assert await crash_at_each_request(scenario, done=done) > 10
 
@@ -194,7 +194,7 @@ async def test_object_is_owned_after_ambiguous_create_error(number: int) -> None
     env.snowflake.before = answer
     with suppress(RetryableError):
         await env.new_reconciler()(env.key)
-    assert env.claims[0]["createAttempt"]["outcome"] == "sent"
+    assert env.claims[0]["createAttempt"]["outcome"] == "unknown"
     await env.settle()
     assert env.reason == "Available"
     assert env.claims[0]["ownership"]["origin"] == "created"

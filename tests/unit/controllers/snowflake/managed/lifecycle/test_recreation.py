@@ -65,7 +65,7 @@ async def test_immutable_change_without_force_new_reports_hash(env: ReconcilerEn
     await env.settle()
     assert env.reason == "ImmutableField"
     assert not env.results("DROP")
-    assert f"freehold.dev/force-new: {spec_hash}" in env.message
+    assert f"freehold.dev/force-new={spec_hash}" in env.message
 
 
 async def test_create_waits_for_drop_with_lost_response(env: ReconcilerEnv) -> None:

@@ -43,7 +43,10 @@ async def test_detect_only_drift_is_not_corrected_by_unrelated_change() -> None:
     await env.settle()
     assert not env.results("ALTER")
     assert env.reason == "Available"
-    assert env.conditions["DriftDetected"]["message"] == 'comment is "theirs", should be "ours"'
+    assert (
+        env.conditions["DriftDetected"]["message"]
+        == 'comment is "theirs", should be "ours". It is not corrected because driftPolicy is detect-only.'
+    )
 
 
 async def test_spec_change_is_applied_after_crash_before_status_update() -> None:
@@ -85,7 +88,10 @@ async def test_detect_only_drift_is_not_corrected_by_create_or_alter() -> None:
     await env.settle()
     assert env.snowflake.rows["W"]["comment"] == "new"
     assert not env.results("CREATE OR ALTER")
-    assert env.conditions["DriftDetected"]["message"] == 'logLevel is "WARN", should be "INFO"'
+    assert (
+        env.conditions["DriftDetected"]["message"]
+        == 'logLevel is "WARN", should be "INFO". It is not corrected because driftPolicy is detect-only.'
+    )
 
 
 @pytest.mark.parametrize("policies", [{}, DETECT])

@@ -71,7 +71,7 @@ def attempted_claim(*policies: str) -> ClaimSpec:
         attempt=1,
         pending_since=EARLY,
         deadline=EARLY + ATTEMPT_WINDOW,
-        outcome="sent",
+        outcome="unknown",
         value_hashes=[value_hash(each) for each in policies],
     )
     return NEW_CLAIM.model_copy(update={"create_attempt": mark})

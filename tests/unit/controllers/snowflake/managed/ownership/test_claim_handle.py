@@ -14,7 +14,7 @@ from tests.unit.controllers.snowflake.managed.ownership.claim_data import ATTEMP
 async def test_attempt_is_pending_until_outcome_is_written(claim_handle: ClaimHandle) -> None:
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
     assert claim_handle.spec.create_attempt == CreateAttempt(
-        attempt=1, pending_since=EARLY, deadline=EARLY + ATTEMPT_WINDOW, outcome="sent"
+        attempt=1, pending_since=EARLY, deadline=EARLY + ATTEMPT_WINDOW, outcome="unknown"
     )
 
 
@@ -22,7 +22,7 @@ async def test_pending_window_spans_oldest_to_latest_attempt(claim_handle: Claim
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
     await claim_handle.begin_attempt(LATE, ATTEMPT_WINDOW)
     assert claim_handle.spec.create_attempt == CreateAttempt(
-        attempt=2, pending_since=EARLY, deadline=LATE + ATTEMPT_WINDOW, outcome="sent"
+        attempt=2, pending_since=EARLY, deadline=LATE + ATTEMPT_WINDOW, outcome="unknown"
     )
 
 
@@ -30,7 +30,7 @@ async def test_rejected_attempt_leaves_nothing_pending(claim_handle: ClaimHandle
     before = claim_handle.spec.create_attempt
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
     await claim_handle.record_failed_attempt(before)
-    assert claim_handle.spec.create_attempt == CreateAttempt(attempt=1, outcome="refused")
+    assert claim_handle.spec.create_attempt == CreateAttempt(attempt=1, outcome="rejected")
     assert not claim_handle.spec.in_flight
 
 
@@ -40,7 +40,7 @@ async def test_rejected_attempt_keeps_earlier_attempt_pending(claim_handle: Clai
     await claim_handle.begin_attempt(LATE, ATTEMPT_WINDOW)
     await claim_handle.record_failed_attempt(before)
     assert claim_handle.spec.create_attempt == CreateAttempt(
-        attempt=2, pending_since=EARLY, deadline=EARLY + ATTEMPT_WINDOW, outcome="refused"
+        attempt=2, pending_since=EARLY, deadline=EARLY + ATTEMPT_WINDOW, outcome="rejected"
     )
 
 
@@ -52,7 +52,7 @@ async def test_recording_ownership_clears_attempt_and_intent(claim_handle: Claim
     assert stored is not None
     assert stored.spec.ownership is not None
     assert stored.spec.ownership.created_on == LATE
-    assert stored.spec.create_attempt == CreateAttempt(attempt=1, outcome="done")
+    assert stored.spec.create_attempt == CreateAttempt(attempt=1, outcome="succeeded")
     assert not stored.spec.in_flight
 
 

@@ -45,13 +45,13 @@ STALE_CLAIM_CASES = [
     ("bound binding", [claim(INSERT, ownership=PROOF)], [SELECT], ((), (INSERT,), ())),
     (
         "possibly bound binding",
-        [claim(INSERT, create_attempt=CreateAttempt(attempt=1, pending_since=NOON, outcome="sent"))],
+        [claim(INSERT, create_attempt=CreateAttempt(attempt=1, pending_since=NOON, outcome="unknown"))],
         [SELECT],
         ((), (INSERT,), ()),
     ),
     (
         "rejected binding",
-        [claim(INSERT, create_attempt=CreateAttempt(attempt=1, outcome="refused"))],
+        [claim(INSERT, create_attempt=CreateAttempt(attempt=1, outcome="rejected"))],
         [SELECT],
         ((INSERT,), (), ()),
     ),

@@ -35,7 +35,7 @@ from tests.harness.fakes.reconciler import (
     deleted_with_lost_response,
 )
 
-PENDING_ATTEMPT = {"attempt": 1, "pendingSince": "2026-11-30T12:00:00Z", "outcome": "sent"}
+PENDING_ATTEMPT = {"attempt": 1, "pendingSince": "2026-11-30T12:00:00Z", "outcome": "unknown"}
 
 
 TABLE = Identity("R.A", "TABLE", Name(("D", "S", "T")))

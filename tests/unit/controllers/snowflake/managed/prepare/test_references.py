@@ -59,7 +59,7 @@ async def _resolve(target: Object | None) -> PreparedSpec:
 @pytest.mark.parametrize(
     ("target", "message"),
     [
-        (None, "not found"),
+        (None, "not found. Create it, or change the reference."),
         (_warehouse("other", {"name": "O"}), "is not reconciled yet"),
         (_warehouse("other", {"name": "O"}, conditions=_ready(generation=1)), "is not reconciled yet"),
         (_warehouse("other", {"name": "O"}, conditions=_ready("False")), "is not ready: Because"),
@@ -107,7 +107,7 @@ async def test_resolution_sets_condition_without_changing_spec() -> None:
     assert _resolved_condition(env) == (
         "False",
         "DependencyNotReady",
-        "Warehouse n/other in spec.fallbackWarehouseRef not found",
+        "Warehouse n/other in spec.fallbackWarehouseRef not found. Create it, or change the reference.",
     )
     other = {"name": "O"}
     status = {"conditions": _ready(), "account": "O.A"}

@@ -806,8 +806,7 @@ spec:
               tls:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: CloudNativePG issues and renews the certificates; remove tls. Source of the server
-                  certificates.'
+                description: 'Not supported: CloudNativePG issues and renews the certificates; remove tls.'
             required:
             - provisioner
             type: object

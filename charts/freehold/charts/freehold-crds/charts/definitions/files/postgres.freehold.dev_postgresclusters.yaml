@@ -499,13 +499,11 @@ spec:
               tls:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: CloudNativePG issues and renews the certificates; remove tls. Additional names
-                  for the server certificate.'
+                description: 'Not supported: CloudNativePG issues and renews the certificates; remove tls.'
               blueGreen:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: upgrades are performed in place; set postgresMajorUpgradeConfig.allow instead.
-                  Blue/green upgrades through a second cluster.'
+                description: 'Not supported: upgrades are performed in place; set postgresMajorUpgradeConfig.allow instead.'
             required:
             - class
             type: object

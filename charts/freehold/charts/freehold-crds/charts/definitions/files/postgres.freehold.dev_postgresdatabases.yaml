@@ -325,7 +325,7 @@ spec:
                           maxItems: 100
                           type: array
                           description: 'Not supported: add them to monitoring.customQueriesConfigMap of the PostgresCluster,
-                            with this database in target_databases. ConfigMap keys that contain additional metrics queries.'
+                            with this database in target_databases.'
                       type: object
                       x-kubernetes-validations:
                       - rule: '!has(self.customQueriesConfigMap)'

@@ -101,9 +101,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -224,7 +224,7 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
-                description: Host of an S3-compatible storage service. For s3compat:// URLs only. Some changes require the
+                description: Host of an S3-compatible storage service. For s3compat:// URLs only. Changing it requires the
                   freehold.dev/force-new annotation, which drops and recreates the object.
               awsAccessPointArn:
                 maxLength: 2048
@@ -404,21 +404,20 @@ spec:
                     description: Refreshes the directory table when the stage is created. Defaults to true.
                   autoRefresh:
                     type: boolean
-                    description: Refreshes the directory table on event notifications from the cloud provider. Cannot be changed
-                      in place. Some changes require the freehold.dev/force-new annotation, which drops and recreates the
-                      object.
+                    description: Refreshes the directory table on event notifications from the cloud provider. Changing it
+                      requires the freehold.dev/force-new annotation, which drops and recreates the object.
                   notificationIntegration:
                     maxLength: 255
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
                     description: Name of the notification integration that reports changes on Google Cloud or Azure. Case-sensitive.
-                      Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                      Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
                   awsSnsTopic:
                     maxLength: 2048
                     pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
                     type: string
-                    description: ARN of the SNS topic that reports changes on Amazon S3. Some changes require the freehold.dev/force-new
+                    description: ARN of the SNS topic that reports changes on Amazon S3. Changing it requires the freehold.dev/force-new
                       annotation, which drops and recreates the object.
                 required:
                 - enable
@@ -456,8 +455,8 @@ spec:
                     description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: Type of the files. Cannot be changed in place. Some changes require the freehold.dev/force-new
-                          annotation, which drops and recreates the object.
+                        description: Type of the files. Changing it requires the freehold.dev/force-new annotation, which
+                          drops and recreates the object.
                         enum:
                         - CSV
                         - JSON

@@ -101,9 +101,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -220,7 +220,7 @@ spec:
                 properties:
                   type:
                     description: Type of encryption. SNOWFLAKE_FULL, the default, is client-side and server-side. SNOWFLAKE_SSE
-                      is server-side only and is required to read files through pre-signed URLs. Some changes require the
+                      is server-side only and is required to read files through pre-signed URLs. Changing it requires the
                       freehold.dev/force-new annotation, which drops and recreates the object.
                     enum:
                     - SNOWFLAKE_FULL
@@ -242,8 +242,8 @@ spec:
                       and may now reject it.
                   autoRefresh:
                     type: boolean
-                    description: Refreshes the directory table when files change. Cannot be changed in place. Some changes
-                      require the freehold.dev/force-new annotation, which drops and recreates the object.
+                    description: Refreshes the directory table when files change. Changing it requires the freehold.dev/force-new
+                      annotation, which drops and recreates the object.
                 required:
                 - enable
                 type: object
@@ -279,8 +279,8 @@ spec:
                     description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: Type of the files. Cannot be changed in place. Some changes require the freehold.dev/force-new
-                          annotation, which drops and recreates the object.
+                        description: Type of the files. Changing it requires the freehold.dev/force-new annotation, which
+                          drops and recreates the object.
                         enum:
                         - CSV
                         - JSON

@@ -102,9 +102,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -216,7 +216,7 @@ spec:
                 - rule: self == oldSelf
                   message: name is immutable; to change it, create a new resource
               type:
-                description: Type of the identifiers in valueList. Some changes require the freehold.dev/force-new annotation,
+                description: Type of the identifiers in valueList. Changing it requires the freehold.dev/force-new annotation,
                   which drops and recreates the object.
                 enum:
                 - IPV4
@@ -240,7 +240,7 @@ spec:
                   ignored.
               mode:
                 description: Traffic that the rule applies to, such as requests to Snowflake (INGRESS), to its internal stages
-                  (INTERNAL_STAGE) or from Snowflake to external hosts (EGRESS). Some changes require the freehold.dev/force-new
+                  (INTERNAL_STAGE) or from Snowflake to external hosts (EGRESS). Changing it requires the freehold.dev/force-new
                   annotation, which drops and recreates the object.
                 enum:
                 - INGRESS

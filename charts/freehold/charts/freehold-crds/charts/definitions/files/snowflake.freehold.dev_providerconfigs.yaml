@@ -236,10 +236,10 @@ spec:
                     default: OIDC
                   tokenFilePath:
                     type: string
-                    description: 'Not supported: the chart sets the token path; remove this field. Path of the token file.'
+                    description: 'Not supported: the chart sets the token path; remove this field.'
                   audience:
                     type: string
-                    description: 'Not supported: use the chart value workloadIdentity.audience instead. Audience of the token.'
+                    description: 'Not supported: use the chart value workloadIdentity.audience instead.'
                 type: object
                 x-kubernetes-validations:
                 - rule: '!has(self.tokenFilePath)'

@@ -99,9 +99,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -301,7 +301,7 @@ spec:
                   it requires the freehold.dev/force-new annotation, which drops and recreates the object.
               asReplicaOf:
                 description: Primary database, as ORGANIZATION.ACCOUNT.DATABASE. Quote the parts as in SQL. The primary's
-                  account must allow this account with ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS. Some changes require
+                  account must allow this account with ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS. Changing it requires
                   the freehold.dev/force-new annotation, which drops and recreates the object.
                 maxLength: 1024
                 minLength: 1

@@ -101,9 +101,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -217,7 +217,7 @@ spec:
               start:
                 type: integer
                 description: First value. Defaults to 1. Applies only at creation, and Snowflake does not report it afterward.
-                  Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
                 format: int64
               increment:
                 type: integer

@@ -99,9 +99,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -156,8 +156,8 @@ spec:
                 - rule: self == oldSelf
                   message: name is immutable; to change it, create a new resource
               storageProvider:
-                description: 'Storage provider: S3, S3GOV for government regions, or S3CHINA. Cannot be changed in place.
-                  Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.'
+                description: 'Storage provider: S3, S3GOV for government regions, or S3CHINA. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.'
                 enum:
                 - S3
                 - S3GOV

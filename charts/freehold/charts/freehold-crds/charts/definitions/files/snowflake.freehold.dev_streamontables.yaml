@@ -105,9 +105,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -256,7 +256,7 @@ spec:
                 description: Schema of the source table. Case-sensitive. Defaults to the stream's schema.
               at:
                 description: Point in the Time Travel retention period at which the stream starts. Applies only at creation.
-                  Defaults to the current time. Some changes require the freehold.dev/force-new annotation, which drops and
+                  Defaults to the current time. Changing it requires the freehold.dev/force-new annotation, which drops and
                   recreates the object.
                 properties:
                   mode:
@@ -299,7 +299,7 @@ spec:
               showInitialRows:
                 type: boolean
                 description: Returns the table's existing rows when the stream is first consumed. Applies only at creation.
-                  Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
               comment:
                 maxLength: 1000000
                 type: string

@@ -99,9 +99,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -194,7 +194,7 @@ spec:
                   message: tableRef is immutable; to change it, create a new resource
               columns:
                 description: Columns of the key, in order. Primary key columns become NOT NULL and stay so after the key is
-                  dropped. Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                  dropped. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
                 items:
                   maxLength: 255
                   minLength: 1
@@ -204,7 +204,7 @@ spec:
                 minItems: 1
                 type: array
               foreignKeyProperties:
-                description: Table and columns that a FOREIGN KEY references. Some changes require the freehold.dev/force-new
+                description: Table and columns that a FOREIGN KEY references. Changing it requires the freehold.dev/force-new
                   annotation, which drops and recreates the object.
                 properties:
                   referencesTableName:
@@ -301,7 +301,7 @@ spec:
               comment:
                 maxLength: 10000
                 type: string
-                description: Comment on the constraint. Can only be set at creation. Some changes require the freehold.dev/force-new
+                description: Comment on the constraint. Can only be set at creation. Changing it requires the freehold.dev/force-new
                   annotation, which drops and recreates the object.
             required:
             - name

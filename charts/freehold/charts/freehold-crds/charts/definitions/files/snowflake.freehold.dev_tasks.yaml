@@ -99,9 +99,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -302,7 +302,7 @@ spec:
                 description: Notification integration that receives error notifications.
               errorIntegrationRef:
                 description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
-                  instead. Reference to a notification integration resource. Alternative to errorIntegrationName.'
+                  instead.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -325,7 +325,7 @@ spec:
                 description: Notification integration that receives success notifications.
               successIntegrationRef:
                 description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use successIntegrationName
-                  instead. Reference to a notification integration resource. Alternative to successIntegrationName.'
+                  instead.'
                 properties:
                   name:
                     description: Name of the resource.

@@ -24,7 +24,7 @@ spec:
                   attempt: {format: int64, type: integer}
                   deadline: {format: date-time, type: string}
                   outcome:
-                    enum: [sent, refused, done]
+                    enum: [unknown, rejected, succeeded]
                     type: string
                   pendingSince: {format: date-time, type: string}
                   valueHashes:

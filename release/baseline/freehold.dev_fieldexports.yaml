@@ -25,7 +25,7 @@ spec:
                   resource:
                     properties:
                       kind:
-                        enum: [AccountRole, AccountRoleAssignment, Alert, Database, DatabaseRole, DatabaseRoleAssignment, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, GrantOwnership, GrantPrivilegesToAccountRole, GrantPrivilegesToDatabaseRole, GrantPrivilegesToShare, InternalStage, MaskingPolicy, MaskingPolicyApplication, NetworkPolicy, NetworkPolicyAttachment, NetworkRule, ProcedureSQL, ResourceMonitor, RowAccessPolicy, Schema, SecondaryDatabase, Sequence, Share, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Streamlit, Table, TableConstraint, Tag, TagAssociation, Task, User, View, Warehouse]
+                        enum: [AccountRole, AccountRoleAssignment, Alert, Database, DatabaseRole, DatabaseRoleAssignment, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, GrantOwnership, GrantPrivilegesToAccountRole, GrantPrivilegesToDatabaseRole, GrantPrivilegesToShare, InternalStage, MaskingPolicy, MaskingPolicyApplication, NetworkPolicy, NetworkPolicyAttachment, NetworkRule, Pipe, ProcedureSQL, ResourceMonitor, RowAccessPolicy, Schema, SecondaryDatabase, Sequence, Share, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Streamlit, Table, TableConstraint, Tag, TagAssociation, Task, User, View, Warehouse]
                         type: string
                         x-kubernetes-validations:
                         - {rule: self == oldSelf}

@@ -127,7 +127,7 @@ spec:
               objectRef:
                 properties:
                   kind:
-                    enum: [AccountRole, Alert, Database, DatabaseRole, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkPolicy, NetworkRule, ProcedureSQL, ResourceMonitor, RowAccessPolicy, Schema, SecondaryDatabase, Sequence, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Table, Tag, Task, User, View, Warehouse]
+                    enum: [AccountRole, Alert, Database, DatabaseRole, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkPolicy, NetworkRule, Pipe, ProcedureSQL, ResourceMonitor, RowAccessPolicy, Schema, SecondaryDatabase, Sequence, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Table, Tag, Task, User, View, Warehouse]
                     type: string
                   name: {maxLength: 253, minLength: 1, type: string}
                   namespace: {maxLength: 253, minLength: 1, type: string}

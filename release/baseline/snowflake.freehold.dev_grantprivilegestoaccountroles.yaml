@@ -210,7 +210,7 @@ spec:
                   objectRef:
                     properties:
                       kind:
-                        enum: [Alert, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkRule, ProcedureSQL, RowAccessPolicy, Sequence, StreamOnTable, Streamlit, Table, Tag, Task, View]
+                        enum: [Alert, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkRule, Pipe, ProcedureSQL, RowAccessPolicy, Sequence, StreamOnTable, Streamlit, Table, Tag, Task, View]
                         type: string
                       name: {maxLength: 253, minLength: 1, type: string}
                       namespace: {maxLength: 253, minLength: 1, type: string}

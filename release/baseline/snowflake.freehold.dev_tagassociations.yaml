@@ -55,7 +55,7 @@ spec:
               objectRef:
                 properties:
                   kind:
-                    enum: [AccountRole, Alert, Database, DatabaseRole, ExternalStage, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkPolicy, ProcedureSQL, RowAccessPolicy, Schema, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Table, Task, User, View, Warehouse]
+                    enum: [AccountRole, Alert, Database, DatabaseRole, ExternalStage, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkPolicy, Pipe, ProcedureSQL, RowAccessPolicy, Schema, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Table, Task, User, View, Warehouse]
                     type: string
                   name: {maxLength: 253, minLength: 1, type: string}
                   namespace: {maxLength: 253, minLength: 1, type: string}

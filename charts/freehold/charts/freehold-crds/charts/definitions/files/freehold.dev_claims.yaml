@@ -150,14 +150,14 @@ spec:
                     items:
                       type: string
                     type: array
-                    description: Hashes of the values that Freehold set in a binding, where a later value replaces an earlier
-                      one. They distinguish Freehold's values from external changes if Snowflake does not report when the
-                      binding was set.
+                    description: Hashes of the values that Freehold set for an attachment, such as the value of a tag on an
+                      object. They distinguish Freehold's values from external changes if Snowflake does not report when the
+                      value was set.
                   statements:
                     items:
                       type: string
                     type: array
-                    description: Hashes of the executed statements, for a resource that manages the effect of statements.
+                    description: Hashes of the executed statements, for a SQLStatement.
                 required:
                 - origin
                 - createdOn
@@ -182,17 +182,18 @@ spec:
                     description: Time by which all attempts with an unknown outcome have taken effect or failed, on Snowflake's
                       clock. An object created later was not created by them.
                   outcome:
-                    description: Outcome of the latest attempt. `sent` means that it is unknown.
+                    description: Outcome of the latest attempt.
                     enum:
-                    - sent
-                    - refused
-                    - done
+                    - unknown
+                    - rejected
+                    - succeeded
                     type: string
                   valueHashes:
                     items:
                       type: string
                     type: array
-                    description: Hashes of the values that attempts with an unknown outcome may have set in a binding.
+                    description: Hashes of the values that attempts with an unknown outcome may have set for an attachment,
+                      such as a tag.
                 required:
                 - attempt
                 - outcome

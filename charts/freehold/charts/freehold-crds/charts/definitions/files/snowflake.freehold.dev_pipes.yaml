@@ -103,9 +103,9 @@ spec:
                 - Delete
                 - Orphan
                 type: string
-                description: Whether the object is dropped when the resource is deleted. Delete drops it and Orphan keeps
-                  it. Defaults to the ProviderConfig's deletion.default, or to Delete. An adopted object that holds data is
-                  dropped only if Delete is set explicitly.
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. Defaults to the ProviderConfig's deletion.default, or to Delete.
+                  An adopted object that holds data is dropped only if Delete is set explicitly.
               paused:
                 description: If true, no statements are sent to Snowflake, including DROP.
                 type: boolean
@@ -229,7 +229,7 @@ spec:
                 description: Notification integration that receives error notifications.
               errorIntegrationRef:
                 description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
-                  instead. Reference to a notification integration resource. Alternative to errorIntegrationName.'
+                  instead.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -249,7 +249,7 @@ spec:
                 pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
                 type: string
                 description: ARN of the Amazon SNS topic that publishes the events of the S3 bucket. Requires autoIngest.
-                  Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
               integrationName:
                 maxLength: 255
                 minLength: 1
@@ -259,7 +259,7 @@ spec:
                   Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
               integrationRef:
                 description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use integrationName
-                  instead. Reference to a notification integration resource. Alternative to integrationName.'
+                  instead.'
                 properties:
                   name:
                     description: Name of the resource.
@@ -292,9 +292,8 @@ spec:
                 description: Comment on the pipe.
               copyStatement:
                 description: A single COPY INTO statement, such as COPY INTO DB.SCHEMA.TABLE FROM @DB.SCHEMA.STAGE. The table,
-                  stage and file format must have fully qualified names. Only whitespace and comments can be changed without
-                  recreating the pipe. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
-                  the object.
+                  stage and file format must have fully qualified names. Edits to whitespace and comments do not count as
+                  a change. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
                 maxLength: 100000
                 minLength: 1
                 type: string

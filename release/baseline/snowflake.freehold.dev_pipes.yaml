@@ -1,0 +1,178 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: Pipe
+    listKind: PipeList
+    plural: pipes
+    singular: pipe
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              autoIngest: {type: boolean}
+              awsSnsTopic: {maxLength: 2048, pattern: '^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$', type: string}
+              comment: {maxLength: 1000000, type: string}
+              copyStatement: {maxLength: 100000, minLength: 1, type: string}
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              errorIntegrationName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              errorIntegrationRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              executionPaused: {type: boolean}
+              integrationName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              integrationRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              logEventLevel:
+                enum: [ERROR, WARN, DEBUG]
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+            required: [name, copyStatement]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: '(has(self.integrationName) ? 1 : 0) + (has(self.integrationRef) ? 1 : 0) + (has(self.awsSnsTopic) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.errorIntegrationName) ? 1 : 0) + (has(self.errorIntegrationRef) ? 1 : 0) <= 1'}
+            - {rule: (!has(self.integrationName) && !has(self.integrationRef) && !has(self.awsSnsTopic)) || (has(self.autoIngest) && self.autoIngest)}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: has(self.databaseName) == has(oldSelf.databaseName)}
+            - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
+            - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
+            - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
+            - {rule: '!has(self.errorIntegrationRef)'}
+            - {rule: '!has(self.integrationRef)'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -21,7 +21,6 @@ _VALUES_HEADER = "# Generated from release/generate/chart_values.py by `make gen
 _CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold/charts/freehold-crds"): Crds}
 
 _GENERATED_DIRS = (Path("crds"), Path("docs/reference/kinds"))
-"""Directories that contain only generated files."""
 
 
 class _NoAliasDumper(yaml.SafeDumper):
@@ -32,11 +31,7 @@ class _NoAliasDumper(yaml.SafeDumper):
 
 
 def outputs(samples: Path) -> dict[Path, str]:
-    """Return the content of every generated file by repository path.
-
-    Args:
-        samples: Directory with one `<kind>.yaml` manifest per kind.
-    """
+    """Return the content of every generated file by repository path. `samples` has one `<kind>.yaml` per kind."""
     files: dict[Path, str] = {}
     for resource in RESOURCES:
         text = yaml.dump(crd.build_crd(resource), Dumper=_NoAliasDumper, sort_keys=False, width=120, allow_unicode=True)

@@ -25,14 +25,7 @@ _TABLE_HEADER = "\n| value | default | description |\n| --- | --- | --- |\n"
 
 
 class ChartValue(NamedTuple):
-    """One key in the chart values.
-
-    Attributes:
-        path: Keys from the root down to and including this key.
-        default: Default in JSON-compatible form.
-        description: Single-line description.
-        group: True if the key contains nested values.
-    """
+    """One key in the chart values, with its path from the root and JSON default. A `group` has nested values."""
 
     path: tuple[str, ...]
     default: object

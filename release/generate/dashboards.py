@@ -17,18 +17,14 @@ NON_FAILURE_REASONS = WAITING | {"ClusterHibernated"}
 """Reasons for Ready=False that are not failures."""
 
 _GRID_COLUMNS = 24
-"""Width of the Grafana grid."""
 _DATASOURCE = {"type": "prometheus", "uid": "${datasource}"}
 
 
 @dataclass(frozen=True, slots=True)
 class Panel:
-    """A dashboard panel: a time series if the query aggregates `by` labels, and otherwise a single stat.
+    """A dashboard panel: a time series if the PromQL query aggregates `by` labels, and otherwise a single stat.
 
-    Attributes:
-        query: PromQL expression.
-        unit: Grafana unit ID.
-        alarming: Show a stat in red when it is not zero.
+    `unit` is a Grafana unit ID. An `alarming` stat is red when it is not zero.
     """
 
     title: str

@@ -1,8 +1,4 @@
-"""Generate the decision table in the reference documentation.
-
-The decision functions are evaluated for every combination of claim state, observed state and user input, so the page
-always matches the code.
-"""
+"""Generate the decision table by running the decision functions on every claim state, observed state and input."""
 
 from __future__ import annotations
 

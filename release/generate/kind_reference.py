@@ -107,11 +107,7 @@ _CATEGORIES = ("Account objects", "Database objects", "Grants and attachments", 
 
 
 def page(resource: Resource, sample: str | None) -> str:
-    """Return the reference page of a resource.
-
-    Args:
-        sample: Example manifest in YAML, or None for a resource that users do not create.
-    """
+    """Return the reference page of a resource. `sample` is a YAML manifest, or None if users do not create the kind."""
     version = build_crd(resource)["spec"]["versions"][0]
     spec = version["schema"]["openAPIV3Schema"]["properties"]["spec"]
     headings = ("Field", "Type", "Default", "Description", *_extra_headings(resource))
@@ -185,7 +181,6 @@ def _data_policy(kind: Kind) -> str:
 
 
 def _extra_headings(resource: Resource) -> tuple[str, ...]:
-    """Return the headings of the additional Snowflake or CloudNativePG columns."""
     if resource.kind in KINDS:
         return ("SQL", "Observed in", "When changed", "When removed")
     return ("In CloudNativePG",) if resource.kind in DESTINATIONS else ()

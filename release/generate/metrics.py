@@ -30,12 +30,7 @@ _SCRIPT_PREFIX = "freehold-"
 
 
 class MetricInfo(NamedTuple):
-    """A registered metric.
-
-    Attributes:
-        name: Name as scraped, including any `_total` suffix.
-        type: counter, gauge or histogram.
-    """
+    """A registered counter, gauge or histogram. `name` is as scraped, including any `_total` suffix."""
 
     name: str
     type: str

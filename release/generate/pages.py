@@ -1,8 +1,4 @@
-"""Generate the reference pages for the CLI, Snowflake errors, metrics and condition reasons.
-
-Metrics are collected by importing each process in a fresh interpreter. For that purpose, running this module with a
-module name imports it and prints the registered metrics as JSON.
-"""
+"""Generate the reference pages for the CLI, Snowflake errors and condition reasons."""
 
 from __future__ import annotations
 
@@ -86,7 +82,6 @@ def _error_section(error_class: ErrorClass) -> Iterator[str]:
 
 
 def _format_error_key(row: KnownError) -> str:
-    """Format the error numbers or message patterns that identify an error."""
     if row.pattern:
         patterns = row.pattern.replace(".*", "…").replace("\\", "").split("|")
         return " or ".join(f"“{text}”" for text in patterns)
@@ -108,11 +103,7 @@ _ACTION_REQUIRED, _RETRIED, _WAITING, _NORMAL = (
 
 
 def reasons_page() -> str:
-    """Return the reference of condition reasons in Markdown, built from the docstrings of the `Reason` members.
-
-    Raises:
-        KeyError: A reason has no docstring.
-    """
+    """Return the Markdown reference built from the docstrings of `Reason` members. Raise KeyError if one is missing."""
     docstrings = _reason_docstrings()
     tables: dict[str, list[str]] = {title: [] for title in (_ACTION_REQUIRED, _RETRIED, _WAITING, _NORMAL)}
     for reason in sorted(Reason):

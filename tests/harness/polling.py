@@ -33,7 +33,7 @@ async def eventually(
             while not await condition():  # noqa: ASYNC110  # other processes cannot set an asyncio.Event
                 await asyncio.sleep(every)
     except TimeoutError:
-        raise WaitTimeout(f"waited {seconds:g} s in vain for {description}") from None
+        raise WaitTimeout(f"timed out after {seconds:g} s waiting for {description}") from None
 
 
 async def until(predicate: Callable[[], object], description: str) -> None:

@@ -44,7 +44,7 @@ async def eventually(condition: Callable[[], Awaitable[bool]], description: str)
     """Wait until a condition is true."""
     deadline = time.monotonic() + DEADLINE
     while not await condition():
-        assert time.monotonic() < deadline, f"waited {DEADLINE:g} s in vain for {description}"
+        assert time.monotonic() < deadline, f"timed out after {DEADLINE:g} s waiting for {description}"
         await asyncio.sleep(0.05)
 
 

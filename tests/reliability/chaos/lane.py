@@ -117,6 +117,6 @@ class Lane:
             return False
         waiting, started, ended = (
             sum(map(float, re.findall(rf"^freehold_{name}{{.*}} (.+)", metrics, re.MULTILINE)))
-            for name in ("queue_ready", "queue_wait_seconds_count", "reconciles_total")
+            for name in ("workqueue_depth", "workqueue_queue_duration_seconds_count", "reconciles_total")
         )
         return not waiting and 0 < started == ended and self.proxy.is_idle

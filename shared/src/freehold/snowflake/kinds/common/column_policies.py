@@ -30,8 +30,7 @@ DETAIL = "policies"
 def references_query(target: Target, function: str = "POLICY_REFERENCES") -> Sql:
     """Build the query for the policies on a table or view and its columns. Running it requires a warehouse.
 
-    Args:
-        function: Information Schema table function to call. It must take the same arguments as POLICY_REFERENCES.
+    `function` is an Information Schema table function that takes the same arguments as POLICY_REFERENCES.
     """
     return sql.sql(
         "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.{function}("
@@ -164,11 +163,9 @@ AnyPolicyUse = PolicyUse | RowAccessPolicyUse | MaskingPolicyUse
 
 @dataclass(frozen=True, slots=True)
 class AttachedPolicy:
-    """The canonical form of an attached policy.
+    """An attached policy in canonical form.
 
-    Attributes:
-        parts: Exact name parts. Empty while the reference is unresolved.
-        columns: Columns passed to the policy. None if Snowflake does not report them.
+    `parts` is the exact name, empty while unresolved. `columns` is None if Snowflake does not report them.
     """
 
     parts: tuple[str, ...]
@@ -193,11 +190,9 @@ _COLUMN = re.compile(r'"((?:[^"]|"")*)"')
 
 
 def find_policy(rows: Iterable[Row], sql_type: str, column: str | None = None) -> AttachedPolicy | None:
-    """Return the policy of a type on an object or column, or None. Policies attached through a tag are ignored.
+    """Return the policy of a type from POLICY_REFERENCES rows, or None. Policies attached through a tag are ignored.
 
-    Args:
-        rows: Output of POLICY_REFERENCES.
-        column: Exact column name, or None for the object itself.
+    `column` is an exact column name, or None for the object itself.
     """
     direct = (row for row in rows if row["ref_column_name"] == column and not row.get("tag_name"))
     return next(policies_of_type(direct, sql_type), None)
@@ -214,11 +209,7 @@ def policies_of_type(rows: Iterable[Row], sql_type: str) -> Iterator[AttachedPol
 
 
 def clause(sql_type: str, policy: AttachedPolicy, keyword: str = "") -> Sql:
-    """Build a clause such as `MASKING POLICY "DB"."S"."P" USING ("A", "B")`.
-
-    Args:
-        keyword: SQL keyword before the column list.
-    """
+    """Build a clause such as `MASKING POLICY "DB"."S"."P" USING ("A", "B")`, where `keyword` is USING."""
     name = sql.sql("{words} {name}", words=sql.keywords(sql_type), name=sql.identifier(*policy.parts))
     if not policy.columns:
         return name
@@ -240,11 +231,9 @@ class PolicyType(PolicyCodec):
     """Codec and statements for a policy type that a table or view can have at most once.
 
     Attributes:
-        sql_type: The policy type as written in SQL.
         columns: Name of the spec attribute that lists the columns passed to the policy.
         keyword: SQL keyword before the column list.
         uses_set: True if the policy is changed with SET ... FORCE and UNSET, false if with ADD and DROP.
-        dropped_by_name: True if DROP requires the policy name.
         columns_optional: True if the column list may be empty. Unreported columns then mean an empty list.
     """
 

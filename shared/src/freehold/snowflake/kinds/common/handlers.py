@@ -89,11 +89,7 @@ class StagedFilesCodec(Codec):
 
 
 def parse_staged_file(text: str) -> StagePath:
-    """Parse the location of a staged file, such as `@DB.SCHEMA.STAGE/lib/code.py`.
-
-    Raises:
-        InvalidName: The string is not a stage location or has no path.
-    """
+    """Parse a location such as `@DB.SCHEMA.STAGE/lib/code.py`. Raise InvalidName if it is invalid or has no path."""
     parsed = parse_stage_path(text)
     if parsed is None or not parsed[1]:
         raise InvalidName(f"invalid staged file {text!r}; use @<database>.<schema>.<stage>/<path>")

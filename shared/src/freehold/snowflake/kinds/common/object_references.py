@@ -62,14 +62,10 @@ def kinds_for_types(types: Collection[str], *, exclude: Collection[str] = ()) ->
 def resolve(
     reference: ReferenceWithKind, namespace: str, kinds: Mapping[str, Kind], path: str = ""
 ) -> Generator[ResourceRef, SnowflakeSpec, BindingPart]:
-    """Resolve a reference to the object's type and name, including any argument types.
+    """Resolve a reference to the object's type and name, with any argument types. Raise InvalidName if invalid.
 
-    Args:
-        namespace: Namespace of the referring resource.
-        path: Field path of the reference's parent in the spec, with a trailing dot.
-
-    Raises:
-        InvalidName: The resolved name is invalid.
+    `namespace` is that of the referring resource. `path` is the spec path of the reference's parent, with a trailing
+    dot.
     """
     kind, request = (
         kinds[reference.kind],
@@ -96,11 +92,7 @@ def errors_at(path: str) -> Iterator[None]:
 
 
 def parse_object_name(object_type: str, text: str) -> BindingPart:
-    """Parse the qualified name of a schema-level object, including the argument types of a function or procedure.
-
-    Raises:
-        InvalidName: The name or an argument type is invalid.
-    """
+    """Parse the qualified name of a schema-level object, with any argument types. Raise InvalidName if invalid."""
     if object_type not in _ROUTINE_TYPES:
         return bindings.object_part(object_type, *split_in_schema(text))
     routine = _ROUTINE_SIGNATURE.fullmatch(text)

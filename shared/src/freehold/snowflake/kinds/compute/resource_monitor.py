@@ -33,7 +33,6 @@ _THRESHOLD_COLUMNS: Mapping[TriggerAction, str] = {
     "SUSPEND": "suspend_at",
     "SUSPEND_IMMEDIATE": "suspend_immediately_at",
 }
-"""The SHOW column that lists the thresholds of each action."""
 _TIMESTAMP_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}"
 
 
@@ -52,8 +51,6 @@ class Trigger(Model):
 
 
 class _TriggersCodec(Codec):
-    """Codec for an unordered set of triggers."""
-
     def render(self, value: Sequence[Trigger]) -> Sql:
         return sql.join(
             sql.sql(
@@ -112,11 +109,6 @@ class _TimestampCodec(Codec):
 
 
 def _parse_timestamp(text: str) -> datetime:
-    """Parse a timestamp into UTC, truncated to the minute. A timestamp without a time zone is UTC.
-
-    Raises:
-        ValueError: The timestamp is invalid.
-    """
     parsed = datetime.fromisoformat(text)
     parsed = parsed.astimezone(UTC) if parsed.tzinfo else parsed.replace(tzinfo=UTC)
     return parsed.replace(second=0, microsecond=0)

@@ -24,12 +24,7 @@ from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
 
 def _describe_column(name: str, *, empty: object = None, missing: object = UNKNOWN) -> FieldReader:
-    """Return an observer for a column of the single DESCRIBE row.
-
-    Args:
-        empty: Value to return if the column is empty.
-        missing: Value to return if the column does not exist.
-    """
+    """Return an observer for a DESCRIBE column. `empty` replaces an empty value, and `missing` an absent column."""
 
     def read(observation: Observation) -> object:
         value = describe_column(name, missing=missing)(observation)
@@ -47,11 +42,6 @@ def _with_at_sign(text: str) -> str:
 
 
 def _parse_directory(text: str) -> handlers.StagePath:
-    """Parse a directory on a named stage, such as `@DB.SCHEMA.STAGE/app`.
-
-    Raises:
-        InvalidName: The string is not a directory on a fully qualified stage.
-    """
     parsed = handlers.parse_stage_path(_with_at_sign(text))
     if parsed is None or len(parsed[0]) != Scope.SCHEMA.value:
         raise InvalidName(f"invalid stage directory {text!r}; use @<database>.<schema>.<stage>/<path>")
@@ -60,8 +50,6 @@ def _parse_directory(text: str) -> handlers.StagePath:
 
 
 class _DirectoryCodec(Codec):
-    """Codec for a stage directory in any spelling."""
-
     def render(self, value: Any) -> Sql:
         return sql.literal(handlers.format_stage_path(value) if isinstance(value, tuple) else _with_at_sign(value))
 
@@ -110,7 +98,6 @@ def _check_uppercase(warehouse: str) -> None:
 _WAREHOUSE_RUNTIME = "SYSTEM$WAREHOUSE_RUNTIME"
 
 _described_prop = partial(prop, details=(DESCRIBE_QUERY,))
-"""Declare a property that only DESCRIBE returns."""
 
 
 _StageDirectory = Annotated[str, Names("STAGE", "use", lambda text: _parse_directory(text)[0])]

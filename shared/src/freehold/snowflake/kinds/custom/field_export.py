@@ -51,11 +51,7 @@ _SENSITIVE_COLUMNS = frozenset({
 
 
 def parse_status_path(path: str) -> StatusPath:
-    """Split a path such as `.status.showOutput.name` into its segments below `.status`.
-
-    Raises:
-        ValueError: The path is not a valid status path.
-    """
+    """Split a path such as `.status.showOutput.name` into its segments below `.status`, or raise ValueError."""
     segments = tuple(path.removeprefix(STATUS_PREFIX).split("."))
     if not path.startswith(STATUS_PREFIX) or "[" in path or not all(segments):
         raise ValueError(f"invalid status path {path}; use {STATUS_PREFIX} followed by dot-separated field names")

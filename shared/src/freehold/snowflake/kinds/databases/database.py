@@ -160,10 +160,7 @@ def _drop_public_schema(target: Target, spec: DatabaseSpec) -> tuple[Step, ...]:
 
 
 def _adoption_blocker(observation: Observation) -> str | None:
-    """Return the reason the database cannot be adopted, or None.
-
-    SHOW DATABASES also lists shared and application databases, and it does not distinguish secondary databases.
-    """
+    """Reject replicas, shared databases and application databases, which SHOW DATABASES also lists."""
     row = find_local_row(observation)
     if row is not None and not isinstance(row, Unknown) and not is_primary(row):
         return f"it is a replica of {row.get('primary')}; use a SecondaryDatabase resource"

@@ -31,11 +31,6 @@ _PRIMARY_NAME_PARTS = 3
 
 
 def _parse_primary(text: str) -> tuple[str, ...]:
-    """Parse ORGANIZATION.ACCOUNT.DATABASE.
-
-    Raises:
-        InvalidName: The string is not a valid three-part name.
-    """
     parts = split(text)
     if len(parts) != _PRIMARY_NAME_PARTS:
         raise InvalidName(f"invalid primary database {text!r}; use ORGANIZATION.ACCOUNT.DATABASE")
@@ -45,8 +40,6 @@ def _parse_primary(text: str) -> tuple[str, ...]:
 
 
 class _PrimaryCodec(Codec):
-    """Codec for the name of the primary database."""
-
     def canonical(self, value: str) -> tuple[str, ...]:
         return _parse_primary(value)
 
@@ -124,10 +117,7 @@ def _check_health(observation: Observation) -> Unmanageable | None:
 
 
 def _drop_veto(observation: Observation) -> str | None:
-    """Return the reason not to drop the database, or None if it is confirmed to be a replica.
-
-    A database that may have been promoted could hold the only copy of its data.
-    """
+    """Veto the drop unless the database is a confirmed replica. A promoted one may hold the only copy of its data."""
     row = find_local_row(observation)
     if row is None or isinstance(row, Unknown):
         return (

@@ -30,11 +30,7 @@ _ACCOUNT_PATTERN = re.compile("[A-Z0-9_]+")
 
 
 def _parse_share(text: str) -> tuple[str, ...]:
-    """Parse ORGANIZATION.ACCOUNT.SHARE or LOCATOR.SHARE.
-
-    Raises:
-        InvalidName: The string has neither form.
-    """
+    """Parse ORGANIZATION.ACCOUNT.SHARE or LOCATOR.SHARE."""
     parts = split(text)
     if len(parts) not in (2, 3):
         raise InvalidName(f"invalid share name {text!r}; use ORGANIZATION.ACCOUNT.SHARE")
@@ -108,7 +104,6 @@ class SharedDatabaseSpec(ContainerSpec):
 
 
 def _check_health(observation: Observation) -> Pending | None:
-    """Return the reason the database is unreadable, or None. The share may be not yet attached, or revoked."""
     origin = observation.row.get("origin")
     if origin == _REVOKED:
         return Pending("is no longer readable because the share was revoked. Ask the provider account to restore it")

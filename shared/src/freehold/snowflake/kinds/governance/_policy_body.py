@@ -69,11 +69,7 @@ class _SignatureCodec(Codec):
 
 
 def signature(return_type: str = "") -> Any:
-    """Declare the signature field, which ALTER cannot change.
-
-    Args:
-        return_type: Fixed return type of the policy kind. Empty if a separate field sets it.
-    """
+    """Declare the signature field, which ALTER cannot change. `return_type` is empty if a separate field sets it."""
 
     def write(arguments: Sequence[Argument]) -> Sql:
         declared = [
@@ -117,11 +113,7 @@ def returns() -> Any:
 
 
 def body(*clauses: str) -> Any:
-    """Declare the body field.
-
-    Args:
-        clauses: Keywords of the `KEYWORD = value` clauses that can follow the body in CREATE.
-    """
+    """Declare the body field. `clauses` are the keywords of `KEYWORD = value` clauses that can follow it in CREATE."""
     return composite_fields.sql_fragment(
         "->",
         check=partial(lexer.check_expression, clauses=clauses),

@@ -35,15 +35,11 @@ Only POLICY_REFERENCES, which requires a warehouse, reports the USING columns.
 
 
 class _PolicyNameCodec(Codec):
-    """Codec for a qualified policy name in any spelling."""
-
     def canonical(self, value: Any) -> tuple[str, ...]:
         return split(str(value))
 
 
 class _ColumnsCodec(Codec):
-    """Codec for the ordered list of USING columns."""
-
     def canonical(self, value: Any) -> tuple[str, ...]:
         return tuple(value)
 

@@ -151,8 +151,6 @@ def _diff_on_conflict(spec: Any, observed: str | None, _tracked: Collection[str]
 
 
 class _PoliciesCodec(Codec):
-    """Codec for a set of masking policies."""
-
     def canonical(self, value: Sequence[str]) -> frozenset[AttachedPolicy]:
         return frozenset(AttachedPolicy(split(each)) for each in value)
 
@@ -202,9 +200,7 @@ def _diff_policies(spec: Any, observed: frozenset[AttachedPolicy], tracked: Coll
 
 
 def _detach_policies(target: Target, rows: tuple[Row, ...], tracked: Collection[str]) -> DetachPlan:
-    """Plan the removal of masking policies, which block DROP TAG (see its "Usage notes" in the Snowflake
-    documentation).
-    """
+    """Plan the removal of masking policies, which block DROP TAG (see its "Usage notes" in the SQL reference)."""
     attached = [AttachedPolicy(each.parts) for each in column_policies.policies_of_type(rows, "MASKING POLICY")]
     if foreign := sorted(str(each) for each in attached if not _is_managed_policy(each, tracked)):
         return DetachPlan(foreign=tuple(f"masking policy {each}" for each in foreign))
@@ -304,10 +300,7 @@ def _validate(spec: TagSpec) -> Iterator[str]:
 def _unset_on_conflict_first(
     target: Target, _observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
-    """Unset the old ON_CONFLICT value before the allowed values change.
-
-    Snowflake requires it to be an allowed value after every statement (error 391892).
-    """
+    """Unset ON_CONFLICT before the allowed values change. It must be allowed after every statement (error 391892)."""
     by_field = {each.name: each for each in differences}
     on_conflict, values = by_field.get("onConflict"), by_field.get("allowedValues")
     if on_conflict and on_conflict.observed and (values or "noAllowedValues" in by_field):

@@ -1,7 +1,4 @@
-"""Logic shared by privilege grants and role assignments.
-
-Resolves securables, validates privileges, and builds the SHOW GRANTS, GRANT and REVOKE statements.
-"""
+"""Securable resolution, validation, and the SHOW GRANTS, GRANT and REVOKE statements of privilege grants."""
 
 from __future__ import annotations
 
@@ -25,10 +22,7 @@ from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import type_for_plural
 
 _NON_PRIVILEGE_KEYWORDS = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
-"""Leading keywords of GRANT forms that are not a single privilege.
-
-SHOW GRANTS has no row with these keywords, so such grants could be neither observed nor revoked.
-"""
+"""Leading keywords of GRANT forms that SHOW GRANTS does not list, so they could be neither observed nor revoked."""
 _IMPORTED = "IMPORTED PRIVILEGES"
 _SHARE_ONLY_PRIVILEGE = "REFERENCE_USAGE"
 _ACCOUNTADMIN = "ACCOUNTADMIN"
@@ -39,11 +33,7 @@ _ALL_PRIVILEGES_WARNING = (
 
 
 def resolve_schema(selector: OnSchema, namespace: str, kinds: Mapping[str, Kind]) -> SecurableResolver:
-    """Resolve the securable of an onSchema grant.
-
-    Raises:
-        InvalidName: A name is invalid.
-    """
+    """Resolve the securable of an onSchema grant. Raise InvalidName if a name is invalid."""
     if selector.schema_name or selector.schema_ref:
         return bindings.object_part(
             "SCHEMA", *(yield from resolve_field(selector, "schema_name", namespace, kinds, "onSchema."))
@@ -84,12 +74,7 @@ def resolve_objects(
     kinds: Mapping[str, Kind],
     path: str,
 ) -> SecurableResolver:
-    """Resolve the securable for all, future or inherited objects of a type.
-
-    Args:
-        build: `all_in`, `future_in` or `inherited_in`.
-        path: Field path of `selector` in the spec, with a trailing dot.
-    """
+    """Resolve the securable for all, future or inherited objects. `path` is the selector's, with a trailing dot."""
     container_type = "SCHEMA" if selector.in_schema or selector.in_schema_ref else "DATABASE"
     container = yield from resolve_field(selector, f"in_{container_type.lower()}", namespace, kinds, path)
     return build(selector.object_type_plural, bindings.object_part(container_type, *container))
@@ -109,11 +94,7 @@ def grant_bindings(privilege_names: Iterable[str], securable: BindingPart, grant
 
 
 def desired_privileges(spec: GrantSpec, securable: str) -> tuple[str, ...]:
-    """Return the privileges to grant on an object type, with allPrivileges expanded.
-
-    Raises:
-        InvalidName: allPrivileges is set but not supported for the type.
-    """
+    """Return the privileges to grant, expanding allPrivileges. Raise InvalidName if the type does not support it."""
     if not spec.all_privileges:
         return tuple(spec.privileges)
     try:
@@ -151,7 +132,6 @@ def grant_errors(spec: GrantSpec, securable: str) -> Iterator[str]:
 
 
 def _privilege_error(privilege: str, spec: GrantSpec, securable: str) -> str:
-    """Return the reason a privilege cannot be granted, or an empty string."""
     if privilege.split(maxsplit=1)[0] in _NON_PRIVILEGE_KEYWORDS:
         return f"{privilege} is not a single privilege; list each privilege, such as SELECT"
     if privilege == _SHARE_ONLY_PRIVILEGE:

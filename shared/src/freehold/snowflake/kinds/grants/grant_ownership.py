@@ -117,7 +117,6 @@ class _DatabaseRoleCodec(Codec):
 
 
 _OWNER_CODECS: Mapping[str, Codec] = {"ROLE": Identifier(), "DATABASE ROLE": _DatabaseRoleCodec()}
-"""Codec for the owner's name, by role type."""
 
 
 def _role_type(row: Row) -> str:
@@ -265,7 +264,6 @@ def _revert_spec(role: str) -> GrantOwnershipSpec:
 
 
 def _transferred_object(binding: Binding) -> tuple[str, Named] | None:
-    """Return the type and name of the transferred object, or None for future objects."""
     match bindings.parse_ownership(binding):
         case (str(object_type), Named() as name) if not object_type.startswith("FUTURE "):
             return object_type, name

@@ -64,7 +64,6 @@ def _resolve_securable(
 
 
 def _securable_type(spec: GrantPrivilegesToAccountRoleSpec) -> str:
-    """Return the type of the securable."""
     if spec.on_account_object is not None:
         return spec.on_account_object.object_type
     return "ACCOUNT" if spec.on_account else _privileges.selected_type(spec.on_schema_object)

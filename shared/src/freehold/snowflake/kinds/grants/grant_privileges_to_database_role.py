@@ -62,7 +62,6 @@ def _resolve_securable(
 
 
 def _securable_type(spec: GrantPrivilegesToDatabaseRoleSpec) -> str:
-    """Return the type of the securable."""
     on_database = spec.on_database or spec.on_database_ref
     return "DATABASE" if on_database else _privileges.selected_type(spec.on_schema_object)
 

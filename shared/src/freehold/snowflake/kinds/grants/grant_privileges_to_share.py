@@ -27,7 +27,6 @@ _FIELD_BY_TYPE = {
     "DATABASE": "on_database", "SCHEMA": "on_schema", "TABLE": "on_table", "VIEW": "on_view", "TAG": "on_tag",
     "FUNCTION": "on_function",
 }  # fmt: skip
-"""The spec field that names an object of each type."""
 
 _SHAREABLE_PRIVILEGES: Mapping[str, tuple[str, ...]] = {
     "DATABASE": ("USAGE",),
@@ -84,7 +83,6 @@ class GrantPrivilegesToShareSpec(PrivilegesSpec):
 
 
 def _securable_type(spec: GrantPrivilegesToShareSpec) -> str:
-    """Return the type of the securable."""
     selected = (
         kind for kind, field in _FIELD_BY_TYPE.items() if getattr(spec, field) or getattr(spec, f"{field}_ref", None)
     )

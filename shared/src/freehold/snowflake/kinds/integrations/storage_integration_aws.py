@@ -39,8 +39,6 @@ def _described_prop(keyword: str, *, missing: object = "", **options: Any) -> An
 
 
 class _OptionalStringCodec(Codec):
-    """Codec for a string where an empty value means unset."""
-
     def read(self, raw: object) -> Any:
         return str(raw) if raw else None
 

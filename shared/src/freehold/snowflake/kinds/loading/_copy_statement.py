@@ -52,7 +52,6 @@ def check_copy_statement(text: str) -> None:
 
 
 def _check_source(tokens: Sequence[Token]) -> None:
-    """Reject a source that pipes do not support, such as a URL with credentials."""
     source = next((after.text for token, after in pairwise(tokens) if token.text == "FROM" and not token.depth), "")
     if source not in ("@", "(", "TABLE") and not source.startswith("'@"):
         raise InvalidBody("must load FROM a stage, such as @DB.SCHEMA.STAGE, or from a query in parentheses")

@@ -62,11 +62,7 @@ def unescape_described(text: str) -> str:
 
 @dataclass(frozen=True)
 class CharactersCodec(Codec):
-    """Codec for a string that may contain escapes, or for a keyword such as NONE or AUTO.
-
-    Attributes:
-        keyword: Value that is rendered unquoted. Snowflake would read it literally if it were quoted.
-    """
+    """Codec for a string that may contain escapes, or for a keyword such as NONE, which is a literal if quoted."""
 
     keyword: str
 
@@ -84,8 +80,6 @@ class CharactersCodec(Codec):
 
 
 class _EncodingCodec(Choice):
-    """Codec for a character set name. Hyphens are ignored."""
-
     def canonical(self, value: Any) -> Any:
         return super().canonical(str(value).replace("-", ""))
 
@@ -108,11 +102,7 @@ class _NullIfCodec(Codec):
 
 @dataclass(frozen=True)
 class FormatOption(Property):
-    """The property of a file format option.
-
-    Attributes:
-        types: File format types that support the option.
-    """
+    """The property of a file format option, with the format types that support it."""
 
     types: tuple[str, ...] = ()
 
@@ -142,11 +132,9 @@ def _option(
     separate_statement: bool = False,
     **constraints: Any,
 ) -> Any:
-    """Declare a file format option. The remaining arguments are as for `fields.prop`.
+    """Declare an option of the space-separated format `types`. Other arguments are as for `fields.prop`.
 
-    Args:
-        types: Space-separated file format types that support the option.
-        default: Value to reset to, because there is no UNSET, or a function that derives it from the spec.
+    There is no UNSET, so the option is reset to `default`, which is a value or a function of the spec.
     """
     option = FormatOption(
         sql=keyword,

@@ -58,8 +58,6 @@ _FORMAT_NAME = "FORMAT_NAME"
 
 
 class _FileFormatCodec(PropertyGroup):
-    """Codec for a named or inline file format."""
-
     def __init__(self) -> None:
         super().__init__(InlineFormat)
 
@@ -172,12 +170,7 @@ def directory_rule(*options: str) -> Rule:
 
 
 def adoption_check(type_prefix: str, other_kind: str) -> Callable[[Observation], str | None]:
-    """Return an adoption check that accepts only permanent stages of one type.
-
-    Args:
-        type_prefix: Prefix of the `type` column in SHOW STAGES.
-        other_kind: Kind to suggest for a stage of another type.
-    """
+    """Return a check that adopts only permanent stages whose SHOW type has the prefix, or suggests `other_kind`."""
 
     def check(observation: Observation) -> str | None:
         stage_type = str(observation.row.get("type"))

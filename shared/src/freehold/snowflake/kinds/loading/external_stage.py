@@ -37,8 +37,6 @@ NonEmptyString = Annotated[Text, StringConstraints(min_length=1, max_length=4096
 
 
 class _UrlCodec(Codec):
-    """Codec for a stage URL. A trailing slash is ignored."""
-
     def matches(self, desired: Any, observed: Any) -> bool:
         return not _url_changed(observed, desired)
 

@@ -25,10 +25,7 @@ class FileFormatSpec(FormatOptions, InSchemaSpec):
 def _order_parse_header(
     _target: Target, _observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
-    """Order the steps so that SKIP_HEADER and PARSE_HEADER are never active together.
-
-    PARSE_HEADER has a separate statement, which runs last when turned on and first when turned off.
-    """
+    """Turn PARSE_HEADER on last and off first, so that it is never active together with SKIP_HEADER."""
     turned_off = any(each.field.attribute == "parse_header" and not each.desired for each in differences)
     return steps[::-1] if turned_off else steps
 

@@ -84,12 +84,7 @@ def source_schema(spec: Any) -> tuple[str | None, ...]:
 
 
 def source(object_type: str, name: Callable[[Any], str | None]) -> Any:
-    """Declare the field that names a stream's source object.
-
-    Args:
-        name: Returns the source's name from a spec. Its database and schema are sourceDatabaseName and
-            sourceSchemaName, which default to those of the stream.
-    """
+    """Declare the field for a stream's source. `name` reads its name from a spec, and `source_schema` qualifies it."""
 
     def parts(spec: Any) -> tuple[str | None, ...] | None:
         if name(spec) is None:
@@ -121,11 +116,7 @@ def point() -> Any:
 
 
 def mode(keyword: str) -> Any:
-    """Declare a boolean field for a stream mode.
-
-    Args:
-        keyword: Property keyword, which SHOW also prints in the `mode` column.
-    """
+    """Declare a boolean field for a stream mode. SHOW prints the property's `keyword` in the `mode` column."""
 
     def observe(observation: Observation) -> object:
         mode = observation.row.get("mode")
@@ -150,10 +141,7 @@ def adoption_check(source_type: str) -> Callable[[Observation], str | None]:
 
 
 def check_health(observation: Observation) -> Broken | None:
-    """Return the reason a stream is permanently unusable, or None.
-
-    A stream becomes stale if it is not consumed in time or its source is replaced.
-    """
+    """Return the reason a stream is permanently unusable, or None."""
     row = observation.row
     if str(row.get("stale")).lower() == "true":
         return Broken("the stream is stale because it was not consumed in time or its source was replaced")

@@ -80,7 +80,6 @@ class _TaskGraph:
                 yield name
 
     def started_roots(self, names: Iterable[str]) -> list[str]:
-        """Return the started roots of the given tasks' graphs."""
         return sorted(name for name in self.roots(names) if self.rows[name].get("state") == "started")
 
     def is_linked(self, name: str) -> bool:
@@ -131,10 +130,7 @@ def _owner_privileges(observation: Observation) -> tuple[str, ...]:
 
 
 def _transfer_blocker(target: Target, rows: Sequence[Row]) -> str | None:
-    """Return the reason a task's ownership cannot be transferred, or None.
-
-    A transfer removes the task from its graph, which would change other tasks.
-    """
+    """Return the reason ownership cannot be transferred, or None. A transfer removes the task from its graph."""
     if not _build_graph(rows).is_linked(target.parts[-1]):
         return None
     return (
@@ -188,15 +184,11 @@ class Predecessor(Model):
 
 
 class _TaskNameCodec(Codec):
-    """Codec for the name parts of a task."""
-
     def read(self, raw: object) -> object:
         return raw
 
 
 class _TaskSetCodec(_TaskNameCodec):
-    """Codec for a set of tasks."""
-
     def canonical(self, value: Any) -> tuple[TaskName, ...]:
         return tuple(sorted(set(value)))
 

@@ -45,8 +45,6 @@ from freehold.snowflake.sql import lexer
 
 
 class _ConfigCodec(Codec):
-    """Codec for a JSON object, which is compared by value."""
-
     def render(self, value: Any) -> Sql:
         return sql.dollar_quoted(str(value))
 

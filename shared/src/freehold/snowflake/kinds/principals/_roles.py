@@ -12,12 +12,9 @@ from freehold.snowflake.model.property import Target
 
 
 def ownership_drop_blockers(role_type: str) -> tuple[DropBlocker, ...]:
-    """Return drop blockers for existing and future objects that a role owns.
+    """Return drop blockers for existing and future objects that a `ROLE` or `DATABASE ROLE` owns.
 
     DROP ROLE silently transfers ownership to the role that runs it.
-
-    Args:
-        role_type: `ROLE` or `DATABASE ROLE`.
     """
     return (
         DropBlocker(

@@ -78,11 +78,7 @@ def public_key_body(text: str) -> str:
 
 
 def check_public_key(text: str) -> None:
-    """Validate a public key, so that a private key is never sent by mistake.
-
-    Raises:
-        ValueError: The value is not a public key. The message never includes the value.
-    """
+    """Raise ValueError, without the value, unless it is a public key, so that a private key is never sent."""
     try:
         der = base64.b64decode(public_key_body(text), validate=True)
     except binascii.Error:

@@ -74,12 +74,7 @@ class RoutineArgument(Model):
 
 @dataclass(frozen=True, slots=True)
 class ObservedArguments:
-    """Arguments as Snowflake prints them.
-
-    Attributes:
-        signature: Names and types, such as `(X VARCHAR, I NUMBER)`.
-        optional: For each argument, whether it has a default.
-    """
+    """Arguments as Snowflake prints them, such as `(X VARCHAR, I NUMBER)`, and whether each has a default."""
 
     signature: str
     optional: tuple[bool, ...]
@@ -285,11 +280,7 @@ def execute_as() -> Any:
 
 
 def comment(default: str) -> Any:
-    """Declare the comment field.
-
-    Args:
-        default: Text that Snowflake prints for a routine without a comment.
-    """
+    """Declare the comment field. Snowflake prints `default` for a routine without a comment."""
     return prop("COMMENT", show="description", codec=Comment(absent=default), max_length=1_000_000)
 
 
@@ -320,13 +311,7 @@ def returns_table(spec: RoutineSpec) -> bool:
 def unsupported_type_errors(
     spec: RoutineSpec, language: str, unsupported: frozenset[str], remedy: str
 ) -> Iterator[str]:
-    """Yield a validation error for each argument or return type that a language does not support.
-
-    Args:
-        language: Language name for the message.
-        unsupported: Base types, as in `datatypes.DataType.base`.
-        remedy: Text that suggests an alternative.
-    """
+    """Yield a validation error for each argument or return type whose `DataType.base` is unsupported."""
     types_by_path = {f"spec.arguments[{index}].type": each.type for index, each in enumerate(spec.arguments or ())}
     for path, text in {**types_by_path, "spec.returns": spec.returns}.items():
         base = datatypes.parse_observed(text).base
@@ -372,13 +357,9 @@ def routine_kind(
     rules: tuple[Rule, ...] = (),
     rewrite: StepRewriter | None = None,
 ) -> ObjectKind[S]:
-    """Declare the kind for the functions or procedures of one language.
+    """Declare the kind for the functions or procedures of one language, spelled as Snowflake prints it.
 
-    Args:
-        language: Language as Snowflake prints it.
-        language_clause: LANGUAGE clause for CREATE. May be empty.
-        validate, warnings, rules: See `Kind`.
-        rewrite: See `AlterOptions`.
+    `language_clause` is for CREATE and may be empty. See `Kind` and `AlterOptions` for the callbacks and rules.
     """
     return ObjectKind(
         spec=spec,

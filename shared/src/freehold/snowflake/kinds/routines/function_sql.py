@@ -32,7 +32,6 @@ class FunctionSQLSpec(_common.FunctionSpec):
 
 
 def _memoization_blockers(spec: FunctionSQLSpec) -> Iterator[str]:
-    """Yield the reasons why Snowflake would not accept the function as memoizable."""
     with suppress(datatypes.InvalidDataType):  # reported by the field check
         result = returns.parse(spec.returns).type
         if result is None or result.base in ("OBJECT", "VARIANT"):

@@ -70,13 +70,7 @@ def _is_psc_connection(value: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class _IdentifierType:
-    """A type of network identifier.
-
-    Attributes:
-        modes: Rule modes that support the type.
-        is_valid: Predicate for values of the type.
-        description: Description of the expected format, for error messages.
-    """
+    """A type of network identifier, with the rule modes that support it and its format for error messages."""
 
     modes: tuple[str, ...]
     is_valid: Callable[[str], bool]

@@ -57,9 +57,8 @@ C_co = TypeVar("C_co", bound=DeclaredColumn, covariant=True)
 class ColumnPair(Generic[C_co]):
     """A declared column and its observed counterpart.
 
-    Attributes:
-        tracked: Names of the fields, columns and column attributes that were ever applied.
-        schema_evolution: True if loads can add columns and drop NOT NULL.
+    `tracked` names the fields, columns and column attributes that were ever applied. With `schema_evolution`, loads can
+    add columns and drop NOT NULL.
     """
 
     column: C_co
@@ -141,11 +140,7 @@ class HasTableColumns(Protocol):
 def diff_columns(
     spec: HasTableColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
 ) -> Iterator[ItemDiff]:
-    """Yield the differences in a table's columns, in an order in which they can be applied.
-
-    Args:
-        tracked: Names of the fields, columns and column attributes that were ever applied.
-    """
+    """Yield the differences in a table's columns in an order that can be applied. For `tracked`, see `ColumnPair`."""
     names = {each.name for each in observed_columns}
     renamed = {old: each for each in spec.columns if (old := renamed_from(each, names)) is not None}
     yield from (_rename_diff(column, old) for old, column in renamed.items())

@@ -47,11 +47,7 @@ def columns_query(target: Target) -> Sql:
 
 
 def parse_column_type(text: str) -> DataType:
-    """Parse a column type.
-
-    Raises:
-        InvalidDataType: The string is not a type, or contains more than a type, such as a collation.
-    """
+    """Parse a column type. Raise InvalidDataType for any other string, including a type with a collation."""
     if datatypes.parse(text).collation is not None:
         raise InvalidDataType(f"{text!r} must not include a collation; use the collate field")
     return datatypes.parse_without_collation(text)
@@ -140,17 +136,13 @@ class TableColumn(ColumnWithPolicies):
 
 @dataclass(frozen=True, slots=True)
 class ObservedColumn:
-    """An observed column.
+    """An observed column, with its exact name.
 
     Attributes:
-        name: Exact name.
         type: Data type, including the collation.
         key: True if the column is part of the primary key.
         default: Default expression or IDENTITY clause.
-        expression: Expression of a virtual column.
-        comment: Empty if there is no comment.
-        masking: Masking policy with its additional USING columns. UNKNOWN if it was not queried.
-        projection: Projection policy. UNKNOWN if it was not queried.
+        masking: Policy with its additional USING columns. Like `projection`, UNKNOWN if it was not queried.
         printed: True if the strings come from Snowflake, false if they come from a spec.
     """
 
@@ -259,12 +251,7 @@ def _attribute_clauses(column: TableColumn) -> Iterator[Sql]:
 
 
 def policy_clause(sql_type: str, name: str, policy: AttachedPolicy) -> Sql:
-    """Build `MASKING POLICY <policy> [USING (<column>, ...)]` or a similar clause for a column.
-
-    Args:
-        name: Column name, which comes first in USING.
-        policy: Policy with only its additional columns.
-    """
+    """Build `<type> <policy> [USING (...)]` for a column. USING lists `name`, then the policy's additional columns."""
     return column_policies.clause(
         sql_type, AttachedPolicy(policy.parts, (name, *policy.columns) if policy.columns else ()), "USING"
     )
@@ -290,12 +277,7 @@ _BOOLEAN_LITERALS = {"TRUE": True, "FALSE": False}
 
 
 def defaults_equal(desired: str, observed: str | None) -> bool | None:
-    """Return whether two column defaults are equal, or None if that cannot be determined.
-
-    Args:
-        desired: Expression in the spec.
-        observed: Default that DESCRIBE prints, or None if there is none.
-    """
+    """Return whether a spec's default equals the one that DESCRIBE prints (if any), or None if undecidable."""
     if observed is None:
         return desired.strip().upper() == "NULL"
     if is_sequence_default(desired) and is_sequence_default(observed):
@@ -312,10 +294,7 @@ def is_sequence_default(default: str | None) -> bool:
 
 
 def _same_sequence(desired: str, observed: str) -> bool:
-    """Compare sequence names as unquoted text, because a printed name cannot be split reliably.
-
-    The spec may omit the database and schema.
-    """
+    """Compare as unquoted text, because a printed name cannot be split reliably. The spec may omit qualifiers."""
     try:
         desired_name = ".".join(split(desired))
     except ValueError:

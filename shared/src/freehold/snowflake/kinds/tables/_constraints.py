@@ -38,11 +38,7 @@ def show_keys(key_type: str, target: Target) -> Sql:
 
 
 def duplicate_column_errors(columns: Mapping[str, Sequence[str] | None]) -> Iterator[str]:
-    """Yield a validation error for each column that a key lists twice, which Snowflake rejects.
-
-    Args:
-        columns: Column lists by field path in the spec.
-    """
+    """Yield an error for each column that a key lists twice, which Snowflake rejects. `columns` is by field path."""
     for path, names in columns.items():
         yield from (
             f"spec.{path}: duplicate column {name}" for name, count in Counter(names or ()).items() if count > 1
@@ -110,9 +106,7 @@ class CanonicalConstraint:
 
     Attributes:
         type: Type as written in a spec.
-        columns: Key columns, in order.
         table: Exact name parts of the referenced table. Empty while the reference is unresolved.
-        referenced: Referenced columns.
         check: Tokens of the CHECK condition, which SHOW does not report.
     """
 
@@ -141,11 +135,7 @@ class CanonicalConstraint:
 
 @dataclass(frozen=True, slots=True)
 class ConstraintSet:
-    """The known constraints of a table.
-
-    Attributes:
-        includes_checks: True if CHECK constraints are included, as in a spec. SHOW omits them.
-    """
+    """The known constraints of a table. A spec includes CHECK constraints, but SHOW omits them."""
 
     by_name: Mapping[str, CanonicalConstraint]
     includes_checks: bool
@@ -207,12 +197,7 @@ def _group_by_name(rows: Iterable[Row], column: str) -> dict[str, list[Row]]:
 
 
 def diff_constraints(spec: Any, observed: ConstraintSet, tracked: Collection[str]) -> Iterator[ItemDiff]:
-    """Yield the constraints that differ from the spec. Those never applied are ignored, as other resources may own
-    them.
-
-    Args:
-        tracked: Names of the fields and constraints that were ever applied.
-    """
+    """Yield constraint differences. Undeclared ones that were never applied are ignored, as others may own them."""
     renamed = {each.previous_name: each.name for each in spec.columns if each.previous_name}
     table_parts = (spec.database_name, spec.schema_name, spec.name)
     declared = {each.name: canonical_constraint(each) for each in spec.constraints or ()}

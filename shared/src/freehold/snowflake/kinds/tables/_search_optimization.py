@@ -26,11 +26,7 @@ def describe(target: Target) -> Sql:
 
 
 def check(text: str) -> None:
-    """Validate an entry of the form METHOD(target).
-
-    Raises:
-        InvalidBody: The entry is malformed, or its target is `*`, which Snowflake expands to columns.
-    """
+    """Raise InvalidBody unless the entry is METHOD(target). `*` is rejected, because Snowflake expands it."""
     match = _METHOD.fullmatch(text)
     if match is None:
         raise lexer.InvalidBody("must be EQUALITY, SUBSTRING, GEO or FULL_TEXT of one column, such as EQUALITY(ID)")

@@ -81,11 +81,7 @@ class HasViewColumns(Protocol):
 def diff_view_columns(
     spec: HasViewColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
 ) -> Iterator[ItemDiff]:
-    """Yield the differences in a view's columns.
-
-    Args:
-        tracked: Names of the fields, columns and column attributes that were ever applied.
-    """
+    """Yield the differences in a view's columns. For `tracked`, see `ColumnPair`."""
     declared = {each.name: each for each in spec.columns or ()}
     names = tuple(each.name for each in observed_columns)
     if declared and tuple(declared) != names:
@@ -118,11 +114,7 @@ def _comment_statement(column: str, comment: str, target: Target) -> Sql:
 
 
 def definitions(columns: Sequence[ViewColumn], *, with_policies: bool = True) -> Sql:
-    """Build the column list for CREATE VIEW, without parentheses.
-
-    Args:
-        with_policies: Include column policies. CREATE OR ALTER does not apply them.
-    """
+    """Build the column list for CREATE VIEW, without parentheses. CREATE OR ALTER does not apply column policies."""
     return sql.join((_definition(each, with_policies=with_policies) for each in columns), ", ")
 
 

@@ -248,7 +248,6 @@ _SPECIAL_TABLE_FLAGS: Mapping[str, str] = {
     "is_iceberg": "an Iceberg",
     "is_dynamic": "a dynamic",
 }
-"""SHOW TABLES columns that flag special table types, with their wording in messages."""
 
 
 def _adoption_blocker(observation: Observation) -> str | None:

@@ -244,7 +244,6 @@ def _add(binding: Binding, spec: Any) -> Sql:
 
 
 def _property_keywords(properties: ConstraintProperties) -> Iterator[str]:
-    """Yield the SQL keywords for the properties that are set."""
     initially = {"DEFERRED": True, "IMMEDIATE": False}.get(properties.initially or "")
     for value, on, off in (
         (properties.enforced, "ENFORCED", "NOT ENFORCED"),

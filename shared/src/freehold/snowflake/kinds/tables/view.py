@@ -45,11 +45,7 @@ _RECURSIVE = re.compile(r"\s*CREATE\s+(?:\w+\s+){0,4}RECURSIVE\s+VIEW\b")
 
 
 def _observe_recursive(observation: Observation) -> object:
-    """Observe RECURSIVE in the CREATE statement that SHOW prints.
-
-    The result is UNKNOWN if the keyword appears only later, where it may come from the query or from Snowflake's
-    rewriting.
-    """
+    """Observe RECURSIVE in SHOW's CREATE text. A later match may be from the query or a rewrite, so it is UNKNOWN."""
     text = str(observation.row.get("text") or "").upper()
     if _RECURSIVE.match(text):
         return True

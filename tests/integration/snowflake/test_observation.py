@@ -91,7 +91,7 @@ async def test_role_without_describe_privilege_still_gets_row(
 
     assert observation is not None
     assert (observation.owner, observation.details) == ("ACCOUNTADMIN", None)
-    assert observation.unreadable.startswith("002003")
+    assert observation.unreadable.startswith("Snowflake error 002003")
 
 
 async def test_view_broken_by_table_change_is_observed_and_reported(
@@ -112,7 +112,7 @@ async def test_view_broken_by_table_change_is_observed_and_reported(
 
     assert observation is not None
     assert (observation.row["is_secure"], observation.details) == ("false", {})
-    assert observation.broken.startswith("002057")
+    assert observation.broken.startswith("Snowflake error 002057")
     assert view.health is not None
     assert view.health.check(observation) == Broken(observation.broken)
 

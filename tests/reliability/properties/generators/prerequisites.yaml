@@ -281,7 +281,7 @@ rejections:
     - ^StreamOnTable .* Table 'SALES."RAW it's
     - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to an object in the same schema)
   conflict with an unmanaged value:
-    - to change it in place, also set (volatility|nullInputBehavior|isAggregate|memoizable)
+    - To change it in place, also set (volatility|nullInputBehavior|isAggregate|memoizable)
     - ^(\w*Database|Schema|Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)
     - ^Table DriftDetected. columns.* exists but is not in the spec

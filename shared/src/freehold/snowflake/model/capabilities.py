@@ -6,6 +6,7 @@ the kind is declared, so a mistake fails at import.
 
 from __future__ import annotations
 
+from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field
@@ -69,12 +70,12 @@ class Declared:
                 yield f"{member}: query {query.name!r} is not declared. Add it to the kind's queries"
 
 
-class Part:
+class Part(ABC):
     """Base class of the parts that check themselves."""
 
+    @abstractmethod
     def errors(self, declared: Declared, /) -> Iterator[str]:
         """Yield each mistake in the part as `<member>: <problem>. <remedy>`."""
-        raise NotImplementedError
 
 
 # --- Parts of every kind ---

@@ -110,7 +110,7 @@ def required_account_privileges(kind: Kind) -> frozenset[str]:
 
 
 def _account_privileges(kind: Kind) -> Iterator[tuple[str, str]]:
-    """Yield each privilege with its purpose, in which `{}` stands for the names of the kinds."""
+    """Yield each privilege with a format string for its purpose. The caller inserts the kind names at `{}`."""
     if kind.scope is Scope.ACCOUNT and kind.create_privilege:
         yield kind.create_privilege, "for {}"
     if kind.show.required_privilege:

@@ -10,13 +10,14 @@ from dataclasses import dataclass, field
 from itertools import product
 from typing import Any
 
-from freehold.api.annotations import RECONCILE_NOW
+from freehold.api.annotations import CONFIRM_CHANGE, RECONCILE_NOW
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.model.property import SpecField, Target
+from freehold.snowflake.planner.hashes import spec_hash
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.properties.custom_kinds import assert_no_exportable_secret
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
@@ -181,6 +182,7 @@ class Lifecycle:
         return each.property.reset.keep and each.name not in tree
 
     async def _apply(self, tree: SpecTree, **metadata: Any) -> None:
+        metadata["annotations"] = {CONFIRM_CHANGE: spec_hash(self._kind, self._kind.spec.model_validate(tree))}
         problem, _ = await self._reconcile(tree, **metadata)
         if remedy := prerequisites.remedy(problem):
             (target,) = self._env.claimed(self._kind)

@@ -13,6 +13,7 @@ from freehold.admission.result import Cause, Finding, Severity, error, missing_d
 from freehold.admission.subject import InvalidIdentity, Policy, SnowflakeSubject, Subject
 from freehold.api.annotations import (
     ABANDON,
+    CONFIRM_CHANGE,
     FORCE_NEW_ANNOTATION,
     KNOWN_ANNOTATIONS,
     POSTGRES_ANNOTATIONS,
@@ -115,7 +116,7 @@ def recreation_confirmed(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterat
         for each in changes:
             yield warning(f"{each}: the object will be dropped and recreated, as confirmed by {FORCE_NEW_ANNOTATION}")
     else:
-        yield error(Cause.IMMUTABLE_FIELD, validation.format_recreate_denial(changes, spec_hash))
+        yield error(Cause.IMMUTABLE_FIELD, validation.format_recreate_denial(new.kind, changes, spec_hash))
 
 
 def fields_renderable(subject: SnowflakeSubject) -> Iterator[Finding]:
@@ -126,10 +127,13 @@ def fields_renderable(subject: SnowflakeSubject) -> Iterator[Finding]:
 
 
 def changes_effective(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
-    """Warn about changes that have no effect on an existing object."""
+    """Warn about changes that have no effect on an existing object, or that need confirmation."""
     # If the controller rejected the old spec, the object does not match it.
     if all(each.type != STALLED for each in get_conditions(old.resource)) and _comparable(new, old):
         yield from map(warning, diff.no_op_changes(new.kind, old.spec, new.spec))
+        costs, spec_hash = diff.change_costs(new.kind, old.spec, new.spec), hashes.spec_hash(new.kind, new.spec)
+        if costs and new.resource.annotations.get(CONFIRM_CHANGE) != spec_hash:
+            yield warning(f"the change is not applied yet: {validation.format_confirmation_request(costs, spec_hash)}")
 
 
 def spec_warnings(subject: Subject[Any, Any]) -> Iterator[Finding]:

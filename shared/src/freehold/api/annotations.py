@@ -21,6 +21,8 @@ FORCE_DESTROY = "freehold.dev/force-destroy"
 """If "true", the object is dropped even if it has contents or dependents."""
 FORCE_NEW_ANNOTATION = "freehold.dev/force-new"
 """Annotation that allows one recreation of the object. Its value is the hash of the spec that requires it."""
+CONFIRM_CHANGE = "freehold.dev/confirm-change"
+"""Annotation that allows changes that cost data or money. Its value is the hash of the spec that makes them."""
 TRANSFER_ANNOTATION = "freehold.dev/transfer-to"
 """Annotation on a holder with the namespace/name of its transfer target, a resource of the same kind. On a Namespace,
 its value is another namespace, whose resources are the transfer targets for all objects.
@@ -102,6 +104,7 @@ USER_ANNOTATIONS = (
     ABANDON,
     FORCE_DESTROY,
     FORCE_NEW_ANNOTATION,
+    CONFIRM_CHANGE,
     TRANSFER_ANNOTATION,
     REPLACES_ANNOTATION,
     OUTCOME_ANNOTATION,

@@ -119,6 +119,9 @@ class Reason(StrEnum):
     DESTRUCTIVE_CHANGE = "DestructiveChange"
     """The change would lose data. Remedy: Revert it, or confirm it as the message describes, for example with
     `droppedColumns`."""
+    CONFIRMATION_REQUIRED = "ConfirmationRequired"
+    """The change costs data or money, such as a full refresh or a failover. Remedy: Revert it, or set
+    `freehold.dev/confirm-change` to the hash in the message."""
     VALIDATION_FAILED = "ValidationFailed"
     """The manifest is invalid. Remedy: Correct the field named in the message."""
     DELETE_BLOCKED = "DeleteBlocked"

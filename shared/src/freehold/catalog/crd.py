@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from inspect import cleandoc
 from typing import Any
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
+from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
 from freehold.api.common import UNOBSERVED_GENERATION
 from freehold.api.model import Model, nested_model
 from freehold.api.resource import Resource, Rule
@@ -105,6 +105,8 @@ def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[R
             node["description"] += f" {_CHANGE_NOTES[Change.RECREATE]}"
         elif each.property.recreate_when is not None:
             node["description"] += f" {_CONDITIONAL_RECREATE_NOTE}"
+        if each.property.cost:
+            node["description"] += f" A change that costs data or money requires the {CONFIRM_CHANGE} annotation."
         if each.property.immutable:
             _add_rules(node, [Rule("self == oldSelf", f"{each.name} is immutable; {_IMMUTABLE_HINT}")])
             if each.name not in node_schema.get("required", ()):

@@ -9,6 +9,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from freehold.base.identifiers import InvalidName, qualified
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.validation import validate_spec
 from tests.reliability.properties.generators import prerequisites
@@ -159,13 +160,16 @@ class SpecEditor(SpecGenerator):
         if known is not None and not (known and node.item):
             return self._one_of(node, known)
         if node.reference_property and (target := node.reference_property.reference):
-            kind = target.kind
+            kind = (
+                self._rng.choice([each for each in target.kinds if each in KINDS]) if target.kinds[1:] else target.kind
+            )
             names = list(prerequisites.declared_resources(kind))
             # All objects that the samples name are in the sample database.
             name = names[0] if kind == "Database" else self._rng.choice(names)
             parts = prerequisites.name_parts(kind, name)
             is_plain_name = node.schema.get("pattern") == NAME_PATTERN
-            return {"name": name} if node.fields else parts[-1] if is_plain_name else qualified(parts)
+            reference = {"kind": kind, "name": name} if "kind" in node.fields else {"name": name}
+            return reference if node.fields else parts[-1] if is_plain_name else qualified(parts)
         if _is_secret(node):
             return {"name": "texts", "key": self._one_of(node, prerequisites.SECRETS["texts"])}
         return super()._value(node)

@@ -102,7 +102,7 @@ def referenced_kinds() -> list[str]:
 
 def _references_in(node: SchemaNode) -> Iterator[str]:
     if node.reference_property and node.reference_property.reference:
-        yield node.reference_property.reference.kind
+        yield from (each for each in node.reference_property.reference.kinds if each in KINDS)
     for each in (node.item,) if node.item else node.fields.values():
         yield from _references_in(each)
 

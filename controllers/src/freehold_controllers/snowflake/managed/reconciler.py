@@ -18,6 +18,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import partial
 
+from freehold.api.annotations import CONFIRM_CHANGE
 from freehold.api.reasons import POLLED, Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.base import context
@@ -433,6 +434,7 @@ async def _reconcile_object(
     inputs = replace(
         _build_input(ctx, managed, client, claim),
         force_new_hash=managed.force_new,
+        confirmed_hash=managed.object.annotations.get(CONFIRM_CHANGE),
         spec_hash=spec_hash,
         on_own_object=await retained.is_on_own_object(deps.store, managed.kind, claim),
         container=await read_container_claim(deps, managed, claim),

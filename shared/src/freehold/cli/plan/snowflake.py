@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from graphlib import CycleError, TopologicalSorter
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION, is_force_destroy
+from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION, is_force_destroy
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import InvalidName
@@ -50,6 +50,7 @@ from freehold.snowflake.model.references import (
 )
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
+from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer import preflight, retained, scope_grants
 from freehold.snowflake.observer.dry_run import dry_run
 from freehold.snowflake.observer.grants import GrantExpansion, expand_identities
@@ -252,7 +253,6 @@ class SnowflakePlanner:
             causes = self._unapplied_provider_hint(resolved) or ([notes.pop()] if notes else [])
             raise ResourceDenied("; ".join(causes))
         self._check_manifest_conflicts(key, resolved.identities)
-        force_new_hash = resource.annotations.get(FORCE_NEW_ANNOTATION)
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters
         login = await self.logins.resolve(resolved.provider, spec.use_role)
         if renamed := await self._plan_rename(resource, resolved, spec, login):
@@ -293,7 +293,14 @@ class SnowflakePlanner:
                 else await self._dry_run_claim(identity, resolved, resource)
             )
             reconcile_input = ReconcileInput(
-                kind, spec, target, claim, login.role, force_new_hash=force_new_hash, spec_hash=prepared.spec_hash
+                kind,
+                spec,
+                target,
+                claim,
+                login.role,
+                force_new_hash=resource.annotations.get(FORCE_NEW_ANNOTATION),
+                confirmed_hash=resource.annotations.get(CONFIRM_CHANGE),
+                spec_hash=prepared.spec_hash,
             )
             if (database := kind.created_with(identity)) and (
                 found := await claim_store(self.kube).read(database.hash)
@@ -587,8 +594,17 @@ async def _plan_reconcile(
         plan.diffs,
         tuple(each.redacted for each in plan.statements),
         "drift is reported but not corrected" if isinstance(plan.decision, ReportDrift) else "",
-        await _future_owner_warnings(observer) if creates else (),
+        (
+            *_cost_notes(subject, plan.decision, plan.diffs),
+            *(await _future_owner_warnings(observer) if creates else ()),
+        ),
     )
+
+
+def _cost_notes(subject: ReconcileInput, decision: object, diffs: tuple[FieldDiff, ...]) -> tuple[str, ...]:
+    if isinstance(decision, Recreate):
+        return (f"when it is recreated, {cost}",) if (cost := subject.kind.recreation_cost) else ()
+    return tuple(f"when {each.name} is changed, {each.cost}" for each in diffs if each.cost)
 
 
 async def _plan_deletion(

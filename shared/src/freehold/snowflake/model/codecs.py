@@ -61,6 +61,13 @@ class Codec:
         return ()
 
 
+class OptionalString(Codec):
+    """A string that Snowflake returns as empty while it is unset."""
+
+    def read(self, raw: object) -> Any:
+        return self.canonical(str(raw)) if raw else None
+
+
 class Collation(Codec):
     """A case-insensitive collation specification."""
 

@@ -12,15 +12,25 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Any, TypedDict, Unpack
+from typing import Any, TypedDict, Unpack, get_args
 
 from pydantic import BaseModel, Field
 
+from freehold.api.common import ReferenceWithKind
 from freehold.base import sql
 from freehold.base.identifiers import split_in_database
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Boolean, Codec, Comment
-from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation, column, option, parameter_value
+from freehold.snowflake.model.observation import (
+    DESCRIBE_QUERY,
+    UNKNOWN,
+    FieldReader,
+    Observation,
+    column,
+    describe_property,
+    option,
+    parameter_value,
+)
 from freehold.snowflake.model.property import (
     INFERRED,
     KEEP,
@@ -70,6 +80,7 @@ class Options(Constraints, total=False):
     clause: Callable[[Any], Sql | None] | None
     details: tuple[str, ...]
     recreate_when: Callable[[Any, Any], bool] | None
+    cost: Callable[[Any, Any], str | None] | None
     derived: Callable[[Any], Any]
     check: Callable[[Any], object] | None
     secret: bool
@@ -100,6 +111,13 @@ def prop(keyword: str, *, show: str | None = None, missing: object = UNKNOWN, **
         options["observe"] = options.get("observe") or column(show, missing=missing)
         options["source"] = f"show.{show}"
     return declare(Property(sql=keyword, codec=INFERRED), options)
+
+
+def described(keyword: str, *, missing: object = "", **options: Unpack[Options]) -> Any:
+    """Declare a property that is observed with DESCRIBE. `missing` is its value if DESCRIBE omits it."""
+    options.setdefault("observe", describe_property(keyword, missing=missing))
+    options.setdefault("details", (DESCRIBE_QUERY,))
+    return prop(keyword, **options)
 
 
 def parameter(key: str, **options: Unpack[Options]) -> Any:
@@ -210,7 +228,7 @@ def checked(check: Callable[[Any], object], **constraints: Unpack[Constraints]) 
 
 
 def ref(
-    kind: str,
+    kind: str | type[ReferenceWithKind],
     *,
     resolves_to: str,
     parent: bool = False,
@@ -224,11 +242,12 @@ def ref(
 ) -> Any:
     """Declare a reference to another resource, or a list of references, as an alternative to a plain name.
 
-    The attribute `resolves_to` receives the resolved name. A `parent` is the object's container and therefore part of
-    its identity. See `ReferenceTarget` for the other arguments.
+    `kind` is the name of a kind, or the field's model if that lists several kinds in a `Literal`. The attribute
+    `resolves_to` receives the resolved name. A `parent` is the object's container and therefore part of its identity.
+    See `ReferenceTarget` for the other arguments.
     """
     target = ReferenceTarget(
-        kind=kind,
+        kinds=(kind,) if isinstance(kind, str) else get_args(kind.model_fields["kind"].annotation),
         qualified=qualified,
         container_fields=container_fields,
         weak=weak,

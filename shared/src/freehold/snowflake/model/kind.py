@@ -142,6 +142,7 @@ class Kind(ABC):
 
     # Only one of the subclasses accepts each of these. The other keeps the default, so callers need no type test.
     holds_data: bool = field(default=False, init=False)
+    recreation_cost: str = field(default="", init=False)
     signature: Callable[[Any], Sequence[str]] | None = field(default=None, init=False)
     statement_timeout: timedelta | None = field(default=None, init=False)
     show: ShowOptions = field(default=ShowOptions(like=False, paginated=False, database_column=""), init=False)
@@ -489,6 +490,7 @@ class ObjectKind(_TypedKind[S]):
         type: The Snowflake object type.
         holds_data: Dropping an object loses data. This selects the safer defaults for deletion and for adopted and
             missing objects, and makes drops count against the hourly limit.
+        recreation_cost: What a recreation costs in state or money, as a clause, such as "its load history is lost".
         signature: Returns the argument types of a function or procedure, which are part of its name.
         statement_timeout: Timeout for write statements if 60 seconds is too short. It must be at most a few minutes,
             because a reconcile ends after ten.
@@ -497,6 +499,7 @@ class ObjectKind(_TypedKind[S]):
 
     type: ObjectType
     holds_data: bool = field()
+    recreation_cost: str = ""
     signature: Callable[[S], Sequence[str]] | None = None
     statement_timeout: timedelta | None = None
     show: ShowOptions = field(default_factory=ShowOptions)

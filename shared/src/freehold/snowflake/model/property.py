@@ -14,6 +14,7 @@ from pydantic import BaseModel
 from pydantic.config import JsonDict
 from pydantic.fields import FieldInfo
 
+from freehold.api.common import Reference, ReferenceWithKind
 from freehold.api.markers import Marker
 from freehold.base import sql
 from freehold.base.identity import Binding, Name
@@ -240,6 +241,7 @@ class ReferenceTarget:
     """The resource that a reference field points to, and the form in which its name is stored in the spec.
 
     Attributes:
+        kinds: The kinds that can be referenced. With several, the reference names one. They have the same scope.
         qualified: The name field receives the fully qualified name.
         container_fields: Attributes that receive the container names, outermost first.
         weak: The referenced object does not have to exist yet, because Snowflake stores only its name.
@@ -250,7 +252,7 @@ class ReferenceTarget:
             name instead of the reference then gets a warning Event.
     """
 
-    kind: str
+    kinds: tuple[str, ...]
     qualified: bool = False
     container_fields: tuple[str, ...] = ()
     weak: bool = False
@@ -263,6 +265,15 @@ class ReferenceTarget:
             raise ValueError(
                 f"reference to {self.kind}: set at most one of qualified, container_fields and same_schema"
             )
+
+    @property
+    def kind(self) -> str:
+        """The first kind, which is the default."""
+        return self.kinds[0]
+
+    def kind_of(self, reference: Reference) -> str:
+        """Return the kind that a value of the field points to."""
+        return reference.kind if isinstance(reference, ReferenceWithKind) else self.kind
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -328,6 +339,9 @@ class Property:
         diff: Custom comparison. The field is then changed only by the actions of the resulting item diffs.
         details: Detail queries needed to observe the field, in addition to SHOW and SHOW PARAMETERS.
         recreate_when: Returns True for (old, new) values that ALTER cannot convert.
+        cost: Returns what a change from the old to the new canonical value costs in data or money, as a clause, or
+            None. Either value may be None, and the old one UNKNOWN. Such a change needs confirmation, and is not
+            applied as a correction of drift.
         reference: Set for a reference to another resource.
         resolves_to: For a reference to a resource or Secret, the attribute that receives the name or value.
         item: The field is an attribute of a list item.
@@ -365,6 +379,7 @@ class Property:
     diff: DiffFunction | None = None
     details: tuple[str, ...] = ()
     recreate_when: Callable[[Any, Any], bool] | None = None
+    cost: Callable[[Any, Any], str | None] | None = None
     reference: ReferenceTarget | None = None
     resolves_to: str | None = None
     item: bool = False

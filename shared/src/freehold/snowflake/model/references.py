@@ -108,9 +108,8 @@ def resolve_field(
     field = next((each for each in references if getattr(spec, each.attribute)), references[0])
     reference = getattr(spec, field.attribute)
     if isinstance(reference, Reference) and field.property.reference:
-        ref = ResourceRef(
-            field.property.reference.kind, reference.namespace or namespace, reference.name, f"{path}{field.name}"
-        )
+        kind = field.property.reference.kind_of(reference)
+        ref = ResourceRef(kind, reference.namespace or namespace, reference.name, f"{path}{field.name}")
         return (yield from resolve_reference(ref, kinds))
     raw = getattr(spec, attribute)
     if raw is None:
@@ -149,7 +148,7 @@ def names_to_warn_about(model: Model, kind: str) -> Iterator[tuple[str, ...]]:
 
 def _warning_attributes(model: type[Model], kind: str) -> Iterator[str]:
     for prop in (each.property for each in spec_fields(model)):
-        if prop.reference and prop.reference.warn_on_drop and prop.reference.kind == kind and prop.resolves_to:
+        if prop.reference and prop.reference.warn_on_drop and kind in prop.reference.kinds and prop.resolves_to:
             yield prop.resolves_to
 
 
@@ -231,20 +230,18 @@ def _iter_secret_references(model: Model) -> Iterator[SecretKeyReference]:
 def _iter_references(path: str, model: Model, namespace: str) -> Iterator[ResourceRef]:
     for _, field, value, prop in _iter_nested_fields(path, model):
         for item_path, item in iter_items(field, value):
-            if isinstance(item, ReferenceWithKind):
+            if isinstance(item, Reference) and prop and (target := prop.reference):
+                yield ResourceRef(
+                    target.kind_of(item),
+                    item.namespace or namespace,
+                    item.name,
+                    item_path,
+                    target.weak,
+                    target.same_schema,
+                    target.deferrable,
+                )
+            elif isinstance(item, ReferenceWithKind):
                 yield ResourceRef(item.kind, item.namespace or namespace, item.name, item_path)
-            elif isinstance(item, Reference):
-                if prop and (target := prop.reference):
-                    ref_namespace = item.namespace or namespace
-                    yield ResourceRef(
-                        target.kind,
-                        ref_namespace,
-                        item.name,
-                        item_path,
-                        target.weak,
-                        target.same_schema,
-                        target.deferrable,
-                    )
             elif isinstance(item, Model):
                 yield from _iter_references(f"{item_path}.", item, namespace)
 

@@ -87,15 +87,15 @@ def written_names(
 @cache
 def name_attributes(model: type[Model]) -> Mapping[str, str]:
     """Return the attribute of the name field for each reference field. A reference has that field's declaration."""
-    fixed_kind = {
-        each.attribute: each.property.resolves_to
-        for each in spec_fields(model)
-        if each.property.reference and each.property.resolves_to
-    }
-    return fixed_kind | {
+    any_kind = {
         attribute: f"{attribute.removesuffix('_ref')}_name"
         for attribute, info in model.model_fields.items()
         if issubclass(nested_model(info.annotation) or Model, ReferenceWithKind)
+    }
+    return any_kind | {
+        each.attribute: each.property.resolves_to
+        for each in spec_fields(model)
+        if each.property.reference and each.property.resolves_to
     }
 
 

@@ -157,17 +157,17 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
         return _block_unsafe_changes(subject, rejected)
     if not health_error and (blocked := _block_unobservable_changes(subject, observed)):
         return blocked
+    costs = [(each.name, each.cost) for each in spec_changes if each.cost]
+    if costs and subject.confirmed_hash != subject.spec_hash:
+        request = validation.format_confirmation_request(costs, subject.spec_hash)
+        return Blocked(Reason.CONFIRMATION_REQUIRED, f"{subject}: {request}")
     detect_only = subject.spec.management_policies.drift_policy == "detect-only"
-    drift = (
-        ()
-        if detect_only
-        else tuple(each for each in diffs if each not in spec_changes and each.change in _CORRECTABLE_CHANGES)
-    )
+    drift = () if detect_only else tuple(each for each in diffs if each not in spec_changes and _is_correctable(each))
     to_apply = tuple(
         each for each in diffs if each in drift or (each in spec_changes and each.change is not Change.REPORT_ONLY)
     )
     if not to_apply and health_error:
-        hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
+        hint = validation.force_new_hint(subject.kind, subject.spec_hash, already_applied=_force_new_applied(subject))
         return Blocked(Reason.UNUSABLE, f"{subject} is unusable: {health_error.removesuffix('.')}. {hint}")
     if not diffs and isinstance(health, Pending):
         return Blocked(health.reason, f"{subject} {health.message}", retryable=health.reason not in RETRYABLE)
@@ -182,6 +182,11 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
             condition="Converging",
         )
     return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
+
+
+def _is_correctable(drift: FieldDiff) -> bool:
+    # The confirmation stays in the manifest, so it must not revert a later failover, for example.
+    return drift.change in _CORRECTABLE_CHANGES and not drift.cost
 
 
 def find_drift(subject: ReconcileInput, observed: ObservedState | None) -> tuple[FieldDiff, ...]:
@@ -279,7 +284,7 @@ def _decide_recreate(
 def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ...]) -> Blocked:
     if any(each.change is Change.RECREATE for each in rejected):
         message = validation.format_recreate_denial(
-            map(str, rejected), subject.spec_hash, already_applied=_force_new_applied(subject)
+            subject.kind, map(str, rejected), subject.spec_hash, already_applied=_force_new_applied(subject)
         )
         for remedy in dict.fromkeys(each.remedy for each in rejected if each.remedy):
             message += f" {remedy[0].upper()}{remedy[1:]}."
@@ -287,7 +292,7 @@ def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ..
     details = ". ".join(each.message_with_remedy for each in rejected)
     message = f"{subject}: the change is blocked because it would lose data. {details}."
     if not all(each.remedy for each in rejected):
-        hint = validation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
+        hint = validation.force_new_hint(subject.kind, subject.spec_hash, already_applied=_force_new_applied(subject))
         message += f" To keep the object, revert the change. {hint}"
     return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
 

@@ -279,6 +279,20 @@ def no_op_changes(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[s
     )
 
 
+def change_costs(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[tuple[str, str], ...]:
+    """Return (field, cost) for each spec change that is made in place and costs data or money."""
+    diffs: list[FieldDiff] = []
+    for field in (each for each in kind.fields if each.property.cost):
+        prop = field.property
+        if prop.diff is not None:
+            diffs += _diff_items_between_specs(field, old, new)
+            continue
+        before, after = prop.canonical(field.value(old)), prop.canonical(field.value(new))
+        if before != after and not (after is None and prop.reset.keep):
+            diffs.append(FieldDiff("", after, before, prop.change_between(before, after), field=field))
+    return tuple((each.name, each.cost) for each in diffs if each.cost)
+
+
 def spec_warnings(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
     """Return warnings about a spec that is valid but probably unintended."""
     return (*name_warnings(spec), *kind.warnings(spec))

@@ -68,7 +68,8 @@ class ReconcileInput:
         unsent: Names of the fields whose value may not have been applied yet. Used if the value cannot be observed.
         overlap: State of the grace period of a replaced value, or None if none was started. See `Overlap`.
         force_new_hash: Value of the force-new annotation, or None.
-        spec_hash: Hash of the spec as written, which `force_new_hash` must match.
+        confirmed_hash: Value of the confirm-change annotation, or None.
+        spec_hash: Hash of the spec as written, which these two must match.
         create_or_alter_unsupported: The account does not support CREATE OR ALTER for this kind.
         update_attempts: Number of consecutive updates that did not converge.
         abandoned: An annotation requests that the object be left in Snowflake.
@@ -93,6 +94,7 @@ class ReconcileInput:
     unsent: frozenset[str] = frozenset()
     overlap: Literal["active", "expired"] | None = None
     force_new_hash: str | None = None
+    confirmed_hash: str | None = None
     spec_hash: str = ""
     create_or_alter_unsupported: bool = False
     update_attempts: int = 0

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache
 from typing import Any
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
+from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
 from freehold.api.model import Model, nested_model
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import spec_fields
@@ -116,20 +116,29 @@ def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str 
     )
 
 
-def format_recreate_denial(changes: Iterable[str], spec_hash: str, *, already_applied: bool = False) -> str:
+def format_recreate_denial(kind: Kind, changes: Iterable[str], spec_hash: str, *, already_applied: bool = False) -> str:
     """Format the denial message for changes that require recreation. See `force_new_hint` for the arguments."""
-    hint = force_new_hint(spec_hash, already_applied=already_applied)
+    hint = force_new_hint(kind, spec_hash, already_applied=already_applied)
     return f"{'; '.join(changes)}. This requires recreating the object. To keep it, revert the change. {hint}"
 
 
-def force_new_hint(spec_hash: str, *, already_applied: bool = False) -> str:
+def force_new_hint(kind: Kind, spec_hash: str, *, already_applied: bool = False) -> str:
     """Return instructions for confirming recreation and data loss for this spec, unless force-new was used for it."""
     if already_applied:
         return (
             f"To drop and recreate it, change another field too, because the annotation {FORCE_NEW_ANNOTATION} "
             "was already applied to this spec."
         )
-    return f"To drop and recreate it, losing its data, annotate it with {FORCE_NEW_ANNOTATION}={spec_hash}."
+    annotate = f"annotate it with {FORCE_NEW_ANNOTATION}={spec_hash}"
+    if kind.recreation_cost:
+        return f"If it is recreated, {kind.recreation_cost}. To drop and recreate it, {annotate}."
+    return f"To drop and recreate it, losing its data, {annotate}."
+
+
+def format_confirmation_request(costs: Iterable[tuple[str, str]], spec_hash: str) -> str:
+    """Format the request to confirm changes, each given as (field, cost)."""
+    changes = "; ".join(f"if {name} is changed, {cost}" for name, cost in dict.fromkeys(costs))
+    return f"{changes}. To confirm this, annotate the resource with {CONFIRM_CHANGE}={spec_hash}."
 
 
 def force_new_confirmed(annotations: Mapping[str, str], spec_hash: str) -> bool:

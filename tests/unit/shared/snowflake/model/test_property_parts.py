@@ -20,7 +20,7 @@ class Misdirected(Model):
     ("declare", "message"),
     [
         (lambda: ref("Task", resolves_to="task", qualified=True, same_schema=True), "at most one of qualified"),
-        (lambda: Property(reference=ReferenceTarget(kind="Task")), "needs resolves_to"),
+        (lambda: Property(reference=ReferenceTarget(kinds=("Task",))), "needs resolves_to"),
         (lambda: spec_fields(Misdirected), r"Misdirected.warehouse_ref resolves to unknown fields: \['warehouse'\]"),
         (Items, "exactly one of model and members"),
         (lambda: Items(model=str, members={"A": Property()}), "exactly one of model and members"),

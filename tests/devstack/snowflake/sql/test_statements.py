@@ -157,7 +157,9 @@ def _steps(kind: str) -> Sequence[Step]:
     return [step for case in files for step in case.steps]
 
 
-@pytest.mark.parametrize("kind", sorted(load_types().keys() - {each.kind for each in opaque.TYPES}))
+@pytest.mark.parametrize(
+    "kind", sorted(kind for kind, each in load_types().items() if not each.abstract and each not in opaque.TYPES)
+)
 def test_each_object_type_has_enough_steps_with_exact_outcomes(kind: str) -> None:
     steps = _steps(kind)
     accepted = [step for step in steps if "error" not in step and EXPECTATIONS & step.keys()]

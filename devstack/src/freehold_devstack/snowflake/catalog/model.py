@@ -233,7 +233,7 @@ class Context:
             SqlError: 999999 if an object of another kind has the name.
         """
         obj = self._find(object_type.catalog_namespace, name, container, overload)
-        if obj is not None and obj.kind != object_type.kind:
+        if obj is not None and obj.kind != object_type.kind and not object_type.abstract:
             raise errors.wrong_kind(obj.kind, object_type.kind)
         return obj
 
@@ -568,7 +568,7 @@ class ObjectType:
 
     Attributes:
         kind, plural: The SQL keywords, such as "DATABASE" and "DATABASES".
-        aliases: (singular, plural) synonyms that all statements except CREATE accept.
+        abstract: Whether the type stands for all types of its namespace. It has no objects of its own, and no CREATE.
         container: Kind of the containing object.
         namespace: The set in which names must be unique within a container. Defaults to the kind.
         granted_as: The kind in SHOW GRANTS. Defaults to the kind with underscores.
@@ -608,7 +608,7 @@ class ObjectType:
     kind: str
     plural: str
     show: ShowGrammar
-    aliases: tuple[tuple[str, str], ...] = ()
+    abstract: bool = False
     container: str = "ACCOUNT"
     namespace: str = ""
     granted_as: str = ""
@@ -718,12 +718,9 @@ class TypeRegistry(Mapping[str, ObjectType]):
         return len(self._by_kind)
 
     def _build_keywords(self, *, plural: bool, creating: bool) -> KeywordTable[ObjectType]:
-        by_words: dict[str, ObjectType] = {}
-        for object_type in self.values():
-            by_words[object_type.plural if plural else object_type.kind] = object_type
-            for singular, plural_alias in () if creating else object_type.aliases:
-                by_words[plural_alias if plural else singular] = object_type
-        return KeywordTable(by_words)
+        return KeywordTable(
+            {each.plural if plural else each.kind: each for each in self.values() if not (creating and each.abstract)}
+        )
 
     def at_type(self, parser: Parser) -> bool:
         """Return whether the next tokens name an object type."""

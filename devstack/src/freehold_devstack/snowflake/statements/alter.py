@@ -71,6 +71,8 @@ class AlterStatement:
 
     def execute(self, context: Context) -> ResultSet:
         object_type, settings = self.target.object_type, self.change.settings or {}
+        if object_type.abstract and (found := self._lookup(context)) is not None:
+            object_type = context.types[found.kind]
         check_settings(object_type, settings, "ALTER")
         obj = self._lookup(context)
         if obj is None:
@@ -116,17 +118,13 @@ def _parse_change(parser: Parser, object_type: ObjectType, types: TypeRegistry) 
         words = f"SET {', '.join([*values, *properties])}"
         reset = reset_by_null(object_type, values)
         assigned = {name: literal for name, literal in values.items() if name not in reset}
-        handler = _set(object_type, assigned, properties, reset)
+        handler = _set(assigned, properties, reset)
         return AlterChange(words, handler, _required_privileges(object_type, values), dict.fromkeys(reset) | assigned)
     if properties := _parse_parts(parser, object_type):
-        return AlterChange(
-            f"SET {', '.join(properties)}", _set(object_type, {}, properties), (object_type.access.alter,)
-        )
+        return AlterChange(f"SET {', '.join(properties)}", _set({}, properties), (object_type.access.alter,))
     if parser.accept("UNSET"):
         names = parse_unset(parser)
-        return AlterChange(
-            f"UNSET {', '.join(names)}", _unset(object_type, names), _required_privileges(object_type, names), names
-        )
+        return AlterChange(f"UNSET {', '.join(names)}", _unset(names), _required_privileges(object_type, names), names)
     if object_type.renames and parser.accept("RENAME", "TO"):
         new_name = parse_name(parser, object_type, types)
         return AlterChange(f"RENAME TO {format_name(new_name)}", _rename(object_type, new_name))
@@ -168,7 +166,7 @@ def parse_comment(parser: Parser, types: TypeRegistry) -> Statement:
     parser.expect("IS")
     token = parser.token
     values = {"COMMENT": Literal(token.kind, token.text, parser.string())}
-    change = AlterChange("SET COMMENT", _set(object_type, values), _required_privileges(object_type, values), values)
+    change = AlterChange("SET COMMENT", _set(values), _required_privileges(object_type, values), values)
     return AlterStatement(target, if_exists, change)
 
 
@@ -199,13 +197,12 @@ def _unset_tags(tags: Iterable[Name]) -> AlterHandler:
 
 
 def _set(
-    object_type: ObjectType,
     values: Mapping[str, Literal],
     extra_properties: PropertyValues | None = None,
     reset: Collection[str] = (),
 ) -> AlterHandler:
     def handler(context: Context, obj: CatalogObject) -> None:
-        new = obj
+        object_type, new = context.types[obj.kind], obj
         for setting in map(object_type.settings.__getitem__, reset):
             check_setting_privileges(context, setting)
             if isinstance(setting, ParameterDefinition):
@@ -222,8 +219,9 @@ def _set(
     return handler
 
 
-def _unset(object_type: ObjectType, names: Collection[str]) -> AlterHandler:
+def _unset(names: Collection[str]) -> AlterHandler:
     def handler(context: Context, obj: CatalogObject) -> None:
+        object_type = context.types[obj.kind]
         properties, parameters = dict(obj.properties), dict(obj.parameters)
         for name in names:
             setting = object_type.settings[name]

@@ -44,7 +44,7 @@ class DropStatement:
         context.require(OWNERSHIP, obj)
         if self.behavior == "RESTRICT":
             self.target.object_type.lifecycle.before_drop_restrict(context, obj)
-        drop(context, self.target.object_type, obj)
+        drop(context, context.types[obj.kind], obj)
         return status(f"{context.display_name(obj)} successfully dropped.")
 
 

@@ -197,6 +197,10 @@ def objects_in(
 
     See `Catalog.members` for `dropped` and `named`.
     """
+    if object_type.abstract:
+        types = (each for each in context.types.values() if each.namespace == object_type.kind and not each.abstract)
+        objects = (obj for each in types for obj in objects_in(context, each, root, dropped=dropped, named=named))
+        return sorted(objects, key=context.catalog.path)
     if root.kind == object_type.container:
         containers = [root]
     else:

@@ -603,6 +603,8 @@ class ObjectType:
             True for IF EXISTS.
         table_parameters: Returns the rows of SHOW PARAMETERS IN TABLE for a relation that is not a table.
         relation: Whether SHOW OBJECTS lists the type.
+        subtype_of: TABLE or VIEW, if SHOW TABLES or SHOW VIEWS also lists the objects.
+        supertype_alters: Leading keywords of the forms of ALTER TABLE or ALTER VIEW that accept a subtype's objects.
     """
 
     kind: str
@@ -647,6 +649,8 @@ class ObjectType:
     extra_comments: tuple[tuple[str, Callable[[Parser, bool], Statement]], ...] = ()
     table_parameters: Callable[[CatalogObject], list[tuple[Scalar, ...]]] | None = None
     relation: bool = False
+    subtype_of: str = ""
+    supertype_alters: tuple[str, ...] = ()
     access: AccessRules = AccessRules()
     cloning: CloneRules = CloneRules()
     lifecycle: LifecycleHooks = LifecycleHooks()

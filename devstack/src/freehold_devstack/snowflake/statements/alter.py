@@ -88,10 +88,16 @@ class AlterStatement:
         return self.change.handler(context, obj) or DONE
 
     def _lookup(self, context: Context) -> CatalogObject | None:
-        """Return the object. ALTER TABLE also finds a view if it changes columns."""
-        if self.target.object_type.kind == "TABLE" and self.change.words in {"ALTER", "MODIFY"}:
+        """Return the object. ALTER TABLE also finds a view if it changes columns. See also `supertype_alters`."""
+        kind, words = self.target.object_type.kind, self.change.words
+        if self.target.object_type.relation:
             with suppress(errors.SqlError):
-                return context.resolve_relation(self.target.name, "ALTER")
+                relation = context.resolve_relation(self.target.name, "ALTER")
+                actual = context.types[relation.kind]
+                if kind == "TABLE" and words in {"ALTER", "MODIFY"}:
+                    return relation
+                if actual.subtype_of == kind and words.startswith(actual.supertype_alters):
+                    return relation
         return self.target.lookup(context, "ALTER")
 
 
@@ -212,9 +218,9 @@ def _set(
         new = with_values(
             new, object_type, {**read_settings(context, object_type.settings, values), **(extra_properties or {})}
         )
-        context.catalog.update(
-            obj, object_type.lifecycle.normalize(context, new, frozenset({*values, *reset, *(extra_properties or {})}))
-        )
+        given = frozenset({*values, *reset, *(extra_properties or {})})
+        # The object may be of a subtype.
+        context.catalog.update(obj, context.types[obj.kind].lifecycle.normalize(context, new, given))
 
     return handler
 

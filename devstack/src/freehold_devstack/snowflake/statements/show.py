@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 
 from freehold_devstack.snowflake.catalog.model import (
     CURRENT_ATTRIBUTES,
@@ -72,7 +73,7 @@ class ShowType:
         if not context.has_feature(self.object_type.feature):
             raise errors.unsupported(self.object_type.kind)
         root = resolve_scope(context, self.scopes, self.filters.scope, named=show.names_missing_scope)
-        objects = objects_in(context, self.object_type, root, dropped=self.history, named=self.filters.exact_name)
+        objects = self._objects(context, root)
         matching = [
             obj for obj in self.filters.filter_by_name(objects) if obj.dropped_on is None or context.is_restorable(obj)
         ]
@@ -83,6 +84,13 @@ class ShowType:
         shown = [column for column in columns if self.history or not column.history]
         table = tabulate(context, shown, page[:ROW_LIMIT])
         return replace(table, rows=[*self._built_in_rows(), *table.rows])
+
+    def _objects(self, context: Context, root: CatalogObject) -> list[CatalogObject]:
+        """Return the objects of the type and of its subtypes, sorted by container and name."""
+        find = partial(objects_in, context, root=root, dropped=self.history, named=self.filters.exact_name)
+        subtypes = (each for each in context.types.values() if each.subtype_of == self.object_type.kind)
+        objects, others = find(self.object_type), [obj for each in subtypes for obj in find(each)]
+        return sorted((*objects, *others), key=context.catalog.path) if others else objects
 
     def _built_in_rows(self) -> Sequence[tuple[Scalar, ...]]:
         """Return the matching rows for Snowflake's built-in objects."""
@@ -119,7 +127,7 @@ _OBJECTS = ShowGrammar(
         NAME,
         DATABASE_NAME,
         SCHEMA_NAME,
-        ShowColumn(text("kind"), lambda _, obj: obj.kind),
+        ShowColumn(text("kind"), lambda context, obj: context.types[obj.kind].subtype_of or obj.kind),
         COMMENT,
         ShowColumn(text("cluster_by"), property_getter("CLUSTER BY")),
         ShowColumn(number("rows"), lambda context, obj: _table_size(context, obj, "rows")),
@@ -207,6 +215,8 @@ class ShowParameters:
                 relation = context.resolve_relation(self.scope.name, "SHOW", "TABLE")
                 if rows := context.types[relation.kind].table_parameters:
                     return rows(relation)
+                if context.types[relation.kind].subtype_of == "TABLE":
+                    return _subtype_parameter_rows(context, relation)
         if self.scope.kind == "SESSION":
             values = {name: context.session_parameter(name) for name in SESSION_PARAMETERS}
         else:
@@ -217,6 +227,15 @@ class ShowParameters:
             names = tuple(PARAMETERS) if object_type is None else object_type.parameters
             values = {name: context.parameter(target, name) for name in names}
         return [_parameter_row(name, values[name]) for name in sorted(values)]
+
+
+def _subtype_parameter_rows(context: Context, table: CatalogObject) -> list[tuple[Scalar, ...]]:
+    """Return the parameters of a special table. Those that are set on it have the level TABLE."""
+    values = {name: context.parameter(table, name) for name in sorted(context.types[table.kind].parameters)}
+    return [
+        _parameter_row(name, EffectiveValue(each.value, "TABLE") if name in table.parameters else each)
+        for name, each in values.items()
+    ]
 
 
 def _parameter_row(name: str, effective: EffectiveValue) -> tuple[Scalar, ...]:

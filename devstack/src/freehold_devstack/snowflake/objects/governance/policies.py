@@ -187,13 +187,13 @@ def attachments(relation: CatalogObject) -> Iterator[PolicyAttachment]:
 
 def _raw_columns(relation: CatalogObject) -> Sequence[Mapping[str, Any]]:
     """Return the raw column records. Parsing their types is unnecessary here and slow for wide tables."""
-    columns: Any = relation.properties[COLUMNS]
+    columns: Any = relation.properties.get(COLUMNS, ())
     return tuple(columns)
 
 
 def relations(catalog: Catalog) -> Iterator[CatalogObject]:
     """Yield all live tables and views."""
-    for kind in ("TABLE", "VIEW"):
+    for kind in ("TABLE", "VIEW", "DYNAMIC TABLE", "EXTERNAL TABLE", "ICEBERG TABLE", "MATERIALIZED VIEW"):
         yield from catalog.of_kind(kind)
 
 

@@ -54,7 +54,7 @@ class PolicyReference:
         kind, name = (policy.kind, _three_parts(context, policy)) if isinstance(policy, CatalogObject) else policy
         return (
             *name, kind.replace(" ", "_"),
-            *_three_parts(context, self.entity), self.entity.kind, self.column,
+            *_three_parts(context, self.entity), self.entity.kind.replace(" ", "_"), self.column,
             f"[ {arguments} ]" if arguments else None, *tag, self.status,
         )  # fmt: skip
 
@@ -138,7 +138,7 @@ def _resolve_entity(context: Context, path: Name, domain: str) -> CatalogObject:
         return context.catalog.account
     if domain in {"TABLE", "VIEW"}:
         relation = context.resolve_relation(path, "SELECT", domain)
-        if relation.kind != domain:
+        if domain not in {relation.kind, context.types[relation.kind].subtype_of}:
             raise errors.wrong_kind(relation.kind, domain)
         return relation
     if domain in {"TAG", "USER"}:

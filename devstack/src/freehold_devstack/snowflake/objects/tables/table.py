@@ -146,7 +146,7 @@ def _describe_stage(_context: Context, _table: CatalogObject) -> ResultSet:
 
 
 def _kind(_context: Context, table: CatalogObject) -> Scalar:
-    transient = table.properties["TRANSIENT"]
+    transient = table.properties.get("TRANSIENT")
     return TEMPORARY if transient == TEMPORARY else "TRANSIENT" if transient else "TABLE"
 
 
@@ -156,6 +156,10 @@ def _flag_getter(name: str, on: str, off: str) -> Callable[[Context, CatalogObje
 
 def _constant(value: Scalar) -> Callable[[Context, CatalogObject], Scalar]:
     return lambda *_: value
+
+
+def _subtype_flag(word: str) -> ShowColumn:
+    return ShowColumn(text(f"is_{word.lower()}"), lambda _, table: "Y" if table.kind == f"{word} TABLE" else "N")
 
 
 def _row_count(context: Context, table: CatalogObject) -> int:
@@ -186,14 +190,14 @@ _COLUMNS = (
         lambda context, obj: simulated_size(context, obj, "index") if obj.properties.get(_SEARCH) else 0,
         feature=_SEARCH,
     ),
-    ShowColumn(text("is_external"), _constant("N")),
+    _subtype_flag("EXTERNAL"),
     ShowColumn(text("enable_schema_evolution"), _flag_getter("ENABLE_SCHEMA_EVOLUTION", "Y", "N")),
     OWNER_ROLE_TYPE,
     ShowColumn(text("is_event"), _constant("N")),
     ShowColumn(text("budget"), _constant(None)),
     ShowColumn(text("is_hybrid"), _constant("N")),
-    ShowColumn(text("is_iceberg"), _constant("N")),
-    ShowColumn(text("is_dynamic"), _constant("N")),
+    _subtype_flag("ICEBERG"),
+    _subtype_flag("DYNAMIC"),
     ShowColumn(text("is_immutable"), _constant("N")),
 )
 _TERSE_COLUMNS = (_COLUMNS[0], _COLUMNS[1], ShowColumn(text("kind"), _constant("TABLE")), _COLUMNS[2], _COLUMNS[3])

@@ -13,9 +13,7 @@ from pydantic import Field
 from freehold.api.common import PartName
 from freehold.api.resource import Domain, Rule
 from freehold.api.text import SqlText, Text
-from freehold.base import sql
 from freehold.base.identifiers import unquote
-from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import (
     AggregationPolicyUse,
@@ -25,6 +23,7 @@ from freehold.snowflake.kinds.common.column_policies import (
 )
 from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION
 from freehold.snowflake.kinds.tables import _column_diff, _columns, _constraints, _search_optimization
+from freehold.snowflake.kinds.tables._clustering import ClusteringKey, alter_clustering, clustering_key
 from freehold.snowflake.kinds.tables._columns import TableColumn
 from freehold.snowflake.kinds.tables._constraints import Constraint
 from freehold.snowflake.model.capabilities import (
@@ -39,10 +38,9 @@ from freehold.snowflake.model.capabilities import (
     ShowOptions,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Codec, Collation
+from freehold.snowflake.model.codecs import Collation
 from freehold.snowflake.model.fields import (
     comment,
-    custom,
     diffed,
     items,
     keyword,
@@ -50,37 +48,13 @@ from freehold.snowflake.model.fields import (
     prop,
 )
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import ClausePosition, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
-
-
-class ClusteringKeyCodec(Codec):
-    """Codec for clustering expressions, which SHOW prints as LINEAR(...)."""
-
-    def canonical(self, value: Sequence[str]) -> str:
-        return " , ".join(" ".join(lexer.canonical_tokens(each)) for each in value)
-
-    def read(self, raw: object) -> str | None:
-        tokens = lexer.canonical_tokens(str(raw)) if raw else ()
-        expression_tokens = (
-            tokens[2:-1] if tokens[:2] == ("LINEAR", "(") else tokens[1:-1] if tokens[:1] == ("(",) else tokens
-        )
-        return " ".join(expression_tokens) or None
-
-
-def _cluster_by_clause(expressions: Sequence[str]) -> Sql:
-    return sql.sql("CLUSTER BY ({all})", all=sql.join(map(lexer.to_sql, expressions), ", "))
-
-
-def _alter_clustering(target: Target, desired: Sequence[str] | None, observed: object) -> Sequence[Sql]:
-    if desired:
-        return (target.alter(_cluster_by_clause(desired)),)
-    return (target.alter(sql.keywords("DROP CLUSTERING KEY")),) if observed is not None else ()
 
 
 def _uncluster_before_rename(
@@ -92,7 +66,7 @@ def _uncluster_before_rename(
     renamed = {each.observed for each in diffs for action in each.actions if action.verb == _column_diff.RENAME}
     if used.isdisjoint(renamed):
         return steps
-    return tuple(dict.fromkeys((*map(Step, _alter_clustering(target, None, key)), *steps)))
+    return tuple(dict.fromkeys((*map(Step, alter_clustering(target, None, key)), *steps)))
 
 
 def _observe_transient(observation: Observation) -> object:
@@ -139,16 +113,7 @@ class TableSpec(RenamableSpec, InSchemaSpec):
     """Key and check constraints. They are added, renamed and dropped in place. A key that was never declared here is
     not dropped.
     """
-    cluster_by: list[Annotated[SqlText, Field(min_length=1, max_length=4096)]] | None = custom(
-        alter=_alter_clustering,
-        observe=column("cluster_by"),
-        source="show.cluster_by",
-        codec=ClusteringKeyCodec(),
-        clause=_cluster_by_clause,
-        check=lexer.check_expression,
-        min_length=1,
-        max_length=50,
-    )
+    cluster_by: ClusteringKey | None = clustering_key()
     """Columns or expressions of the clustering key."""
     enable_schema_evolution: bool | None = prop("ENABLE_SCHEMA_EVOLUTION", show="enable_schema_evolution")
     """Allows data loads to add columns and drop NOT NULL constraints. Columns added by loads are not managed."""

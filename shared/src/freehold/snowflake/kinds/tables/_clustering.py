@@ -1,0 +1,57 @@
+"""The clustering key of a table or materialized view."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Annotated, Any
+
+from pydantic import Field
+
+from freehold.api.text import SqlText
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import custom
+from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.sql import lexer
+
+ClusteringKey = list[Annotated[SqlText, Field(min_length=1, max_length=4096)]]
+
+
+class ClusteringKeyCodec(Codec):
+    """Codec for clustering expressions, which SHOW prints as LINEAR(...)."""
+
+    def canonical(self, value: Sequence[str]) -> str:
+        return " , ".join(" ".join(lexer.canonical_tokens(each)) for each in value)
+
+    def read(self, raw: object) -> str | None:
+        tokens = lexer.canonical_tokens(str(raw)) if raw else ()
+        expression_tokens = (
+            tokens[2:-1] if tokens[:2] == ("LINEAR", "(") else tokens[1:-1] if tokens[:1] == ("(",) else tokens
+        )
+        return " ".join(expression_tokens) or None
+
+
+def _cluster_by_clause(expressions: Sequence[str]) -> Sql:
+    return sql.sql("CLUSTER BY ({all})", all=sql.join(map(lexer.to_sql, expressions), ", "))
+
+
+def alter_clustering(target: Target, desired: Sequence[str] | None, observed: object) -> Sequence[Sql]:
+    if desired:
+        return (target.alter(_cluster_by_clause(desired)),)
+    return (target.alter(sql.keywords("DROP CLUSTERING KEY")),) if observed is not None else ()
+
+
+def clustering_key() -> Any:
+    """Declare the clusterBy field."""
+    return custom(
+        alter=alter_clustering,
+        observe=column("cluster_by"),
+        source="show.cluster_by",
+        codec=ClusteringKeyCodec(),
+        clause=_cluster_by_clause,
+        check=lexer.check_expression,
+        min_length=1,
+        max_length=50,
+    )

@@ -55,6 +55,8 @@ nav:
       - guides/cli.md
       - guides/field-exports.md
       - guides/sql-statements.md
+  - Scenarios:
+      - scenarios/README.md
       - scenarios/analytics-platform/README.md
   - Operations:
       - operations/troubleshooting.md

@@ -1,39 +1,16 @@
-"""Loads the manifests of docs/scenarios, applies and deletes them, and waits for the result."""
+"""Applies and deletes manifests in a cluster, and waits for the result."""
 
 from __future__ import annotations
 
 import json
-import random
-from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
-
-import yaml
+from collections.abc import Iterable, Iterator
 
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.cluster import Cluster
-from tests.harness.paths import ROOT
+from tests.harness.scenarios import Manifest
 
-FOLDER = ROOT / "docs/scenarios/analytics-platform"
 SNOWFLAKE, COMMON = "snowflake.freehold.dev/v1alpha1", "freehold.dev/v1alpha1"
 """API versions of the Snowflake kinds, and of FieldExport and Claim."""
-
-Manifest = dict[str, Any]
-
-
-def scenario_manifests() -> list[Manifest]:
-    """Return the manifests that `kubectl apply -k` applies."""
-    files = yaml.safe_load((FOLDER / "kustomization.yaml").read_text())["resources"]
-    return [each for file in files for each in yaml.safe_load_all((FOLDER / file).read_text())]
-
-
-def setup_manifests() -> list[Manifest]:
-    """Return the manifests that the platform team applies first."""
-    return list(yaml.safe_load_all((FOLDER / "setup/setup.yaml").read_text()))
-
-
-def shuffled(manifests: Sequence[Manifest], seed: int) -> list[Manifest]:
-    """Return the manifests in a random order determined by the seed."""
-    return random.Random(seed).sample(manifests, k=len(manifests))  # noqa: S311  # must be repeatable
 
 
 def to_list_json(manifests: Iterable[Manifest]) -> str:

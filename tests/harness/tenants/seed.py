@@ -5,6 +5,7 @@ from __future__ import annotations
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
 from freehold_devstack.snowflake.auth.issuer import Issuer
+from tests.harness.scenarios import SCENARIOS
 
 PASSWORD = "correct horse battery staple"
 
@@ -17,6 +18,28 @@ OUTAGE_ACCOUNT = "SILENT"
 TOKEN_ISSUER = Issuer("https://kubernetes.test")
 """Issuer of the controllers' workload identity tokens."""
 WORKLOAD_IDENTITY = {"issuer": TOKEN_ISSUER.url, "subject": "system:serviceaccount:freehold:freehold-account"}
+
+_SHARE_CONSUMERS = ["FREEHOLD.DEVSTACK", f"FREEHOLD.{SCENARIOS['analytics-platform'].account}"]
+_SCENARIO_ACCOUNTS = [
+    {
+        "name": scenario.account,
+        "locator": f"FH001{number:02}",
+        "roles": {"FREEHOLD": {"granted_to": ["SYSADMIN"]}},
+        "users": {"FREEHOLD": {"password": PASSWORD, "roles": ["FREEHOLD"], "default_role": "FREEHOLD"}},
+        "statements": [
+            "CREATE WAREHOUSE FREEHOLD",
+            "ALTER USER FREEHOLD SET DEFAULT_WAREHOUSE = FREEHOLD",
+            *(
+                each.statement.text
+                for each in required_grants(
+                    KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"
+                )
+            ),
+            *scenario.statements,
+        ],
+    }
+    for number, scenario in enumerate(SCENARIOS.values())
+]
 
 SEED = {
     "issuers": {TOKEN_ISSUER.url: TOKEN_ISSUER.keys},
@@ -47,16 +70,17 @@ SEED = {
                 *(f"ALTER USER {user} SET DEFAULT_WAREHOUSE = READING" for user in ("ANNA", "CARL", "PAULA")),
             ],
         },
+        *_SCENARIO_ACCOUNTS,
         {
             "organization": "ACME",
             "name": "PARTNER",
             "locator": "FH00003",
-            "peers": ["FREEHOLD.DEVSTACK"],
+            "peers": _SHARE_CONSUMERS,
             "statements": [
                 "CREATE DATABASE MARKET",
                 "CREATE SHARE MARKET",
                 "GRANT USAGE ON DATABASE MARKET TO SHARE MARKET",
-                "ALTER SHARE MARKET ADD ACCOUNTS = FREEHOLD.DEVSTACK",
+                f"ALTER SHARE MARKET ADD ACCOUNTS = {', '.join(_SHARE_CONSUMERS)}",
                 "CREATE DATABASE PRICES",
                 "ALTER DATABASE PRICES ENABLE REPLICATION TO ACCOUNTS FREEHOLD.DEVSTACK",
             ],
@@ -85,5 +109,6 @@ SEED = {
 - BERT's role only sees objects on which it has a privilege.
 - CARL is for lockout tests, NORA for invalid Secrets, and PAULA for `freehold plan`.
 - WALTER is the controllers' workload identity.
+- Each folder of docs/scenarios has an account of its own.
 - The ACME accounts provide the sources for the SharedDatabase and SecondaryDatabase samples.
 """

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -149,6 +150,19 @@ class Text:
         if not self.check(literal.value):
             raise InvalidValueError
         return literal.value
+
+
+@dataclass(frozen=True)
+class SecretText:
+    """A secret string. Only its digest is stored, because the value is never used and must not be shown."""
+
+    empty: bool = False
+    """Whether an empty string is accepted."""
+    sql_name: str = "STRING"
+
+    def read(self, literal: Literal) -> Scalar:
+        secret = Text(check=lambda value: self.empty or bool(value)).read(literal)
+        return hashlib.sha256(str(secret).encode()).hexdigest()
 
 
 @dataclass(frozen=True)

@@ -27,7 +27,7 @@ from freehold_devstack.snowflake.sql.values import (
 )
 
 UNSUPPORTED_KINDS = phrases("""
-    API INTEGRATION, APPLICATION, CATALOG INTEGRATION, EXTERNAL ACCESS INTEGRATION, EXTERNAL FUNCTION, INTEGRATION,
+    API INTEGRATION, APPLICATION, CATALOG INTEGRATION, EXTERNAL FUNCTION, INTEGRATION,
     MANAGED ACCOUNT, NOTIFICATION INTEGRATION, SECURITY INTEGRATION
 """)
 """Snowflake object types that the emulator does not implement. They fail as unsupported, not as syntax errors."""

@@ -1,6 +1,5 @@
 """STAGE: https://docs.snowflake.com/en/sql-reference/sql/create-stage and related pages."""
 
-import hashlib
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
@@ -45,13 +44,14 @@ from freehold_devstack.snowflake.objects.integrations.storage_integration import
 from freehold_devstack.snowflake.objects.loading import format_options
 from freehold_devstack.snowflake.objects.loading.format_options import OptionRow
 from freehold_devstack.snowflake.sql import errors
-from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser
+from freehold_devstack.snowflake.sql.parser import Name, Parser
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text
 from freehold_devstack.snowflake.sql.values import (
     AssignmentGroup,
     Boolean,
     ObjectReference,
     Scalar,
+    SecretText,
     Text,
     Value,
     choice,
@@ -373,17 +373,6 @@ _ENCRYPTION_TYPES = (
 )
 
 
-@dataclass(frozen=True)
-class _Secret:
-    """A secret string. Only its digest is stored, because the value is never used and must not be shown."""
-
-    sql_name: str = "STRING"
-
-    def read(self, literal: Literal) -> Value:
-        secret = Text(check=bool).read(literal)
-        return hashlib.sha256(str(secret).encode()).hexdigest()
-
-
 # --- SHOW ---
 
 
@@ -447,14 +436,14 @@ TYPE = ObjectType(
                 {
                     "AWS_KEY_ID": _NOT_EMPTY,
                     "AWS_ROLE": _NOT_EMPTY,
-                    **dict.fromkeys(("AWS_SECRET_KEY", "AWS_TOKEN", "AZURE_SAS_TOKEN"), _Secret()),
+                    **dict.fromkeys(("AWS_SECRET_KEY", "AWS_TOKEN", "AZURE_SAS_TOKEN"), SecretText()),
                 }
             ),
             unset=UNSET_FORBIDDEN,
         ),
         ObjectProperty(
             ENCRYPTION,
-            AssignmentGroup({"TYPE": choice(*_ENCRYPTION_TYPES), "MASTER_KEY": _Secret(), "KMS_KEY_ID": _NOT_EMPTY}),
+            AssignmentGroup({"TYPE": choice(*_ENCRYPTION_TYPES), "MASTER_KEY": SecretText(), "KMS_KEY_ID": _NOT_EMPTY}),
             unset=UNSET_FORBIDDEN,
         ),
         ObjectProperty(PRIVATELINK, Boolean(), unset=UNSET_FORBIDDEN),

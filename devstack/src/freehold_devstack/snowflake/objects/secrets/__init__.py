@@ -1,0 +1,1 @@
+"""Secrets, and the objects that use them to reach external services."""

@@ -1,0 +1,1 @@
+"""Apps, containers and search services."""

@@ -540,6 +540,7 @@ class LifecycleHooks:
         normalize: Validates and completes a record before it is stored. It receives the names of the settings in the
             statement, and any of OR REPLACE, OR ALTER, CLONE and LIKE that the statement uses.
         before_or_alter: Can reject CREATE OR ALTER of an existing object.
+        before_unset: Can reject ALTER ... UNSET of properties.
         after_rename: Receives the old and the new record.
         before_owner_change: Returns the record to store for a new owner, or rejects the transfer.
         check_writable: Can reject changes to the object's contents.
@@ -551,6 +552,7 @@ class LifecycleHooks:
     normalize: Callable[[Context, CatalogObject, frozenset[str]], CatalogObject] = _default_normalize
     after_create: Callable[[Context, CatalogObject], None] = _no_op
     before_or_alter: Callable[[Context, CatalogObject], None] = _no_op
+    before_unset: Callable[[Context, CatalogObject], None] = _no_op
     after_rename: Callable[[Context, CatalogObject, CatalogObject], None] = _default_after_rename
     before_owner_change: Callable[[Context, CatalogObject], CatalogObject] = _default_before_owner_change
     check_writable: Callable[[Context, CatalogObject], None] = _no_op

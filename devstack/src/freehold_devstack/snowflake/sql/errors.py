@@ -275,6 +275,16 @@ def wrong_kind(actual: str, specified: str) -> SqlError:
     return unnumbered(f"Object found is of type '{actual}', not specified type '{specified}'.")
 
 
+def recipients_not_allowed(positions: list[int]) -> SqlError:
+    """Return the error for email addresses that no user has verified. Positions start at 1."""
+    return SqlError(
+        394209,
+        "22023",
+        f"Email recipients in the given list at indexes {positions} are not allowed. Either these email addresses are "
+        "not yet validated or do not belong to any user in the current account.",
+    )
+
+
 # --- Storage ---
 
 

@@ -228,6 +228,7 @@ def _set(
 def _unset(names: Collection[str]) -> AlterHandler:
     def handler(context: Context, obj: CatalogObject) -> None:
         object_type = context.types[obj.kind]
+        object_type.lifecycle.before_unset(context, obj)
         properties, parameters = dict(obj.properties), dict(obj.parameters)
         for name in names:
             setting = object_type.settings[name]

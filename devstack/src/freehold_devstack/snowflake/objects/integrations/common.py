@@ -5,7 +5,7 @@ Integrations of all categories share one namespace. See https://docs.snowflake.c
 
 import hashlib
 import uuid
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.grammar import ObjectProperty, PropertyValues, UnsetForbidden
@@ -19,9 +19,11 @@ from freehold_devstack.snowflake.catalog.model import (
 )
 from freehold_devstack.snowflake.catalog.show_columns import CREATED_ON, NAME
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
+from freehold_devstack.snowflake.objects.secrets.secret import usable_secret
 from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.parser import format_name
 from freehold_devstack.snowflake.sql.results import ResultSet, text
-from freehold_devstack.snowflake.sql.values import Boolean, Scalar, Text
+from freehold_devstack.snowflake.sql.values import Boolean, Scalar, Text, Value
 
 INTEGRATION = "INTEGRATION"
 CANNOT_UNSET = UnsetForbidden("Cannot unset property '{property}' on integration '{name}'")
@@ -126,6 +128,25 @@ def require_given(given: frozenset[str], names: Sequence[str]) -> None:
         raise errors.missing_options(missing)
 
 
+# --- Secrets ---
+
+
+def resolve_secret(context: Context, name: Value, *, generic: bool) -> Value:
+    """Return the ID of a secret, or its name if the seed provides it. `generic` requires the type GENERIC_STRING."""
+    parts = tuple(as_strings(name))
+    if ("SECRET", parts) in context.identity.provided:
+        return format_name(parts)
+    secret = usable_secret(context, parts)
+    if generic and secret.properties["TYPE"] != "GENERIC_STRING":
+        raise errors.unnumbered(f"Secret '{secret.name}' is not of type GENERIC_STRING.")
+    return secret.id
+
+
+def secret_name(context: Context, stored: Value) -> str:
+    """Return the qualified name for a result of `resolve_secret`. It is empty for None."""
+    return context.format_path(context.catalog[stored]) if isinstance(stored, int) else str(stored or "")
+
+
 # --- Server-generated values ---
 
 
@@ -171,6 +192,11 @@ AZURE_ROWS = (
 
 
 # --- SHOW and DESCRIBE ---
+
+
+def format_map(values: Mapping[str, object]) -> str:
+    """Return a map as DESCRIBE prints it: `{a=1, b=2}`."""
+    return "{" + ", ".join(f"{name}={value}" for name, value in values.items()) + "}"
 
 
 def _printed(integration: CatalogObject, row: Row) -> str:

@@ -26,6 +26,8 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     property_getter,
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.objects.integrations.notification_integration import channel, require_queue
+from freehold_devstack.snowflake.objects.loading.stage import is_external, storage_of
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import data_type
 from freehold_devstack.snowflake.sql.parser import Name, Parser, name_from_string, parser_for
@@ -81,6 +83,8 @@ def _is_paused(context: Context, pipe: CatalogObject) -> bool:
 
 
 def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+    if "ERROR_INTEGRATION" in given and (name := draft.properties["ERROR_INTEGRATION"]):
+        require_queue(context, name, "OUTBOUND")
     if context.catalog.get(draft.id) is not None:
         if _PAUSED in given and draft.properties.get(_TRANSFERRED) and not draft.parameters.get(_PAUSED):
             raise errors.unnumbered(f"Pipe {draft.name} cannot be resumed as ownership had changed.")
@@ -88,11 +92,21 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
     integration = draft.properties["INTEGRATION"]
     if (integration or draft.properties["AWS_SNS_TOPIC"]) and not draft.properties["AUTO_INGEST"]:
         raise errors.unnumbered("INTEGRATION and AWS_SNS_TOPIC require AUTO_INGEST = TRUE.")
-    if integration:
-        name = name_from_string(str(integration), parts=1)
-        context.require_provided("INTEGRATION", name)
-        draft = draft.with_properties({"INTEGRATION": name[0]})
-    return draft.with_properties(_resolve_definition(context, str(draft.properties["DEFINITION"])))
+    draft = draft.with_properties(_resolve_definition(context, str(draft.properties["DEFINITION"])))
+    return draft.with_properties(_bind_notifications(context, draft)) if draft.properties["AUTO_INGEST"] else draft
+
+
+def _bind_notifications(context: Context, pipe: CatalogObject) -> PropertyValues:
+    """Return the notification channel and the exact name of the integration for a pipe with AUTO_INGEST."""
+    stage = context.catalog[stage_id] if isinstance(stage_id := pipe.properties.get("STAGE"), int) else None
+    cloud = storage_of(stage).cloud if stage and is_external(stage) else None
+    if not (integration := pipe.properties["INTEGRATION"]):
+        if cloud in {"AZURE", "GCP"}:
+            raise errors.unnumbered("AUTO_INGEST from Azure or Google Cloud Storage requires an INTEGRATION.")
+        return {"CHANNEL": f"arn:aws:sqs:us-west-2:123456789012:sf-snowpipe-{context.identity.locator}"}
+    (name,) = name_from_string(str(integration), parts=1)
+    queue = require_queue(context, name, "INBOUND", cloud)
+    return {"INTEGRATION": name, "CHANNEL": channel(queue) if queue else "projects/devstack/subscriptions/snowpipe"}
 
 
 def _before_owner_change(context: Context, pipe: CatalogObject) -> CatalogObject:
@@ -114,14 +128,6 @@ def _dropped_dependency(context: Context, pipe: CatalogObject) -> str | None:
 def _invalid_reason(context: Context, pipe: CatalogObject) -> Scalar:
     kind = _dropped_dependency(context, pipe)
     return kind and f"The {kind.lower()} of the pipe was dropped."
-
-
-def _notification_channel(context: Context, pipe: CatalogObject) -> Scalar:
-    if not pipe.properties["AUTO_INGEST"]:
-        return None
-    if pipe.properties["INTEGRATION"]:
-        return "projects/devstack/subscriptions/snowpipe"
-    return f"arn:aws:sqs:us-west-2:123456789012:sf-snowpipe-{context.identity.locator}"
 
 
 def _resolve_argument(context: Context, name: Cell, privilege: str) -> CatalogObject:
@@ -150,7 +156,7 @@ _COLUMNS = (
     *(CREATED_ON, NAME, DATABASE_NAME, SCHEMA_NAME),
     ShowColumn(text("definition"), property_getter("DEFINITION")),
     OWNER,
-    ShowColumn(text("notification_channel"), _notification_channel),
+    ShowColumn(text("notification_channel"), lambda _, pipe: str(pipe.properties.get("CHANNEL", "")) or None),
     COMMENT,
     *(ShowColumn(text(each), property_getter(each.upper())) for each in ("integration", "pattern")),
     ShowColumn(text("error_integration"), property_getter("ERROR_INTEGRATION")),

@@ -40,6 +40,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping
 from freehold_devstack.snowflake.objects.integrations import locations
+from freehold_devstack.snowflake.objects.integrations.notification_integration import require_queue
 from freehold_devstack.snowflake.objects.integrations.storage_integration import allows_location
 from freehold_devstack.snowflake.objects.loading import format_options
 from freehold_devstack.snowflake.objects.loading.format_options import OptionRow
@@ -127,7 +128,7 @@ def _check_directory(context: Context, stage: CatalogObject, directory: Mapping[
         raise errors.unnumbered(f"{name} doesn't fit the directory table of this stage.")
     notification_integration = directory.get("NOTIFICATION_INTEGRATION")
     if notification_integration is not None:
-        context.require_provided("INTEGRATION", (str(notification_integration),))
+        require_queue(context, notification_integration, "INBOUND", storage_of(stage).cloud)
     elif directory.get("AUTO_REFRESH") and applicable["NOTIFICATION_INTEGRATION"]:
         raise errors.unnumbered("AUTO_REFRESH requires a NOTIFICATION_INTEGRATION.")
 

@@ -32,6 +32,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     property_getter,
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.objects.integrations.notification_integration import require_queue
 from freehold_devstack.snowflake.objects.pipelines import task_graph
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import data_type
@@ -76,6 +77,9 @@ def normalize_task(context: Context, draft: CatalogObject, given: frozenset[str]
     if old is not None:
         task_graph.check_changeable(context, old)
     _check_values(draft)
+    for name in sorted(given & {"ERROR_INTEGRATION", "SUCCESS_INTEGRATION"}):
+        if draft.properties[name]:
+            require_queue(context, draft.properties[name], "OUTBOUND")
     properties = {
         **draft.properties,
         "WAREHOUSE": _resolve_warehouse(context, draft.properties["WAREHOUSE"]),

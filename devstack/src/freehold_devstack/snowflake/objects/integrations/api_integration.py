@@ -1,0 +1,189 @@
+"""API INTEGRATION: https://docs.snowflake.com/en/sql-reference/sql/create-api-integration and related pages."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from freehold_devstack.snowflake.catalog.grammar import ObjectProperty
+from freehold_devstack.snowflake.catalog.model import Context
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
+from freehold_devstack.snowflake.objects.integrations import common
+from freehold_devstack.snowflake.objects.integrations.common import CANNOT_UNSET, Row, Variant
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.parser import Literal
+from freehold_devstack.snowflake.sql.tokens import TokenKind
+from freehold_devstack.snowflake.sql.values import (
+    AssignmentGroup,
+    Boolean,
+    Integer,
+    ListOf,
+    QualifiedName,
+    Text,
+    Value,
+    choice,
+)
+
+_PROVIDER, _KEY, _ROLE_ARN, _AUDIENCE = "API_PROVIDER", "API_KEY", "API_AWS_ROLE_ARN", "GOOGLE_AUDIENCE"
+_TENANT, _APPLICATION = "AZURE_TENANT_ID", "AZURE_AD_APPLICATION_ID"
+_ALLOWED, _BLOCKED = "API_ALLOWED_PREFIXES", "API_BLOCKED_PREFIXES"
+_SECRETS, _USER_AUTHENTICATION = "ALLOWED_AUTHENTICATION_SECRETS", "API_USER_AUTHENTICATION"
+_PRIVATELINK, _CERTIFICATES = "USE_PRIVATELINK_ENDPOINT", "TLS_TRUSTED_CERTIFICATES"
+_GIT = "GIT_HTTPS_API"
+
+_URL = Text(check=lambda url: url.startswith("https://"))
+_OAUTH_REQUIRED = ("OAUTH_AUTHORIZATION_ENDPOINT", "OAUTH_TOKEN_ENDPOINT", "OAUTH_CLIENT_ID", "OAUTH_CLIENT_SECRET")
+_AUTHENTICATION = AssignmentGroup(
+    {
+        "TYPE": choice("SNOWFLAKE_GITHUB_APP", "OAUTH2"),
+        "OAUTH_AUTHORIZATION_ENDPOINT": _URL,
+        "OAUTH_TOKEN_ENDPOINT": _URL,
+        "OAUTH_CLIENT_ID": Text(check=bool),
+        "OAUTH_CLIENT_SECRET": Text(check=bool),
+        "OAUTH_ACCESS_TOKEN_VALIDITY": Integer(),
+        "OAUTH_REFRESH_TOKEN_VALIDITY": Integer(),
+        "OAUTH_ALLOWED_SCOPES": ListOf(Text(check=bool)),
+        "OAUTH_USERNAME": Text(),
+    },
+    required=frozenset({"TYPE"}),
+)
+
+
+@dataclass(frozen=True)
+class _AllowedSecrets:
+    """ALL, NONE or a list of secrets. The keywords may be in parentheses."""
+
+    sql_name: str = "STRING"
+
+    def read(self, literal: Literal) -> Value:
+        only = literal.items[0] if len(literal.items) == 1 else literal
+        if only.kind is TokenKind.WORD and only.value in {"ALL", "NONE"}:
+            return only.value
+        return ListOf(QualifiedName(), low=1).read(literal)
+
+
+# --- Validation ---
+
+
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+    properties = draft.properties
+    if authentication := as_mapping(properties.get(_USER_AUTHENTICATION)):
+        _check_authentication(authentication)
+        for name in sorted(given & {_SECRETS, _PRIVATELINK, _CERTIFICATES}):
+            raise errors.unnumbered(f"{name} and {_USER_AUTHENTICATION} can't be given together.")
+    for name in sorted(given & {_SECRETS, _CERTIFICATES}):
+        if isinstance(secrets := properties[name], tuple):
+            generic = name == _CERTIFICATES
+            resolved = tuple(common.resolve_secret(context, each, generic=generic) for each in secrets)
+            draft = draft.with_properties({name: resolved})
+    return draft
+
+
+def _check_authentication(authentication: Mapping[str, Value]) -> None:
+    if authentication["TYPE"] == "OAUTH2":
+        common.require_given(frozenset(authentication), _OAUTH_REQUIRED)
+        return
+    for name in sorted(authentication.keys() - {"TYPE"}):
+        raise errors.invalid_property(name, _USER_AUTHENTICATION)
+
+
+def check_use(integration: CatalogObject, url: str, *, git: bool, secret: CatalogObject | None = None) -> None:
+    """Check that an external function, or with `git` a repository, may use the integration for a URL.
+
+    Raises:
+        SqlError: The integration is disabled or has another provider, or it does not allow the URL or the secret.
+    """
+    properties, name = integration.properties, integration.name
+    if (properties[_PROVIDER] == _GIT) != git:
+        raise errors.unnumbered(f"Integration '{name}' has the wrong API_PROVIDER for this object.")
+    if not properties["ENABLED"]:
+        raise errors.unnumbered(f"Integration '{name}' is not enabled.")
+    if not url.startswith(tuple(as_strings(properties[_ALLOWED]))) or url.startswith(
+        tuple(as_strings(properties[_BLOCKED]))
+    ):
+        raise errors.unnumbered(f"Location '{url}' is not allowed by integration {name}.")
+    allowed = properties.get(_SECRETS)
+    if secret is not None and allowed != "ALL" and not (isinstance(allowed, Sequence) and secret.id in [*allowed]):
+        raise errors.unnumbered(f"Secret '{secret.name}' is not allowed by integration {name}.")
+
+
+# --- DESCRIBE ---
+
+
+def _user_authentication(_context: Context, integration: CatalogObject) -> str:
+    given = as_mapping(integration.properties[_USER_AUTHENTICATION])
+    shown: dict[str, object] = {**given}
+    if given.get("TYPE") == "OAUTH2":
+        scopes = as_strings(given.get("OAUTH_ALLOWED_SCOPES"))
+        shown = {
+            "TYPE": "OAUTH2",
+            "OAUTH_GRANT": "AUTHORIZATION_CODE",
+            "OAUTH_ACCESS_TOKEN_VALIDITY": 0,
+            "OAUTH_REFRESH_TOKEN_VALIDITY": 0,
+            "OAUTH_USERNAME": "null",
+            **given,
+            "OAUTH_ALLOWED_SCOPES": f"[{', '.join(scopes)}]" if scopes else "null",
+        }
+        del shown["OAUTH_CLIENT_SECRET"]
+    return common.format_map(shown) if shown else ""
+
+
+def _certificates(context: Context, integration: CatalogObject) -> str:
+    secrets = integration.properties[_CERTIFICATES]
+    return ",".join(common.secret_name(context, each) for each in secrets) if isinstance(secrets, Sequence) else ""
+
+
+def _variant(*rows: Row, required: tuple[str, ...] = (), optional: tuple[str, ...] = ()) -> Variant:
+    prefixes = (Row(_ALLOWED, "List", "[]"), Row(_BLOCKED, "List", "[]"))
+    return Variant(
+        (common.ENABLED_ROW, Row(_PROVIDER), *rows, *prefixes, common.COMMENT_ROW),
+        frozenset({*required, *optional}),
+        required,
+        shown_type="EXTERNAL_API",
+    )
+
+
+_KEY_ROW = Row(_KEY, value=lambda _, integration: "☺☺☺" if integration.properties[_KEY] else "")
+_AWS = _variant(
+    _KEY_ROW,
+    Row("API_AWS_IAM_USER_ARN", value=common.iam_user),
+    Row(_ROLE_ARN),
+    Row("API_AWS_EXTERNAL_ID", value=common.external_id),
+    required=(_ROLE_ARN,),
+    optional=(_KEY,),
+)
+_VARIANTS = {
+    **{f"AWS_{each}API_GATEWAY": _AWS for each in ("", "PRIVATE_", "GOV_", "GOV_PRIVATE_")},
+    "AZURE_API_MANAGEMENT": _variant(
+        _KEY_ROW, Row(_APPLICATION), *common.AZURE_ROWS, required=(_TENANT, _APPLICATION), optional=(_KEY,)
+    ),
+    "GOOGLE_API_GATEWAY": _variant(
+        Row(_AUDIENCE), Row("API_GCP_SERVICE_ACCOUNT", value=common.service_account), required=(_AUDIENCE,)
+    ),
+    _GIT: _variant(
+        # Real accounts print this row empty, whatever its value.
+        Row(_SECRETS, "List", "[]", value=lambda *_: ""),
+        Row(_USER_AUTHENTICATION, value=_user_authentication, optional=True),
+        Row(_PRIVATELINK, "Boolean", "false"),
+        Row(_CERTIFICATES, "List", "[]", value=_certificates),
+        optional=(_SECRETS, _USER_AUTHENTICATION, _PRIVATELINK, _CERTIFICATES),
+    ),
+}
+
+TYPE = common.integration_type(
+    "API",
+    properties=(
+        ObjectProperty(_PROVIDER, choice(*_VARIANTS), only="CREATE"),
+        ObjectProperty(_ALLOWED, ListOf(_URL, low=1), unset=CANNOT_UNSET),
+        ObjectProperty(_BLOCKED, ListOf(_URL), (), unset=()),
+        ObjectProperty(_KEY, Text()),
+        ObjectProperty(_ROLE_ARN, Text(check=lambda arn: arn.startswith("arn:")), unset=CANNOT_UNSET),
+        *(ObjectProperty(name, Text(check=bool), unset=CANNOT_UNSET) for name in (_TENANT, _APPLICATION, _AUDIENCE)),
+        ObjectProperty(_SECRETS, _AllowedSecrets(), "ALL", unset="ALL"),
+        ObjectProperty(_USER_AUTHENTICATION, _AUTHENTICATION, only="CREATE"),
+        ObjectProperty(_PRIVATELINK, Boolean(), False, unset=False),
+        ObjectProperty(_CERTIFICATES, ListOf(QualifiedName())),
+    ),
+    required=(_PROVIDER, _ALLOWED, "ENABLED"),
+    variants=tuple(_VARIANTS.values()),
+    variant_of=lambda properties: _VARIANTS[str(properties[_PROVIDER])],
+    normalize=_normalize,
+)

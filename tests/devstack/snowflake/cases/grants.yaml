@@ -362,7 +362,7 @@ account objects:
   - "CREATE STORAGE INTEGRATION i TYPE = EXTERNAL_STAGE STORAGE_PROVIDER = 'S3' ENABLED = TRUE STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r' STORAGE_ALLOWED_LOCATIONS = ('s3://b/')"
   - {sql: GRANT USAGE ON INTEGRATION i TO ROLE r, status: Statement executed successfully.}
   - {sql: SHOW GRANTS ON INTEGRATION i, rows: [{privilege: OWNERSHIP, granted_on: INTEGRATION, name: I}, {privilege: USAGE, granted_on: INTEGRATION, grantee_name: R}]}
-  - {sql: GRANT USAGE ON SECURITY INTEGRATION p TO ROLE r, error: '000002', sqlstate: 0A000}
+  - {sql: GRANT USAGE ON SECURITY INTEGRATION p TO ROLE r, error: '002003', sqlstate: '02000'}
 
 # https://docs.snowflake.com/en/sql-reference/sql/grant-privilege
 an inherited grant applies to existing and future objects:

@@ -408,6 +408,6 @@ other forms:
   - {sql: ALTER USER a SET PASSWORD POLICY d.s.p, error: '002003', sqlstate: '02000', text: Password policy 'D.S.P' does not exist or not authorized.}
   - {sql: ALTER USER a SET AUTHENTICATION POLICY d.s.p FORCE, error: '002003', sqlstate: '02000', text: Authentication policy 'D.S.P'}
   - {sql: ALTER USER a UNSET SESSION POLICY, error: '999999', text: SESSION_POLICY is not attached to USER}
-  - {sql: ALTER USER a ADD DELEGATED AUTHORIZATION OF ROLE r TO SECURITY INTEGRATION i, error: '002003', sqlstate: '02000', text: Security integration 'I'}
-  - {sql: ALTER USER a REMOVE DELEGATED AUTHORIZATIONS FROM SECURITY INTEGRATION i, error: '002003', sqlstate: '02000', text: Security integration 'I'}
+  - {sql: ALTER USER a ADD DELEGATED AUTHORIZATION OF ROLE r TO SECURITY INTEGRATION i, error: '002003', sqlstate: '02000', text: Integration 'I'}
+  - {sql: ALTER USER a REMOVE DELEGATED AUTHORIZATIONS FROM SECURITY INTEGRATION i, error: '002003', sqlstate: '02000', text: Integration 'I'}
   - {sql: ALTER USER a SWAP WITH u, error: '001003', sqlstate: '42000', text: unexpected 'SWAP'}

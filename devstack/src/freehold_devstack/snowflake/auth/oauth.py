@@ -8,11 +8,20 @@ from freehold_devstack.snowflake.auth import jws
 from freehold_devstack.snowflake.auth.jws import ExpiredTokenError, InvalidTokenError
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, RoleRestriction, find_user, require_enabled
 from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
-from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject, as_strings
 from freehold_devstack.snowflake.sql.errors import LoginError
 
 _ROLE_SCOPE_PREFIX = "session:role:"
 _ANY_ROLE_SCOPE = "session:role-any"
+
+PRIVILEGED_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "SECURITYADMIN")
+"""Roles that OAuth integrations block by default."""
+
+
+def named_objects(catalog: Catalog, integration: CatalogObject, name: str) -> list[str]:
+    """Return the current names of the existing objects whose IDs a property of a security integration holds."""
+    objects = (catalog[int(each)] for each in as_strings(integration.properties.get(name)))
+    return [each.name for each in objects if catalog.is_live(each)]
 
 
 @dataclass(frozen=True)
@@ -26,6 +35,7 @@ class ExternalOAuth:
         any_role: Whether the scope `session:role-any` allows all of the user's roles.
         blocked_roles: Roles that no token may use.
         restricts_session: Whether sessions cannot change their roles, as with Snowflake OAuth.
+        allowed_roles: The only roles that a token may use. Empty allows all.
     """
 
     issuer: str
@@ -37,6 +47,24 @@ class ExternalOAuth:
     scope_claim: str
     scope_delimiter: str
     restricts_session: bool = False
+    allowed_roles: frozenset[str] = frozenset()
+
+    @classmethod
+    def from_catalog(cls, catalog: Catalog, integration: CatalogObject) -> "ExternalOAuth":
+        """Return the settings of an integration that was created with SQL."""
+        values = {name.removeprefix("EXTERNAL_OAUTH_"): value for name, value in integration.properties.items()}
+        blocked = named_objects(catalog, integration, "EXTERNAL_OAUTH_BLOCKED_ROLES_LIST")
+        return cls(
+            issuer=str(values["ISSUER"]),
+            audiences=frozenset(as_strings(values["AUDIENCE_LIST"])),
+            user_claims=as_strings(values["TOKEN_USER_MAPPING_CLAIM"]),
+            user_attribute="LOGIN_NAME" if values["SNOWFLAKE_USER_MAPPING_ATTRIBUTE"] == "LOGIN_NAME" else "EMAIL",
+            any_role=values["ANY_ROLE_MODE"] == "ENABLE",
+            blocked_roles=frozenset({*PRIVILEGED_ROLES, *blocked}),
+            scope_claim=str(values["SCOPE_MAPPING_ATTRIBUTE"]),
+            scope_delimiter=str(values["SCOPE_DELIMITER"]),
+            allowed_roles=frozenset(named_objects(catalog, integration, "EXTERNAL_OAUTH_ALLOWED_ROLES_LIST")),
+        )
 
     def role_restriction(self, token: jws.Jwt, user_roles: Iterable[str]) -> RoleRestriction:
         """Return the roles that the token's scopes allow. `session:role-any` expands to `user_roles`."""
@@ -47,6 +75,8 @@ class ExternalOAuth:
         }
         if self.any_role and _ANY_ROLE_SCOPE in scopes:
             roles.update(user_roles)
+        if self.allowed_roles:
+            roles &= self.allowed_roles
         return RoleRestriction(
             frozenset(roles - self.blocked_roles), _role_denied_error, restricts_session=self.restricts_session
         )
@@ -85,13 +115,20 @@ class OAuthAuthenticator:
 
     def _verify_token(self, text: str, now: float) -> tuple[ExternalOAuth, jws.Jwt]:
         token = jws.Jwt.parse(text)
-        integration = self._integrations.get(self._issuers.verify(token))
+        integration = self._find_integration(self._issuers.verify(token))
         if integration is None:
             raise InvalidTokenError(f"no security integration has the issuer {token.claims['iss']}")
         token.check_times(now)
         if integration.audiences.isdisjoint(token.audiences):
             raise InvalidTokenError(f"aud {sorted(token.audiences)} is not in {sorted(integration.audiences)}")
         return integration, token
+
+    def _find_integration(self, issuer: str) -> ExternalOAuth | None:
+        """Return the enabled integration of an issuer. One in the catalog overrides a seeded one."""
+        for each in self._catalog.members("SECURITY INTEGRATION"):
+            if each.properties.get("EXTERNAL_OAUTH_ISSUER") == issuer:
+                return ExternalOAuth.from_catalog(self._catalog, each) if each.properties["ENABLED"] else None
+        return self._integrations.get(issuer)
 
     def _map_user(self, integration: ExternalOAuth, token: jws.Jwt) -> CatalogObject:
         claim = next((str(token.claims[name]) for name in integration.user_claims if name in token.claims), None)

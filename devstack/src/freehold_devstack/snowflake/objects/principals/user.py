@@ -561,7 +561,7 @@ def _parse_detach_policy(kind: str, _parser: Parser) -> AlterHandler:
 
 
 def _parse_delegation(preposition: str, parser: Parser) -> AlterHandler:
-    """Parse ADD or REMOVE DELEGATED AUTHORIZATION. Execution always fails, as no integration supports it yet."""
+    """Parse ADD or REMOVE DELEGATED AUTHORIZATION. Execution always fails, because it is not emulated."""
     if parser.expect_one_of("AUTHORIZATION", "AUTHORIZATIONS") == "AUTHORIZATION":
         parser.expect("OF", "ROLE")
         parser.identifier()

@@ -72,6 +72,9 @@ def _resolve_rule_ids(context: Context, policy: CatalogObject, names: Iterable[N
 def _before_drop(context: Context, policy: CatalogObject) -> None:
     for target in attachment_targets(context.catalog, policy):
         raise errors.network_policy_attached(policy.name, target.kind, target.name)
+    for integration in context.catalog.members("SECURITY INTEGRATION"):
+        if policy.id in as_tuple(integration.properties.get("NETWORK_POLICY")):
+            raise errors.network_policy_attached(policy.name, "INTEGRATION", integration.name)
 
 
 def _check_replaceable(context: Context, policy: CatalogObject) -> None:

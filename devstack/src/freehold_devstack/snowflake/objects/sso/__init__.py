@@ -1,0 +1,1 @@
+"""Security integrations: single sign-on, provisioning, OAuth and API authentication."""

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from freehold.base import schedules, sql
-from freehold.base.identifiers import unquote
+from freehold.base.identifiers import qualified, split, split_exact, split_name_list, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.sql import datatypes
@@ -68,11 +68,15 @@ class OptionalString(Codec):
         return self.canonical(str(raw)) if raw else None
 
 
-class Collation(Codec):
-    """A case-insensitive collation specification."""
+class CaseInsensitive(Codec):
+    """A string whose case has no meaning, such as a UUID."""
 
     def canonical(self, value: Any) -> str:
         return str(value).lower()
+
+
+class Collation(CaseInsensitive):
+    """A collation specification."""
 
 
 class StringSet(Codec):
@@ -134,6 +138,33 @@ class IdentifierLiteral(Identifier):
 
     def render(self, value: Any) -> Sql:
         return sql.literal(sql.identifier(str(value)).text)
+
+
+class QualifiedName(Codec):
+    """The fully qualified name of another object. The canonical form quotes every part. Empty means unset."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.identifier(*split_exact(value))
+
+    def canonical(self, value: Any) -> str:
+        return qualified(split_exact(value))
+
+    def read(self, raw: object) -> str | None:
+        return qualified(split(str(raw))) if raw else None
+
+
+class QualifiedNameSet(Codec):
+    """A set of fully qualified names, returned comma-separated with or without brackets."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.sql("({all})", all=sql.join(map(QualifiedName().render, sorted(self.canonical(value))), ", "))
+
+    def canonical(self, value: Any) -> frozenset[str]:
+        return frozenset(map(QualifiedName().canonical, value))
+
+    def read(self, raw: object) -> frozenset[str]:
+        names = split_name_list(str(raw or "").removeprefix("[").removesuffix("]"))
+        return frozenset(qualified(split(name)) for name in names)
 
 
 class Number(Codec):

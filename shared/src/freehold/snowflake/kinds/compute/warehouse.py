@@ -15,11 +15,11 @@ from freehold.api.common import Name, OwnName, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, not_greater_than, only_when
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split, split_exact, split_name_list
+from freehold.base.identifiers import split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank, spellings
 from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
-from freehold.snowflake.model.codecs import Choice, Codec, Identifier, Number
+from freehold.snowflake.model.codecs import Choice, Identifier, Number, QualifiedNameSet
 from freehold.snowflake.model.fields import comment, custom, object_name, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, column
@@ -196,32 +196,20 @@ ALREADY_SUSPENDED = 90064
 """Snowflake error code for suspending a warehouse that is already suspended."""
 
 
-class QualifiedNamesCodec(Codec):
-    """Codec for a set of fully qualified names. Order and quoting style are ignored."""
-
-    def canonical(self, value: Sequence[str]) -> frozenset[tuple[str, ...]]:
-        return frozenset(split_exact(name) for name in value)
-
-    def read(self, raw: object) -> frozenset[tuple[str, ...]]:
-        return frozenset(map(split, split_name_list(str(raw or ""))))
-
-
 def _tables_clause(names: Sequence[str]) -> Sql | None:
     if not names:
         return None
-    return sql.sql("TABLES ({names})", names=_table_list(QualifiedNamesCodec().canonical(names)))
-
-
-def _table_list(tables: frozenset[tuple[str, ...]]) -> Sql:
-    return sql.join((sql.identifier(*parts) for parts in sorted(tables)), ", ")
+    return sql.sql("TABLES {names}", names=QualifiedNameSet().render(names))
 
 
 def _alter_tables(target: Target, desired: Sequence[str] | None, observed: object) -> Sequence[Sql]:
-    desired_tables = QualifiedNamesCodec().canonical(desired or ())
-    current = observed if isinstance(observed, frozenset) else frozenset[tuple[str, ...]]()
+    desired_tables = QualifiedNameSet().canonical(desired or ())
+    current = observed if isinstance(observed, frozenset) else frozenset[str]()
     changes = (("ADD", desired_tables - current), ("DROP", current - desired_tables))
     return tuple(
-        target.alter(sql.sql("{verb} TABLES ({tables})", verb=sql.keywords(verb), tables=_table_list(tables)))
+        target.alter(
+            sql.sql("{verb} TABLES {tables}", verb=sql.keywords(verb), tables=QualifiedNameSet().render(tables))
+        )
         for verb, tables in changes
         if tables
     )
@@ -327,7 +315,7 @@ class WarehouseSpec(RenamableSpec):
         incremental=True,
         observe=column("tables"),
         source="show.tables",
-        codec=QualifiedNamesCodec(),
+        codec=QualifiedNameSet(),
         clause=_tables_clause,
         max_length=1000,
     )

@@ -117,7 +117,7 @@ show of opaque types without objects is empty:
   - {sql: SHOW PIPES IN SCHEMA d.public, rows: [], columns: [created_on, name, database_name, schema_name, definition, owner, notification_channel, comment, integration, pattern, error_integration, owner_role_type, invalid_reason, kind]}
   - {sql: SHOW ALERTS LIKE 'a%' IN DATABASE d STARTS WITH 'A' LIMIT 5, rows: [], columns: [created_on, name, database_name, schema_name, owner, comment, warehouse, schedule, state, condition, action, owner_role_type]}
   - {sql: SHOW PIPES IN SCHEMA d.public LIMIT 5, error: '001003', sqlstate: '42000', text: unexpected 'LIMIT'}
-  - {sql: SHOW CORTEX SEARCH SERVICES IN SCHEMA d.public, rows: [], columns: [created_on, name, database_name, schema_name, owner, comment]}
+  - {sql: SHOW DBT PROJECTS IN SCHEMA d.public, rows: [], columns: [created_on, name, database_name, schema_name, owner, comment]}
   - {sql: SHOW ALERTS IN SCHEMA d.nowhere, error: '002003', sqlstate: '02000', text: Schema 'D.NOWHERE' does not exist or not authorized.}
   - {sql: SHOW PIPES IN DATABASE nowhere, error: '002003', sqlstate: '02000', text: Database 'NOWHERE' does not exist or not authorized.}
 

@@ -546,6 +546,7 @@ class LifecycleHooks:
         check_writable: Can reject changes to the object's contents.
         before_drop: Runs before DROP, and can reject it.
         before_drop_restrict: Runs additional checks for DROP ... RESTRICT.
+        before_drop_unforced: Runs additional checks unless DROP ends with FORCE. None if FORCE is not supported.
         before_replace: Runs before CREATE OR REPLACE drops the old object. None uses `before_drop`.
     """
 
@@ -558,6 +559,7 @@ class LifecycleHooks:
     check_writable: Callable[[Context, CatalogObject], None] = _no_op
     before_drop: Callable[[Context, CatalogObject], None] = _no_op
     before_drop_restrict: Callable[[Context, CatalogObject], None] = _no_op
+    before_drop_unforced: Callable[[Context, CatalogObject], None] | None = None
     before_replace: Callable[[Context, CatalogObject], None] | None = None
 
 

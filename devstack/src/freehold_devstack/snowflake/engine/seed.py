@@ -174,6 +174,10 @@ class SeedAccount(_SeedPolicies):
     """
     password_history: int = Field(default=1, ge=1, le=24)
     """Number of a user's latest passwords that cannot be set again, as with PASSWORD_HISTORY of a password policy."""
+    startup_seconds: int = 0
+    """Time that compute pools, services and search indexes take to start."""
+    images: list[str] = []
+    """The images in the image registry, as /<database>/<schema>/<repository>/<image>:<tag> in lowercase."""
     create_or_alter_renews: bool = False
     """Whether CREATE OR ALTER gives a view, function or procedure a new created_on. Snowflake does not document it."""
     hints: bool = True
@@ -214,6 +218,8 @@ class SeedAccount(_SeedPolicies):
             ),
             password_history=self.password_history,
             create_or_alter_renews=self.create_or_alter_renews,
+            startup_seconds=self.startup_seconds,
+            images=tuple(self.images),
             hints=self.hints,
             grant_row_limit=self.grant_row_limit,
         )

@@ -23,7 +23,7 @@ DESCRIBE_PRIVILEGE_BUNDLE = "2026_07"
 
 @dataclass(frozen=True)
 class DropStatement:
-    """DROP <kind> [IF EXISTS] <name> [CASCADE | RESTRICT]."""
+    """DROP <kind> [IF EXISTS] <name> [CASCADE | RESTRICT | FORCE]."""
 
     target: ObjectTarget
     if_exists: bool
@@ -42,6 +42,8 @@ class DropStatement:
             obj = self.target.resolve(context, "DROP")
         context.require_writable(context.catalog[obj.parent or ACCOUNT_ID])
         context.require(OWNERSHIP, obj)
+        if self.behavior != "FORCE" and (check := context.types[obj.kind].lifecycle.before_drop_unforced):
+            check(context, obj)
         if self.behavior == "RESTRICT":
             self.target.object_type.lifecycle.before_drop_restrict(context, obj)
         drop(context, context.types[obj.kind], obj)
@@ -59,6 +61,8 @@ def parse_drop(parser: Parser, types: TypeRegistry) -> Statement:
     if_exists = parser.accept("IF", "EXISTS")
     target = parse_target(parser, object_type, types)
     behavior = next((word for word in ("CASCADE", "RESTRICT") if object_type.cascades and parser.accept(word)), "")
+    if object_type.lifecycle.before_drop_unforced and parser.accept("FORCE"):
+        behavior = "FORCE"
     return DropStatement(target, if_exists, behavior)
 
 

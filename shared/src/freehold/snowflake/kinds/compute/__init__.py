@@ -1,1 +1,1 @@
-"""Warehouses, resource monitors and apps."""
+"""Warehouses and resource monitors."""

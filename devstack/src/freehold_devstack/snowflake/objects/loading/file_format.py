@@ -45,6 +45,12 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
     return replace(draft, properties={**common, **options})
 
 
+def _check_unused(context: Context, file_format: CatalogObject) -> None:
+    for table in context.catalog.of_kind("EXTERNAL TABLE"):
+        if table.properties.get("FORMAT") == file_format.id:
+            raise errors.unnumbered(f"Cannot drop file format {file_format.name}: external table {table.name} uses it.")
+
+
 def _describe(_context: Context, file_format: CatalogObject) -> ResultSet:
     columns = tuple(map(text, ("property", "property_type", "property_value", "property_default")))
     return ResultSet(
@@ -94,5 +100,6 @@ TYPE = ObjectType(
     describe=_describe,
     lifecycle=LifecycleHooks(
         normalize=_normalize,
+        before_drop=_check_unused,
     ),
 )

@@ -28,6 +28,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
 from freehold_devstack.snowflake.objects.loading.stage import has_directory, is_external
+from freehold_devstack.snowflake.objects.tables.dynamic_table import supports_streams
 from freehold_devstack.snowflake.objects.tables.view import view_query, view_sources
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import parse_data_type
@@ -122,8 +123,9 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
         "POINT": None,
         "OFFSET": _initial_offset(context, draft, tables),
     }
-    for obj in () if source.kind == "STAGE" else tracked:
-        _enable_change_tracking(context, obj)
+    for obj in tracked:
+        if obj.kind not in {"STAGE", "EXTERNAL TABLE"}:
+            _enable_change_tracking(context, obj)
     return draft.with_properties(resolved)
 
 
@@ -161,6 +163,13 @@ def _check_options(stream: CatalogObject, source: CatalogObject) -> None:
             raise errors.unnumbered("Time travel not supported for stream creation on stages.")
         if not has_directory(source):
             raise errors.unnumbered(f"DIRECTORY not enabled for the stage {source.name}", prefix="")
+    elif source.kind == "EXTERNAL TABLE":
+        if stream.properties[_APPEND_ONLY] or not stream.properties[_INSERT_ONLY]:
+            raise errors.unnumbered("Streams on External Tables must have INSERT_ONLY set to true.", prefix="")
+    elif source.kind == "DYNAMIC TABLE" and not supports_streams(source):
+        raise errors.unnumbered("Change tracking is not supported on dynamic tables with 'FULL' REFRESH_MODE.")
+    elif source.kind == "DYNAMIC TABLE" and stream.properties[_APPEND_ONLY]:
+        raise errors.unnumbered("Change tracking of type APPEND_ONLY is not supported on dynamic tables.")
     elif stream.properties[_INSERT_ONLY]:
         raise errors.unnumbered(
             "Streams of type INSERT_ONLY can only be created on external tables or Iceberg tables with an external "
@@ -175,6 +184,8 @@ def _objects_to_track(context: Context, source: CatalogObject) -> list[CatalogOb
     Raises:
         SqlError: 002003 if a view reads a missing table, 999999 if a view does not support change tracking.
     """
+    if source.kind == "MATERIALIZED VIEW":
+        raise errors.unnumbered("Change tracking is not supported on materialized views.")
     if source.kind != "VIEW":
         return [source]
     if (blocker := view_query(source).change_tracking_blocker) is not None:
@@ -192,7 +203,7 @@ def _require_privileges(context: Context, source: CatalogObject, tracked: Sequen
         return
     context.require("SELECT", source, primary_only=True)
     for obj in tracked:
-        if not obj.properties["CHANGE_TRACKING"]:
+        if obj.kind != "EXTERNAL TABLE" and not obj.properties["CHANGE_TRACKING"]:
             context.require(OWNERSHIP, obj, primary_only=True)
 
 
@@ -241,7 +252,7 @@ def _check_time_travel(context: Context, table: CatalogObject, moment: int) -> N
             "allowed time travel period or before the object creation time.",
             prefix="",
         )
-    if moment < context.now and not table.properties["CHANGE_TRACKING"]:
+    if moment < context.now and not table.properties.get("CHANGE_TRACKING", True):
         raise errors.change_tracking_missing(context.format_path(table))
 
 
@@ -273,9 +284,10 @@ def _base_tables(context: Context, stream: CatalogObject) -> Scalar:
 
 def _stale_after(context: Context, stream: CatalogObject) -> Scalar:
     source = _visible_source(context, stream)
-    if source is None or source.kind == "STAGE":
+    tables = _base_objects(context, stream)
+    if source is None or source.kind in {"STAGE", "EXTERNAL TABLE"} or not tables:
         return None
-    days = min(_change_retention_days(context, table) for table in _base_objects(context, stream))
+    days = min(_change_retention_days(context, table) for table in tables)
     return int(str(stream.properties["OFFSET"])) + days * MILLISECONDS_PER_DAY
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog.model import AlterAction, AlterHandler, Context, Statement, StatementForm
-from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
 from freehold_devstack.snowflake.objects.relations.clustering import clustered_columns
 from freehold_devstack.snowflake.objects.relations.column_definitions import (
     ColumnDefinition,
@@ -195,6 +195,8 @@ def _check_unused(table: CatalogObject, kept: Iterable[RelationColumn], name: st
             raise errors.virtual_column(11208, text)
     if name in clustered_columns(table):
         raise errors.unnumbered(f"Cannot drop column '{name}' which belongs to a clustering key")
+    if name in as_strings(table.properties.get("PARTITION BY")):
+        raise errors.unnumbered(f"Cannot drop partition column '{name}'.")
     if name in policy_argument_columns(table):
         raise errors.unnumbered(f"Cannot drop column '{name}' which is associated with one or more policies.")
 

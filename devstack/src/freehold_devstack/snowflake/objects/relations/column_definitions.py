@@ -304,9 +304,22 @@ def resolve_columns(
     resolved = [_resolve_column(context, column, collation) for column in new]
     base = [*old, *(column for column in resolved if column.expression is None)]
     virtual = [column for column in resolved if column.expression is not None]
-    for index, column in enumerate(virtual):
-        _check_expression(column, [*base, *virtual[:index]])
+    if table.kind == "EXTERNAL TABLE":
+        check_external_columns(resolved)
+    else:
+        for index, column in enumerate(virtual):
+            _check_expression(column, [*base, *virtual[:index]])
     return attach_governance(context, table, resolved, (*old, *resolved))
+
+
+def check_external_columns(columns: Sequence[RelationColumn]) -> None:
+    """Check that each column of an external table is computed from VALUE or from the metadata of a file."""
+    for column in columns:
+        if column.expression is None:
+            raise errors.unnumbered(f"External table column {column.name} must have a defining expression.")
+        for name in column.uses:
+            if name != "VALUE" and not name.startswith("METADATA$"):
+                raise errors.invalid_identifier(name)
 
 
 def _resolve_column(context: Context, column: RelationColumn, collation: str) -> RelationColumn:

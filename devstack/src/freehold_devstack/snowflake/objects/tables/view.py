@@ -61,17 +61,17 @@ from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name, qu
 from freehold_devstack.snowflake.sql.results import ResultSet, text
 from freehold_devstack.snowflake.sql.values import Boolean, Scalar, Text, Value
 
-_QUERY = "AS"
+QUERY = "AS"
 """Property that holds the query and the original statement text."""
 
-_FALLBACK_TYPE = DataType("VARIANT")
+FALLBACK_TYPE = DataType("VARIANT")
 """Column type used when the type cannot be inferred from the query."""
 
 
 # --- Parsing ---
 
 
-def _parse_columns(parser: Parser) -> PropertyValues:
+def parse_columns(parser: Parser) -> PropertyValues:
     """Parse the optional column list."""
     columns = parser.parenthesized_list_of(lambda: _parse_column(parser)) if parser.at("(") else []
     check_unique(column.name for column in columns)
@@ -79,7 +79,11 @@ def _parse_columns(parser: Parser) -> PropertyValues:
 
 
 def _parse_column(parser: Parser) -> RelationColumn:
-    column = RelationColumn(parser.identifier(), _FALLBACK_TYPE)
+    return parse_column_attributes(parser, RelationColumn(parser.identifier(), FALLBACK_TYPE))
+
+
+def parse_column_attributes(parser: Parser, column: RelationColumn) -> RelationColumn:
+    """Parse the comment, policies and tags of a column."""
     while True:
         if column.comment is None and parser.accept("COMMENT"):
             column = replace(column, comment=parser.string())
@@ -99,7 +103,10 @@ def _parse_query(parser: Parser) -> PropertyValues:
         "fold_quoted": parser.fold_quoted,
     }
     _parse_stored_query(values)
-    return {_QUERY: values}
+    return {QUERY: values}
+
+
+QUERY_CLAUSE = CustomClause(QUERY, _parse_query)
 
 
 def _parse_stored_query(values: Mapping[str, Any]) -> Query:
@@ -111,7 +118,7 @@ def _parse_stored_query(values: Mapping[str, Any]) -> Query:
 
 
 def view_query(view: CatalogObject) -> Query:
-    values: Any = view.properties[_QUERY]
+    values: Any = view.properties[QUERY]
     return _parse_stored_query(values)
 
 
@@ -142,7 +149,7 @@ def _resolve_sources(context: Context, view: CatalogObject) -> dict[Name, Catalo
     """
     container, sources = _container(context, view), {}
     for path in _source_paths(view, container):
-        if view.properties["RECURSIVE"] and path == (*container, view.name):
+        if view.properties.get("RECURSIVE") and path == (*container, view.name):
             sources[path] = view
             continue
         sources[path] = context.resolve_relation(path, "SELECT")
@@ -161,13 +168,13 @@ def _build_columns(context: Context, view: CatalogObject, produced: Sequence[Out
     """Return the view's columns, named by its column list or else by its query."""
     declared = columns_of(view)
     if not declared:
-        if any(not output.name for output in produced) or view.properties["RECURSIVE"]:
+        if any(not output.name for output in produced) or view.properties.get("RECURSIVE"):
             raise errors.unnumbered("Missing column specification")
-        return [RelationColumn(output.name, output.type or _FALLBACK_TYPE) for output in produced]
+        return [RelationColumn(output.name, output.type or FALLBACK_TYPE) for output in produced]
     if len(declared) != len(produced):
         raise errors.view_columns(context.format_path(view), len(declared), len(produced))
     return [
-        replace(column, type=output.type or _FALLBACK_TYPE) for column, output in zip(declared, produced, strict=True)
+        replace(column, type=output.type or FALLBACK_TYPE) for column, output in zip(declared, produced, strict=True)
     ]
 
 
@@ -176,46 +183,54 @@ def _build_columns(context: Context, view: CatalogObject, produced: Sequence[Out
 
 def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     existing = context.catalog.get(draft.id)
-    if _QUERY not in given:
+    if QUERY not in given:
         return _apply_alter(context, draft, given)
     if "OR ALTER" in given:
-        _check_create_or_alter(draft, given)
+        check_create_or_alter(draft, given)
+    columns = compile_columns(context, draft)
+    if existing is not None:
+        tracking = (draft if "CHANGE_TRACKING" in given else existing).properties["CHANGE_TRACKING"]
+        return with_columns(draft.with_properties({"CHANGE_TRACKING": tracking}), merge_columns(existing, columns))
+    return with_new_columns(context, draft, columns)
+
+
+def compile_columns(context: Context, draft: CatalogObject) -> list[RelationColumn]:
+    """Check the query of a relation that is being defined, and return the relation's columns."""
     policies.check_policies_exist(context, draft)
     columns = _build_columns(context, draft, _query_outputs(context, draft, _resolve_sources(context, draft)))
     _check_function_calls(context, draft)
     check_unique(column.name for column in columns)
-    if existing is not None:
-        return _apply_create_or_alter(existing, draft, columns, given)
+    return columns
+
+
+def with_new_columns(context: Context, draft: CatalogObject, columns: Sequence[RelationColumn]) -> CatalogObject:
+    """Return a new relation with its columns, and with the policies and tags that its statement declares."""
     return policies.attach_declared_policy(
         context, with_columns(draft, attach_governance(context, draft, columns, columns))
     )
 
 
-def _check_create_or_alter(draft: CatalogObject, given: frozenset[str]) -> None:
+def check_create_or_alter(draft: CatalogObject, given: frozenset[str]) -> None:
     """Reject policies and tags in CREATE OR ALTER VIEW, even if the view is new."""
     attached = any(column.masking_policy or column.tagging for column in columns_of(draft))
     if attached or policies.ROW_ACCESS_POLICY in given:
-        raise errors.unsupported("CREATE OR ALTER VIEW with a policy or a tag")
+        raise errors.unsupported(f"CREATE OR ALTER {draft.kind} with a policy or a tag")
 
 
-def _apply_create_or_alter(
-    existing: CatalogObject, draft: CatalogObject, columns: Sequence[RelationColumn], given: frozenset[str]
-) -> CatalogObject:
-    """Apply CREATE OR ALTER, preserving policies and tags."""
+def merge_columns(existing: CatalogObject, columns: Sequence[RelationColumn]) -> list[RelationColumn]:
+    """Return the columns after CREATE OR ALTER, which preserves their policies and tags."""
     existing_columns = {column.name: column for column in columns_of(existing)}
     names = [column.name for column in columns]
     if [name for name in names if name in existing_columns] != [name for name in existing_columns if name in names]:
-        raise errors.unnumbered("CREATE OR ALTER VIEW can't reorder columns.")
+        raise errors.unnumbered(f"CREATE OR ALTER {existing.kind} can't reorder columns.")
     if dropped := sorted(policy_argument_columns(existing) - {*names}):
         raise errors.unnumbered(f"Cannot drop column '{dropped[0]}' which is associated with one or more policies.")
-    merged = [
+    return [
         replace(column, masking_policy=old.masking_policy, projection_policy=old.projection_policy, tags=old.tags)
         if (old := existing_columns.get(column.name)) is not None
         else column
         for column in columns
     ]
-    tracking = (draft if "CHANGE_TRACKING" in given else existing).properties["CHANGE_TRACKING"]
-    return with_columns(draft.with_properties({"CHANGE_TRACKING": tracking}), merged)
 
 
 def _apply_alter(context: Context, view: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -245,6 +260,9 @@ def _secure_action(keywords: str, *, secure: bool) -> AlterAction:
         return act
 
     return AlterAction(keywords, parse)
+
+
+SECURE_ACTIONS = (_secure_action("SET SECURE", secure=True), _secure_action("UNSET SECURE", secure=False))
 
 
 def _parse_column_changes(parser: Parser) -> AlterHandler:
@@ -290,14 +308,14 @@ def view_sources(context: Context, view: CatalogObject) -> dict[Name, CatalogObj
     return sources
 
 
-def _statement_text(context: Context, view: CatalogObject) -> Scalar:
+def statement_text(context: Context, view: CatalogObject) -> Scalar:
     """Return the original statement. Only the owner sees it for a secure view."""
-    values: Any = view.properties[_QUERY]
+    values: Any = view.properties[QUERY]
     hidden = view.properties["SECURE"] and not context.authorizer.owns(view)
     return "" if hidden else str(values["statement"])
 
 
-def _flag_column(name: str) -> ShowColumn:
+def flag_column(name: str) -> ShowColumn:
     return ShowColumn(text(f"is_{name.lower()}"), lambda _, view: "true" if view.properties.get(name) else "false")
 
 
@@ -305,16 +323,16 @@ _COLUMNS = (
     CREATED_ON,
     NAME,
     ShowColumn(text("reserved"), lambda *_: ""),
-    ShowColumn(text("kind"), lambda *_: "VIEW"),
+    ShowColumn(text("kind"), lambda _, view: view.kind.replace(" ", "_")),
     DATABASE_NAME,
     SCHEMA_NAME,
     OWNER,
     COMMENT,
-    ShowColumn(text("text"), _statement_text),
-    _flag_column("SECURE"),
-    _flag_column("MATERIALIZED"),
+    ShowColumn(text("text"), statement_text),
+    flag_column("SECURE"),
+    ShowColumn(text("is_materialized"), lambda _, view: str(view.kind != "VIEW").lower()),
     OWNER_ROLE_TYPE,
-    ShowColumn(text("change_tracking"), lambda _, obj: "ON" if obj.properties["CHANGE_TRACKING"] else "OFF"),
+    ShowColumn(text("change_tracking"), lambda _, obj: "ON" if obj.properties.get("CHANGE_TRACKING") else "OFF"),
 )
 _TERSE_COLUMNS = (*_COLUMNS[:2], *_COLUMNS[3:6])
 
@@ -328,13 +346,13 @@ TYPE = ObjectType(
         Clause("RECURSIVE", "RECURSIVE", alterable=True),
         *TEMPORARY_MODIFIERS,
     ),
-    signature=_parse_columns,
+    signature=parse_columns,
     clauses=(
-        CustomClause(_QUERY, _parse_query),
+        QUERY_CLAUSE,
         *policies.VIEW_CLAUSES,
         *unsupported.VIEW_CLAUSES,
     ),
-    required=(_QUERY,),
+    required=(QUERY,),
     properties=(
         ObjectProperty("COMMENT", Text(), default="", unset=""),
         ObjectProperty("CHANGE_TRACKING", Boolean(), default=False, unset=UnsetForbidden()),
@@ -345,8 +363,7 @@ TYPE = ObjectType(
         described_with=("APPLY MASKING POLICY", "APPLY ROW ACCESS POLICY"),
     ),
     actions=(
-        _secure_action("SET SECURE", secure=True),
-        _secure_action("UNSET SECURE", secure=False),
+        *SECURE_ACTIONS,
         AlterAction("ALTER", _parse_column_changes, None),
         AlterAction("MODIFY", _parse_column_changes, None),
         *policies.VIEW_ACTIONS,

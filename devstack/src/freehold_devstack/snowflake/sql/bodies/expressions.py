@@ -61,6 +61,11 @@ class Expression:
         return None if match is None else match.sql(DIALECT).partition("(")[0]
 
     @property
+    def rewritten(self) -> str:
+        """The expression with explicit calls in place of paths and casts, as Snowflake prints a stored one."""
+        return self._tree.sql(DIALECT)
+
+    @property
     def is_scalar(self) -> bool:
         """True if the expression has no aggregate, window function or subquery."""
         return self._tree.find(exp.AggFunc, exp.Window, exp.Query) is None

@@ -65,13 +65,42 @@ class Query:
 
         https://docs.snowflake.com/en/user-guide/streams-intro#streams-on-views
         """
-        for node in self._tree.find_all(*_CHANGE_TRACKING_BLOCKERS):
-            return next(label for kind, label in _CHANGE_TRACKING_BLOCKERS.items() if isinstance(node, kind))
+        if blocker := self._first_of(_CHANGE_TRACKING_BLOCKERS):
+            return blocker
         if any(union.args.get("distinct") for union in self._tree.find_all(exp.Union)):
             return "UNION without ALL"
         if not all(_is_source(query) for query in self._tree.find_all(exp.Select)):
             return "a subquery outside of FROM"
         return None
+
+    @property
+    def incremental_refresh_blocker(self) -> str | None:
+        """The construct in the query that prevents the incremental refresh of a dynamic table, or None.
+
+        https://docs.snowflake.com/en/user-guide/dynamic-tables-supported-queries
+        """
+        return self._first_of(_INCREMENTAL_REFRESH_BLOCKERS)
+
+    @property
+    def materialization_blocker(self) -> str | None:
+        """The construct in the query that a materialized view does not allow, or None.
+
+        https://docs.snowflake.com/en/user-guide/views-materialized#limitations-on-creating-materialized-views
+        """
+        return "a user-defined function" if self.functions else self._first_of(_MATERIALIZATION_BLOCKERS)
+
+    @property
+    def has_join(self) -> bool:
+        return self._tree.find(exp.Join) is not None
+
+    @property
+    def column_names(self) -> frozenset[str]:
+        """The names of the columns that the query mentions."""
+        return frozenset(column.name for column in self._tree.find_all(exp.Column))
+
+    def _first_of(self, labels: Mapping[type[exp.Expr], str]) -> str | None:
+        node = self._tree.find(*labels)
+        return next((label for kind, label in labels.items() if isinstance(node, kind)), None)
 
 
 def _is_source(query: exp.Expr) -> bool:
@@ -91,6 +120,21 @@ _CHANGE_TRACKING_BLOCKERS: Mapping[type[exp.Expr], str] = {
     exp.Except: "EXCEPT",
     exp.Intersect: "INTERSECT",
     exp.AggFunc: "an aggregate function",
+    exp.Window: "a window function",
+}
+_INCREMENTAL_REFRESH_BLOCKERS: Mapping[type[exp.Expr], str] = {
+    exp.Limit: "LIMIT",
+    exp.Except: "EXCEPT",
+    exp.Intersect: "INTERSECT",
+    exp.Rand: "a non-deterministic function",
+    exp.Uuid: "a non-deterministic function",
+}
+_MATERIALIZATION_BLOCKERS: Mapping[type[exp.Expr], str] = {
+    **_INCREMENTAL_REFRESH_BLOCKERS,
+    exp.CurrentTimestamp: "a non-deterministic function",
+    exp.CurrentDate: "a non-deterministic function",
+    exp.Having: "HAVING",
+    exp.Order: "ORDER BY",
     exp.Window: "a window function",
 }
 

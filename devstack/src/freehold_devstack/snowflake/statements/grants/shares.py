@@ -25,7 +25,7 @@ _SHAREABLE_PRIVILEGES: Mapping[str, frozenset[str]] = {
     "SCHEMA": frozenset({USAGE}),
     "FUNCTION": frozenset({USAGE}),
     "TABLE": frozenset({"EVOLVE SCHEMA", "SELECT"}),
-    "VIEW": frozenset({"SELECT"}),
+    **dict.fromkeys(("VIEW", "DYNAMIC TABLE", "EXTERNAL TABLE", "MATERIALIZED VIEW"), frozenset({"SELECT"})),
     "TAG": frozenset({"READ"}),
 }
 
@@ -60,7 +60,7 @@ def check_shareable(context: Context, share: CatalogObject, obj: CatalogObject, 
             raise errors.reference_before_usage(obj.name, share.name)
         return
     check_database(context, share, obj)
-    must_be_secure = obj.kind == "FUNCTION" or (obj.kind == "VIEW" and share.properties["SECURE_OBJECTS_ONLY"])
+    must_be_secure = obj.kind == "FUNCTION" or (obj.kind.endswith("VIEW") and share.properties["SECURE_OBJECTS_ONLY"])
     if must_be_secure and not is_secure(obj):
         raise errors.not_secure()
     if obj.kind not in {"DATABASE", "SCHEMA"} and not _share_has_usage(

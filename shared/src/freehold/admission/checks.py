@@ -29,6 +29,7 @@ from freehold.catalog.resolve import (
     Unresolved,
     cross_schema_reference,
     resolve_provider,
+    resolve_recipients,
 )
 from freehold.claims.model import Holder
 from freehold.claims.rules import transfer_target
@@ -161,6 +162,7 @@ async def names_valid(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
 async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
     """Deny a resource that the allow-lists of its ProviderConfig or the installation exclude."""
     kind, spec, namespace, tolerable = subject.kind, subject.spec, subject.namespace, True
+    recipients: tuple[str, ...] | Unresolved = ()
     if isinstance(kind, CustomKind):
         provider = await resolve_provider(namespace, spec, subject.get)
         request = AccessRequest(kind, namespace, {}, kind.names(spec), spec.use_role)
@@ -173,6 +175,9 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
         provider = resolution.provider if isinstance(resolution, Resolved) else resolution.provider or resolution
         names = resolution.names if isinstance(resolution, Resolved) else ()
         request = AccessRequest.from_spec(kind, namespace, {}, spec, names)
+        recipients = await resolve_recipients(kind, namespace, spec, subject.get)
+        if not isinstance(recipients, Unresolved):
+            request = replace(request, recipients=(*request.recipients, *recipients))
     if isinstance(provider, Unresolved):
         # Not a denial: the ProviderConfig may follow in the same manifest, and denied resources are not applied again.
         foreign = provider.ref.namespace != namespace
@@ -182,6 +187,8 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
         # A denied resource must not take names from those who may use them.
         tolerable = tolerable and subject.old is not None and not await adds_claims(subject)
         yield error(denial.reason, denial.message, tolerable=tolerable)
+    elif isinstance(recipients, Unresolved):
+        yield missing_dependency(str(recipients))
     else:
         yield Finding(Severity.OK, (f"ProviderConfig {provider.namespace}/{provider.name} allows this resource",))
 

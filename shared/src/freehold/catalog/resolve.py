@@ -32,6 +32,7 @@ from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import names_recipients, touched_objects
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
 
 T = TypeVar("T")
@@ -123,6 +124,25 @@ async def cross_schema_reference(kind: Kind, namespace: str, spec: SnowflakeSpec
                 "refer to an object in the same schema"
             )
     return None
+
+
+async def resolve_recipients(
+    kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter
+) -> tuple[str, ...] | Unresolved:
+    """Resolve the account roles that the fields of an object give access to. These fields have the verb `grantTo`."""
+    if kind.has_bindings or not names_recipients(kind.spec):
+        return ()
+    names: dict[str, tuple[str, ...]] = {}
+    try:
+        for ref in (each for each in find_references(spec, namespace) if KINDS[each.kind].object_type == "ROLE"):
+            role = KINDS[ref.kind]
+            obj = await _get_required(ref, role.resource.path, get)
+            role_spec = _parse_spec(ref, partial(role.spec.model_validate, obj.spec))
+            (name,) = await _resolve_names(role, ref.namespace, role_spec, get)
+            names[ref.field] = role.target_for(name).parts
+    except _ResolveError as error:
+        return Unresolved(error.ref, error.problem)
+    return tuple(each.name[0] for each in touched_objects(spec, names) if (each.type, each.verb) == ("ROLE", "grantTo"))
 
 
 async def resolve_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Provider | Unresolved:

@@ -27,7 +27,7 @@ from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner.allowlists import PRIVILEGED_ROLES
+from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
 _POLICY = Policy(privileged_roles=PRIVILEGED_ROLES, conflict_detail=OwnerDetail.FULL)
 """The installation's flags cannot be read from here.

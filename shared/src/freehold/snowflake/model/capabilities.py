@@ -379,10 +379,12 @@ class Disabling:
 
     Attributes:
         field: The boolean field that shows and sets the state. The next resource applies or resets it.
-        statement: Builds the statement that sets the field to true.
+        value: The field's value while the object is disabled.
+        statement: Builds the statement that sets the field to that value.
     """
 
     field: str
+    value: bool = True
     statement: Callable[[Target], Sql]
 
 

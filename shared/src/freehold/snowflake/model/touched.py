@@ -100,6 +100,13 @@ def name_attributes(model: type[Model]) -> Mapping[str, str]:
 
 
 @cache
+def names_recipients(model: type[Model]) -> bool:
+    """Return True if a field of the model, other than a nested one, is declared with the verb `grantTo`."""
+    declared = (_declaration(model, attribute, "value") for attribute in model.model_fields)
+    return any(isinstance(each, Names) and each.verb == "grantTo" for each in declared)
+
+
+@cache
 def _declaration(model: type[Model], attribute: str, position: Position) -> Declaration | None:
     return next(iter(declarations(model.model_fields[attribute]).get(position, ())), None)
 

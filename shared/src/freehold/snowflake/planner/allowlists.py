@@ -16,17 +16,10 @@ from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.provider.config import LabelSelector, LabelSelectorRequirement, ProviderConfigSpec
 from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
 WILDCARD = "*"
 ALLOW_ALL = (WILDCARD,)
-
-PRIVILEGED_ROLES = frozenset({"ACCOUNTADMIN", "SECURITYADMIN", "ORGADMIN", "GLOBALORGADMIN"})
-"""Roles that control the account or organization.
-
-Snowflake itself treats these as privileged and blocks them for OAuth clients
-(EXTERNAL_OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST). USERADMIN and SYSADMIN control only objects owned by them or by
-roles granted to them.
-"""
 
 _EQUIVALENT_ROLE_BY_GRANT: Mapping[str, str] = {
     "MANAGE GRANTS ON ACCOUNT": "SECURITYADMIN",

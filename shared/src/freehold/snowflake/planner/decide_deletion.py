@@ -124,9 +124,12 @@ def _decide_drop(
 
 
 def _decide_disable(subject: ReconcileInput, observed: Observation) -> Disable | Release:
-    name = subject.kind.drop.disable.field if subject.kind.drop.disable else ""
-    disabled = next(each for each in subject.kind.fields if each.name == name).property.read(observed)
-    return retain_by_default(subject, "It is disabled.") if disabled is True else Disable(was_enabled=disabled is False)
+    disable = subject.kind.drop.disable
+    name, disabled = (disable.field, disable.value) if disable else ("", True)
+    value = next(each for each in subject.kind.fields if each.name == name).property.read(observed)
+    if value is disabled:
+        return retain_by_default(subject, "It is disabled.")
+    return Disable(was_enabled=value is (not disabled))
 
 
 def _decide_transfer(subject: ReconcileInput, transfer_target: TransferTarget) -> TransferClaim | Blocked:

@@ -144,3 +144,12 @@ def privilege_warnings(privilege: str, object_type: str) -> tuple[str, ...]:
 
 def _normalize(text: str) -> str:
     return " ".join(text.upper().split())
+
+
+PRIVILEGED_ROLES = frozenset({"ACCOUNTADMIN", "SECURITYADMIN", "ORGADMIN", "GLOBALORGADMIN"})
+"""Roles that control the account or organization.
+
+Snowflake itself treats these as privileged and blocks them for OAuth clients
+(EXTERNAL_OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST). USERADMIN and SYSADMIN control only objects owned by them or by
+roles granted to them.
+"""

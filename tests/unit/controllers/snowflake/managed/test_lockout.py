@@ -10,7 +10,7 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-from freehold.snowflake.kinds.principals._user_fields import public_key_fingerprint
+from freehold.snowflake.kinds.common.public_keys import public_key_fingerprint
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import CurrentLogin, Lockout
 from freehold.snowflake.model.observation import Observation

@@ -10,7 +10,6 @@ from freehold.base.identifiers import split
 from freehold.base.identity import Binding, Name
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.allowlists import (
-    PRIVILEGED_ROLES,
     AccessDenial,
     AccessRequest,
     check_access,
@@ -28,6 +27,7 @@ from freehold.snowflake.sql.bindings import (
     ownership,
     tag_value,
 )
+from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 from tests.harness.fakes import stub_kinds
 
 OWN, OTHER = "platform", "team-a"

@@ -10,11 +10,11 @@ from freehold.api.resource import Domain, Rule, at_most_one, duration_within, on
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split_exact
+from freehold.snowflake.kinds.common.public_keys import PublicKeyCodec, check_public_key, public_key_fingerprint
 from freehold.snowflake.kinds.principals import _user_fields
 from freehold.snowflake.kinds.principals._user_fields import (
     DefaultNamespaceCodec,
     LoginNameCodec,
-    PublicKeyCodec,
     SecondaryRolesCodec,
     WorkloadIdentity,
     WorkloadIdentityCodec,
@@ -192,7 +192,7 @@ class UserSpec(RenamableSpec):
         "RSA_PUBLIC_KEY",
         observe=null_as(None, describe_property("RSA_PUBLIC_KEY")),
         codec=PublicKeyCodec(),
-        check=_user_fields.check_public_key,
+        check=check_public_key,
         details=(DESCRIBE_QUERY,),
         secret=True,
         max_length=16_384,
@@ -205,7 +205,7 @@ class UserSpec(RenamableSpec):
         "RSA_PUBLIC_KEY_2",
         observe=null_as(None, describe_property("RSA_PUBLIC_KEY_2")),
         codec=PublicKeyCodec(),
-        check=_user_fields.check_public_key,
+        check=check_public_key,
         details=(DESCRIBE_QUERY,),
         secret=True,
         max_length=16_384,
@@ -266,7 +266,7 @@ def _breaks_login(_user: Target, difference: FieldDiff, login: CurrentLogin) -> 
             return login.fingerprint is None
         case "rsaPublicKeyValue" | "rsaPublicKey2Value":
             key = difference.observed
-            return isinstance(key, str) and _user_fields.public_key_fingerprint(key) == login.fingerprint
+            return isinstance(key, str) and public_key_fingerprint(key) == login.fingerprint
     return False
 
 

@@ -55,6 +55,10 @@ twins:
 
 # Initial specs, as patches of the sample, for kinds in which one edit of the sample cannot reach every field.
 baseSpecs:
+  ExternalOAuthIntegration:
+    - {}
+    - {allowedRoleRefs: null}
+    - {jwsKeysURL: null, rsaPublicKey: MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEUlHJig7ivGWTbmdGRtKIasIfD2p8V7FLZ9AkU+G0zhuA4dop8lR+rj3vDdlg3QBnniqyKr7F8xOnIVZmSSc5cw==}
   ExternalStage:
     - {}
     - {storageIntegrationRef: null}
@@ -83,6 +87,7 @@ baseSpecs:
     - {}
     - {objectType: TABLE, tableRef: null, tableName: SALES.RAW.ORDERS}
     - {objectType: VIEW, tableRef: null, tableName: SALES.RAW.REGIONS, columnName: REGION}
+  OAuthIntegrationForPartnerApplications: [{}, {oauthClient: LOOKER, oauthRedirectURI: "https://looker.example.com/"}]
   Pipe: [{copyStatement: COPY INTO SALES.RAW.ORDERS FROM @SALES.RAW.%ORDERS}]
   ResourceMonitor: [{}, {triggers: null}]
   SharedDatabase: [{}, {fromShare: null, comment: null, fromListing: GZ1}]
@@ -184,8 +189,8 @@ values:
   collate: *collations
   arn: ["arn:aws:iam::123456789012:role/a", "arn:aws:iam::123456789012:user/b"]
   Pipe.awsSnsTopic: ["arn:aws:sns:us-west-2:123456789012:a", "arn:aws:sns:us-west-2:123456789012:b"]
-  rsaPublicKey: &keys [{name: keys, key: one}, {name: keys, key: other}]
-  rsaPublicKey2: *keys
+  User.rsaPublicKey: &keys [{name: keys, key: one}, {name: keys, key: other}]
+  User.rsaPublicKey2: *keys
   rsaPublicKeyValue: &public
     - |
       -----BEGIN PUBLIC KEY-----
@@ -194,6 +199,14 @@ values:
       -----END PUBLIC KEY-----
     - MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEUlHJig7ivGWTbmdGRtKIasIfD2p8V7FLZ9AkU+G0zhuA4dop8lR+rj3vDdlg3QBnniqyKr7F8xOnIVZmSSc5cw==
   rsaPublicKey2Value: *public
+  ExternalOAuthIntegration.rsaPublicKey: *public
+  ExternalOAuthIntegration.rsaPublicKey2: *public
+  oauthClientRSAPublicKey: *public
+  oauthClientRSAPublicKey2: *public
+  oauthRefreshTokenValidity: [3600, 36000]
+  snowflakeACSURL: ["https://fh00001.snowflakecomputing.com/fed/login", "https://freehold-devstack.snowflakecomputing.com/fed/login"]
+  snowflakeIssuerURL: ["https://fh00001.snowflakecomputing.com", "https://freehold-devstack.snowflakecomputing.com"]
+  x509Cert: [MIHYMIGLAhQJoF3NzfascZZEd7M44p5RTirAPjAFBgMrZXAwDjEMMAoGA1UEAwwDaWRwMCAXDTI2MTIyNjExMTMzNVoYDzIwNTEwODE3MTExMzM1WjAOMQwwCgYDVQQDDANpZHAwKjAFBgMrZXADIQARndJdmAONVHEnFDhu5Xc1etVRSsSqd/iG9mEyiBROZjAFBgMrZXADQQDyR6MFse3zGhXJQGD/cuBn6orRM54mBDFmXOjZfvTjUQ3R5Lf9k5rKODqcEbczKh+4xr6Z5M93QZC3s1A/IyUB]
   rsaPublicKeyGracePeriod: [1h, 30m]
   runtimeName: [SYSTEM$WAREHOUSE_RUNTIME, SYSTEM$ST_CONTAINER_RUNTIME_PY3_11]
   startTimestamp: [IMMEDIATELY, 2031-01-01 00:00]

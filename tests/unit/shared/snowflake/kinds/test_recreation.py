@@ -17,6 +17,7 @@ REASONS: Sequence[tuple[str, str, str]] = (
     # Kinds, fields, reason. Source: the ALTER and CREATE OR ALTER pages of the Snowflake SQL reference.
     ("Alert", "schedule", "an alert on a schedule and an alert on new data cannot be converted"),
     ("Database Schema SecondaryDatabase Table", "transient", _NO_CLAUSE),
+    ("ExternalOAuthIntegration", "jwsKeysURL networkPolicy rsaPublicKey rsaPublicKey2", "it cannot be unset"),
     ("ExternalStage", "url endpoint", "the storage provider and its endpoint are fixed"),
     (
         "ExternalStage",
@@ -31,9 +32,18 @@ REASONS: Sequence[tuple[str, str, str]] = (
     ("InternalStage", "encryption encryption.type", "the files are stored with this encryption"),
     ("MaskingPolicy", "signature returnDataType", _NO_CLAUSE),
     ("NetworkRule", "type mode", _NO_CLAUSE),
+    ("OAuthIntegrationForCustomClients", "oauthClientType", _NO_CLAUSE),
+    ("OAuthIntegrationForPartnerApplications", "networkPolicy", "it cannot be unset"),
+    ("OAuthIntegrationForPartnerApplications", "oauthClient", _NO_CLAUSE),
     ("Pipe", "autoIngest awsSnsTopic integrationName copyStatement", _NO_CLAUSE),
     ("ResourceMonitor", "triggers", "the last trigger cannot be removed"),
     ("RowAccessPolicy", "signature", _NO_CLAUSE),
+    (
+        "SAML2Integration",
+        "allowedEmailPatterns allowedUserDomains snowflakeACSURL snowflakeIssuerURL spInitiatedLoginPageLabel",
+        "it cannot be unset",
+    ),
+    ("SCIMIntegration", "runAsRole scimClient", _NO_CLAUSE),
     ("SecondaryDatabase", "asReplicaOf", _NO_CLAUSE),
     ("Sequence", "start", _NO_CLAUSE),
     ("Sequence", "ordering", "NOORDER cannot be changed to ORDER"),

@@ -35,6 +35,7 @@ NOT_RENAMABLE = {
         ("Alert", "NetworkRule", "Pipe", "ResourceMonitor", "Share", "StorageIntegrationAWS", "StreamOnTable", "Task"),
         "the ALTER statement of the type has no RENAME clause in the Snowflake SQL reference",
     ),
+    **{name: "it has no RENAME clause" for name, kind in KINDS.items() if kind.object_type == "SECURITY INTEGRATION"},
     **{name: "it has no name" for name, kind in KINDS.items() if "name" not in kind.spec.model_fields},
 }
 RENAMABLE = (

@@ -9,10 +9,12 @@ from freehold.snowflake.kinds.registry import KINDS
 from tests.harness.fakes.reconciler import new_env
 
 ORPHANED = """
+    OAuthIntegrationForCustomClients OAuthIntegrationForPartnerApplications SAML2Integration SCIMIntegration
     Database ExternalStage InternalStage MaskingPolicyApplication NetworkPolicyAttachment Pipe Schema SecondaryDatabase
     Sequence Share SharedDatabase StorageIntegrationAWS StreamOnTable Streamlit Table Tag TagAssociation User
 """
 DELETED = """
+    ExternalOAuthIntegration
     AccountRole AccountRoleAssignment Alert DatabaseRole DatabaseRoleAssignment FileFormat FunctionJavascript
     FunctionPython FunctionSQL GrantOwnership GrantPrivilegesToAccountRole GrantPrivilegesToDatabaseRole
     GrantPrivilegesToShare MaskingPolicy NetworkPolicy NetworkRule ProcedureSQL ResourceMonitor RowAccessPolicy

@@ -1,0 +1,1 @@
+"""Security integrations for single sign-on, provisioning and OAuth."""

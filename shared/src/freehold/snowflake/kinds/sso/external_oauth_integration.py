@@ -1,0 +1,135 @@
+"""The ExternalOAuthIntegration kind.
+
+See CREATE and ALTER SECURITY INTEGRATION (External OAuth) in the SQL reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Annotated, Any, Literal
+
+from pydantic import Field
+
+from freehold.api.common import Reference
+from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
+from freehold.api.text import Text
+from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, adopts_only
+from freehold.snowflake.kinds.common.public_keys import check_public_key
+from freehold.snowflake.kinds.common.security_integrations import (
+    SECURITY_INTEGRATION,
+    PrintedList,
+    Value,
+    irremovable,
+    mandatory,
+)
+from freehold.snowflake.kinds.sso import _fields
+from freehold.snowflake.kinds.sso._fields import BlockedRole, GrantedRole, NetworkPolicyName, OptionalPem
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions
+from freehold.snowflake.model.codecs import Choice, IdentifierLiteral, OptionalString
+from freehold.snowflake.model.fields import comment, described, ref
+from freehold.snowflake.model.kind import ObjectKind
+from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.property import set_to
+
+KeysUrl = Annotated[Text, Field(max_length=2048, pattern=r"^https://\S+$")]
+
+
+def _public_key(keyword: str) -> Any:
+    return irremovable(keyword, codec=OptionalPem(), check=check_public_key, max_length=8192)
+
+
+class ExternalOAuthIntegrationSpec(IntegrationSpec):
+    """A Snowflake security integration that accepts the access tokens of an external OAuth authorization server."""
+
+    external_oauth_type: Literal["CUSTOM", "AZURE", "OKTA", "PING_FEDERATE"] = _fields.subtype(
+        "EXTERNAL_OAUTH_TYPE", "EXTERNAL_OAUTH", alias="externalOAuthType"
+    )
+    """Type of the authorization server."""
+    issuer: Value = mandatory("EXTERNAL_OAUTH_ISSUER")
+    """The iss claim of the tokens. Only one integration of the account can use it."""
+    token_user_mapping_claim: list[Value] = mandatory(
+        "EXTERNAL_OAUTH_TOKEN_USER_MAPPING_CLAIM",
+        codec=PrintedList(bracketed=True, quoted=True),
+        min_length=1,
+        max_length=20,
+    )
+    """Claims that identify the user, such as sub or upn. Order is ignored."""
+    snowflake_user_mapping_attribute: Literal["LOGIN_NAME", "EMAIL_ADDRESS"] = mandatory(
+        "EXTERNAL_OAUTH_SNOWFLAKE_USER_MAPPING_ATTRIBUTE", codec=Choice(), default="LOGIN_NAME"
+    )
+    """Property of the user that the claim is compared with."""
+    jws_keys_url: list[KeysUrl] | None = irremovable(
+        "EXTERNAL_OAUTH_JWS_KEYS_URL", alias="jwsKeysURL", codec=PrintedList(), min_length=1, max_length=3
+    )
+    """URLs of the keys that verify the tokens. Only AZURE allows more than one. Alternative to rsaPublicKey."""
+    blocked_roles: list[BlockedRole] | None = _fields.blocked_roles("EXTERNAL_OAUTH_BLOCKED_ROLES_LIST")
+    """Roles that a token cannot use. By default, Snowflake also blocks ACCOUNTADMIN, ORGADMIN and SECURITYADMIN."""
+    blocked_role_refs: list[Reference] | None = _fields.role_refs("blocked_roles")
+    """References to AccountRole resources. Alternative to blockedRoles."""
+    allowed_roles: list[GrantedRole] | None = _fields.roles("EXTERNAL_OAUTH_ALLOWED_ROLES_LIST")
+    """The only roles that a token can use. An empty list allows all roles that are not blocked."""
+    allowed_role_refs: list[Reference] | None = _fields.role_refs("allowed_roles")
+    """References to AccountRole resources. Alternative to allowedRoles."""
+    rsa_public_key: Text | None = _public_key("EXTERNAL_OAUTH_RSA_PUBLIC_KEY")
+    """Public key that verifies the tokens, as PEM or base64. Alternative to jwsKeysURL."""
+    rsa_public_key2: Text | None = _public_key("EXTERNAL_OAUTH_RSA_PUBLIC_KEY_2")
+    """Second public key, for rotation."""
+    audience_list: list[Value] | None = described("EXTERNAL_OAUTH_AUDIENCE_LIST", codec=PrintedList(), max_length=100)
+    """Accepted aud claims besides the URL of the account. Only CUSTOM allows more than one."""
+    any_role_mode: Literal["DISABLE", "ENABLE", "ENABLE_FOR_PRIVILEGE"] | None = described(
+        "EXTERNAL_OAUTH_ANY_ROLE_MODE", codec=Choice(quoted=False), reset=set_to("DISABLE")
+    )
+    """Lets a session use roles that its token does not name. ENABLE_FOR_PRIVILEGE requires the privilege USE_ANY_ROLE.
+    Defaults to DISABLE.
+    """
+    scope_delimiter: Text | None = described(
+        "EXTERNAL_OAUTH_SCOPE_DELIMITER", reset=set_to(","), min_length=1, max_length=1
+    )
+    """Character between the scopes of a token. For CUSTOM only. Defaults to a comma."""
+    scope_mapping_attribute: Literal["scp", "scope"] | None = described(
+        "EXTERNAL_OAUTH_SCOPE_MAPPING_ATTRIBUTE", codec=OptionalString(), reset=set_to("scp")
+    )
+    """Claim that contains the scopes. Defaults to scp."""
+    network_policy: NetworkPolicyName | None = irremovable("NETWORK_POLICY", codec=IdentifierLiteral())
+    """Network policy for clients that use the integration. Case-sensitive."""
+    network_policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="network_policy")
+    """Reference to a NetworkPolicy resource. Alternative to networkPolicy."""
+    comment: Text | None = comment(reset=set_to(""))
+    """Comment on the integration."""
+
+
+def _several_only_for(field: str, server: str) -> Rule:
+    return Rule(
+        f"!has(self.{field}) || size(self.{field}) <= 1 || self.externalOAuthType == '{server}'",
+        f"{field} can have several items only if externalOAuthType is {server}",
+        field,
+    )
+
+
+def _warnings(spec: ExternalOAuthIntegrationSpec) -> Iterator[str]:
+    if spec.scope_delimiter not in (None, ",") and spec.external_oauth_type != "CUSTOM":
+        yield f"scopeDelimiter is documented only for externalOAuthType CUSTOM, not for {spec.external_oauth_type}"
+
+
+EXTERNAL_OAUTH_INTEGRATION = ObjectKind(
+    spec=ExternalOAuthIntegrationSpec,
+    domain=Domain.ACCOUNT,
+    type=SECURITY_INTEGRATION,
+    holds_data=False,
+    queries=(DESCRIBE,),
+    show=INTEGRATION_SHOW,
+    create=CreateOptions(after_name="TYPE = EXTERNAL_OAUTH", unique_fields=("issuer",)),
+    alter=AlterOptions(discriminator="externalOAuthType"),
+    adoption=adopts_only(column("type"), lambda type_: type_.startswith("EXTERNAL_OAUTH - "), "EXTERNAL_OAUTH"),
+    rules=(
+        exactly_one("jwsKeysURL", "rsaPublicKey"),
+        Rule(
+            "!has(self.rsaPublicKey2) || has(self.rsaPublicKey)", "rsaPublicKey2 requires rsaPublicKey", "rsaPublicKey2"
+        ),
+        at_most_one("allowedRoles", "allowedRoleRefs", "blockedRoles", "blockedRoleRefs"),
+        at_most_one("networkPolicy", "networkPolicyRef"),
+        _several_only_for("jwsKeysURL", "AZURE"),
+        _several_only_for("audienceList", "CUSTOM"),
+    ),
+    warnings=_warnings,
+)

@@ -1,0 +1,67 @@
+"""The SCIMIntegration kind. See CREATE and ALTER SECURITY INTEGRATION (SCIM) in the SQL reference."""
+
+from __future__ import annotations
+
+import operator
+from typing import Literal
+
+from freehold.api.common import Reference
+from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
+from freehold.api.text import Text
+from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, adopts_only
+from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEGRATION, mandatory
+from freehold.snowflake.kinds.sso._fields import DISABLE_IF_KEPT, GrantedRole, NetworkPolicyName, subtype
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions
+from freehold.snowflake.model.codecs import IdentifierLiteral
+from freehold.snowflake.model.fields import comment, described, ref
+from freehold.snowflake.model.kind import ObjectKind
+from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.property import set_to
+
+
+class SCIMIntegrationSpec(IntegrationSpec):
+    """A Snowflake security integration through which an identity provider manages users and roles with SCIM."""
+
+    scim_client: Literal["OKTA", "AZURE", "GENERIC"] = subtype(
+        "SCIM_CLIENT", "SCIM", quoted=True, recreate_when=operator.ne
+    )
+    """Type of the identity provider."""
+    run_as_role: GrantedRole | None = mandatory(
+        "RUN_AS_ROLE", codec=IdentifierLiteral(), recreate_when=operator.ne, default=None
+    )
+    """Role that the identity provider acts as, and that owns the users and roles that it creates. Case-sensitive."""
+    run_as_role_ref: Reference | None = ref("AccountRole", resolves_to="run_as_role")
+    """Reference to an AccountRole resource. Alternative to runAsRole."""
+    network_policy: NetworkPolicyName | None = described("NETWORK_POLICY", codec=IdentifierLiteral())
+    """Network policy for SCIM requests. It overrides that of the account. Case-sensitive."""
+    network_policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="network_policy")
+    """Reference to a NetworkPolicy resource. Alternative to networkPolicy."""
+    sync_password: bool | None = described("SYNC_PASSWORD")
+    """Lets the identity provider set the passwords of users. Not for AZURE. Defaults to false."""
+    comment: Text | None = comment(reset=set_to(""))
+    """Comment on the integration."""
+
+
+SCIM_INTEGRATION = ObjectKind(
+    spec=SCIMIntegrationSpec,
+    domain=Domain.ACCOUNT,
+    type=SECURITY_INTEGRATION,
+    holds_data=False,
+    orphan_by_default=True,
+    recreation_cost="its access tokens become invalid, so the identity provider needs a new one",
+    queries=(DESCRIBE,),
+    show=INTEGRATION_SHOW,
+    create=CreateOptions(after_name="TYPE = SCIM"),
+    alter=AlterOptions(inapplicable=lambda spec: ("syncPassword",) if spec.scim_client == "AZURE" else ()),
+    drop=DISABLE_IF_KEPT,
+    adoption=adopts_only(column("type"), lambda type_: type_.startswith("SCIM - "), "SCIM"),
+    rules=(
+        exactly_one("runAsRole", "runAsRoleRef"),
+        at_most_one("networkPolicy", "networkPolicyRef"),
+        Rule(
+            "self.scimClient != 'AZURE' || !has(self.syncPassword)",
+            "syncPassword cannot be set if scimClient is AZURE",
+            "syncPassword",
+        ),
+    ),
+)

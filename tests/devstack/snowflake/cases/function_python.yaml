@@ -154,16 +154,16 @@ aggregates:
   - {sql: CREATE AGGREGATE FUNCTION f(a INT) RETURNS TABLE (b INT) LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'T' AS 'T = 1', error: '000002', sqlstate: 0A000, text: RETURNS TABLE of an AGGREGATE FUNCTION}
 
 # https://docs.snowflake.com/en/developer-guide/external-network-access/creating-using-external-network-access
-external access refers to objects that are not emulated:
+external access refers to existing objects:
   - CREATE DATABASE d
   - CREATE WAREHOUSE w
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' EXTERNAL_ACCESS_INTEGRATIONS = (e) AS 'h = 1', error: '002003', sqlstate: '02000', text: Integration 'E' does not exist or not authorized.}
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' SECRETS = ('v' = d.public.s) AS 'h = 1', error: '002003', sqlstate: '02000', text: Secret 'D.PUBLIC.S' does not exist or not authorized.}
-  - {sql: 'CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = ''3.11'' HANDLER = ''h'' SECRETS = (''v'' = a, ''v'' = b) AS ''h = 1''', error: '999999', sqlstate: '99999', text: duplicate property 'v'}
-  - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' SECRETS = (v = a) AS 'h = 1', error: '001003', sqlstate: '42000', text: unexpected 'v'}
+  - {sql: 'CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = ''3.11'' HANDLER = ''h'' SECRETS = (''v'' = a, ''v'' = b) AS ''h = 1''', error: '999999', sqlstate: '99999', text: duplicate property}
+  - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' SECRETS = (v = a) AS 'h = 1', error: '001008', sqlstate: '22023', text: SECRETS}
   - CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' AS 'h = 1'
   - {sql: ALTER FUNCTION f() SET EXTERNAL_ACCESS_INTEGRATIONS = (e), error: '002003', sqlstate: '02000', text: Integration 'E'}
-  - {sql: ALTER FUNCTION f() SET SECRETS = ('v' = s), error: '002003', sqlstate: '02000', text: Secret 'S'}
+  - {sql: ALTER FUNCTION f() SET SECRETS = ('v' = s), error: '002003', sqlstate: '02000', text: Secret 'D.PUBLIC.S'}
   - {sql: ALTER FUNCTION f() UNSET SECRETS, error: '001420', sqlstate: '22023', text: SECRETS}
   - {sql: ALTER FUNCTION f() UNSET EXTERNAL_ACCESS_INTEGRATIONS, status: Statement executed successfully.}
 

@@ -194,11 +194,8 @@ clauses between the name and the body:
   - {sql: CREATE FUNCTION f(x OUT INT) RETURNS INT AS '1', error: '002040', sqlstate: '42601', text: Unsupported data type 'OUT'.}
   - {sql: 'CREATE FUNCTION f(x INT, X FLOAT) RETURNS INT AS ''1''', error: '999999', sqlstate: '99999', message: Argument 'X' repeats in the function signature.}
   - {sql: CREATE FUNCTION f() RETURNS INT EXECUTE AS OWNER AS '1', error: '001003', sqlstate: '42000', text: unexpected 'AS'}
-  - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE JAVA AS '1', error: '000002', sqlstate: 0A000, message: Unsupported feature 'LANGUAGE JAVA'.}
-  - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE SCALA AS '1', error: '000002', sqlstate: 0A000, message: Unsupported feature 'LANGUAGE SCALA'.}
   - {sql: CREATE FUNCTION f() RETURNS INT LANGUAGE COBOL AS '1', error: '001003', sqlstate: '42000', text: unexpected 'COBOL'}
   - {sql: CREATE AGGREGATE FUNCTION f() RETURNS INT AS '1', error: '000002', sqlstate: 0A000, message: Unsupported feature 'AGGREGATE FUNCTION in SQL'.}
-  - {sql: CREATE EXTERNAL FUNCTION f() RETURNS INT, error: '000002', sqlstate: 0A000, message: Unsupported feature 'EXTERNAL FUNCTION'.}
   - {sql: 'CREATE FUNCTION f("x" INT, X INT) RETURNS INT VOLATILE LANGUAGE SQL COMMENT = ''c'' AS ''"x" - x''', status: Function F successfully created.}
 
 # seen: mlorek/frostlake RuntimeVersionPropertyTest.java

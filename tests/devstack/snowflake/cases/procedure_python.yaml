@@ -41,7 +41,7 @@ required properties:
   - {sql: CREATE PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' PACKAGES = ('snowflake-snowpark-python') HANDLER = 'h', error: '999999', sqlstate: '99999', text: Procedure P has no body.}
   - {sql: CREATE PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' PACKAGES = ('snowflake-snowpark-python') HANDLER = 'h' IMPORTS = ('@st/h.py'), error: '002003', sqlstate: '02000', text: Stage 'D.PUBLIC.ST' does not exist}
   - {sql: CREATE PROCEDURE p(x DECFLOAT) RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' PACKAGES = ('snowflake-snowpark-python') HANDLER = 'h' AS 'x', error: '999999', sqlstate: '99999', message: "Language PYTHON does not support type 'DECFLOAT(38)' for argument or return type."}
-  - {sql: CREATE PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' PACKAGES = ('snowflake-snowpark-python') HANDLER = 'h' SECRETS = ('v' = s) AS 'x', error: '002003', sqlstate: '02000', text: Secret 'S'}
+  - {sql: CREATE PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' PACKAGES = ('snowflake-snowpark-python') HANDLER = 'h' SECRETS = ('v' = s) AS 'x', error: '002003', sqlstate: '02000', text: Secret 'D.PUBLIC.S'}
   - {sql: CREATE PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' PACKAGES = ('snowflake-snowpark-python') HANDLER = 'h' EXTERNAL_ACCESS_INTEGRATIONS = (e) AS 'x', error: '002003', sqlstate: '02000', text: Integration 'E'}
 
 # seen: mlorek/frostlake RoutineBodyCompilationTest.java

@@ -43,8 +43,6 @@ the default language is SQL:
   - CREATE DATABASE d
   - {sql: CREATE PROCEDURE p() RETURNS INT AS 'BEGIN RETURN 1; END', status: Procedure P successfully created.}
   - {sql: DESCRIBE PROCEDURE p(), rows: [{}, {value: 'NUMBER(38,0)'}, {value: SQL}, {value: OWNER}, {}]}
-  - {sql: CREATE PROCEDURE q() RETURNS INT LANGUAGE JAVA AS 'x', error: '000002', sqlstate: 0A000, message: Unsupported feature 'LANGUAGE JAVA'.}
-  - {sql: CREATE PROCEDURE q() RETURNS INT LANGUAGE SCALA AS 'x', error: '000002', sqlstate: 0A000, message: Unsupported feature 'LANGUAGE SCALA'.}
   - {sql: CREATE PROCEDURE q() RETURNS INT LANGUAGE LUA AS 'x', error: '001003', sqlstate: '42000', text: unexpected 'LUA'}
 
 # https://docs.snowflake.com/en/developer-guide/snowflake-scripting/blocks

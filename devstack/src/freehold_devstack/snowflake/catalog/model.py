@@ -404,7 +404,8 @@ class ShowGrammar:
         scope_required: Whether IN is required and must name the direct container.
         names_missing_scope: Whether the error for a missing container includes its name.
         truncates: Whether rows beyond 10,000 are silently dropped instead of causing an error.
-        has_user_form: Whether SHOW USER ... is supported. That form omits the built-in rows.
+        subsets: Keywords accepted before the type, as in SHOW USER FUNCTIONS, each with a predicate that filters the
+            objects. These forms omit the built-in rows.
         built_in: Rows for Snowflake's built-in objects. The second cell is the name.
     """
 
@@ -420,7 +421,7 @@ class ShowGrammar:
     scope_required: bool = False
     names_missing_scope: bool = False
     truncates: bool = False
-    has_user_form: bool = False
+    subsets: tuple[tuple[str, Callable[[CatalogObject], bool]], ...] = ()
     built_in: tuple[tuple[Scalar, ...], ...] = ()
 
 
@@ -709,7 +710,9 @@ class TypeRegistry(Mapping[str, ObjectType]):
         self.extra_shows = KeywordTable(dict(extra for each in types for extra in each.extra_shows))
         self.extra_describes = KeywordTable(dict(extra for each in types for extra in each.extra_describes))
         self.extra_comments = KeywordTable(dict(extra for each in types for extra in each.extra_comments))
-        self.user_shows = KeywordTable({f"USER {each.plural}": each for each in types if each.show.has_user_form})
+        self.subset_shows = KeywordTable(
+            {f"{words} {each.plural}": (each, words) for each in types for words, _ in each.show.subsets}
+        )
         self._words = {
             (plural, creating): self._build_keywords(plural=plural, creating=creating)
             for plural in (False, True)

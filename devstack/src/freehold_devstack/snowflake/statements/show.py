@@ -53,19 +53,19 @@ _SCOPES = ("ACCOUNT", "DATABASE", "SCHEMA")
 
 @dataclass(frozen=True)
 class ShowType:
-    """SHOW [TERSE | USER] <plural> [HISTORY] [LIKE …] [IN …] [STARTS WITH …] [LIMIT … [FROM …]]."""
+    """SHOW [TERSE | <subset>] <plural> [HISTORY] [LIKE …] [IN …] [STARTS WITH …] [LIMIT … [FROM …]]."""
 
     object_type: ObjectType
     scopes: Sequence[str]
     filters: ShowFilters
     terse: bool
     history: bool
-    user_only: bool = False
+    subset: str = ""
 
     @property
     def form(self) -> StatementForm:
         words = ("TERSE" if self.terse else "", "HISTORY" if self.history else "", self.filters.detail)
-        plural = f"USER {self.object_type.plural}" if self.user_only else self.object_type.plural
+        plural = f"{self.subset} {self.object_type.plural}".lstrip()
         return StatementForm("SHOW", plural, (), " ".join(filter(None, words)))
 
     def execute(self, context: Context) -> ResultSet:
@@ -95,16 +95,18 @@ class ShowType:
     def _built_in_rows(self) -> Sequence[tuple[Scalar, ...]]:
         """Return the matching rows for Snowflake's built-in objects."""
         matcher = compile_like("%" if self.filters.pattern is None else self.filters.pattern)
-        return [row for row in self.object_type.show.built_in if not self.user_only and matcher.fullmatch(str(row[1]))]
+        return [row for row in self.object_type.show.built_in if not self.subset and matcher.fullmatch(str(row[1]))]
 
     def _visible_objects(self, context: Context, objects: Iterable[CatalogObject]) -> list[CatalogObject]:
         option = dict(self.object_type.show.options).get(self.filters.option or "")
+        in_subset = dict(self.object_type.show.subsets).get(self.subset)
         # Only the primary role authorizes CREATE, so a filter on a CREATE privilege ignores secondary roles.
         primary_only = any(privilege.startswith("CREATE ") for privilege in self.filters.privileges)
         return [
             obj
             for obj in objects
             if context.is_listed(obj)
+            and (in_subset is None or in_subset(obj))
             and (option is None or option(context, obj))
             and all(
                 context.authorizer.has_privilege(each, obj, primary_only=primary_only)
@@ -170,8 +172,8 @@ def parse_show(parser: Parser, types: TypeRegistry) -> Statement:
     is_terse = parser.accept("TERSE")
     if parser.accept("OBJECTS"):
         return ShowObjects(parse_filters(parser, types, _OBJECTS, _SCOPES))
-    if not is_terse and (object_type := parser.accept_any(types.user_shows)) is not None:
-        return _parse_show_type(parser, types, object_type, user_only=True)
+    if not is_terse and (subset := parser.accept_any(types.subset_shows)) is not None:
+        return _parse_show_type(parser, types, subset[0], subset=subset[1])
     object_type = parse_type(parser, types, plural=True)
     if is_terse and object_type.show.terse is None:
         raise parser.unexpected(terse_token)
@@ -179,14 +181,14 @@ def parse_show(parser: Parser, types: TypeRegistry) -> Statement:
 
 
 def _parse_show_type(
-    parser: Parser, types: TypeRegistry, object_type: ObjectType, *, terse: bool = False, user_only: bool = False
+    parser: Parser, types: TypeRegistry, object_type: ObjectType, *, terse: bool = False, subset: str = ""
 ) -> ShowType:
     history = object_type.show.history and parser.accept("HISTORY")
     scopes = allowed_scopes(object_type, types) if object_type.show.scoped else []
     filters = parse_filters(parser, types, object_type.show, scopes)
     if history and filters.privileges:
         raise errors.unnumbered("HISTORY and WITH PRIVILEGES can't be used together.")
-    return ShowType(object_type, scopes, filters, terse, history, user_only)
+    return ShowType(object_type, scopes, filters, terse, history, subset)
 
 
 # --- SHOW PARAMETERS ---

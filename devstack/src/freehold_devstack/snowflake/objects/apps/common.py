@@ -1,7 +1,6 @@
 """Properties, checks and output that apps, notebooks and services share."""
 
 import hashlib
-import json
 import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -22,8 +21,12 @@ from freehold_devstack.snowflake.catalog.model import (
 from freehold_devstack.snowflake.catalog.show_columns import (
     property_getter,
 )
-from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
 from freehold_devstack.snowflake.objects.loading.stage import is_external
+from freehold_devstack.snowflake.objects.secrets.external_access import (
+    INTEGRATIONS,
+    format_secrets,
+)
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.parser import (
@@ -35,7 +38,6 @@ from freehold_devstack.snowflake.sql.parser import (
     format_identifier,
     format_name,
     name_from_string,
-    parser_for,
 )
 from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, number, text
 from freehold_devstack.snowflake.sql.tokens import TokenKind
@@ -45,7 +47,7 @@ from freehold_devstack.snowflake.sql.values import (
     Value,
 )
 
-FROM, INTEGRATIONS, SECRETS = "FROM", "EXTERNAL_ACCESS_INTEGRATIONS", "SECRETS"
+FROM = "FROM"
 LIVE = "LIVE"
 """Property that records whether a live version exists. Without one, only the owner can open an app."""
 STARTED = "STARTED"
@@ -69,21 +71,6 @@ class WarehouseName:
         if len(literal.name) != 1:
             raise LiteralTypeError
         return literal.value.upper()
-
-
-@dataclass(frozen=True)
-class SecretMap:
-    """`('<variable>' = <secret> [, …])`."""
-
-    sql_name: str = "STRING"
-
-    def read(self, literal: Literal) -> Value:
-        group = literal.group or ()
-        if literal.kind is not TokenKind.OPERATOR or literal.items:
-            raise LiteralTypeError
-        if not all(name.startswith("'") and secret.name for name, secret in group):
-            raise LiteralTypeError
-        return {parser_for(name).string(): secret.name for name, secret in group}
 
 
 def parse_from(parser: Parser) -> PropertyValues:
@@ -118,17 +105,6 @@ def resolve_warehouse(context: Context, value: Value) -> Value:
         raise SqlError(91083, "42601", f"The specified warehouse {value} does not exist.")
     context.require("USAGE", warehouse, primary_only=True)
     return warehouse.id
-
-
-def check_external_access(context: Context, draft: CatalogObject, given: frozenset[str]) -> None:
-    """Check that the integrations and secrets exist, if the statement sets one of them."""
-    if given.isdisjoint({INTEGRATIONS, SECRETS}):
-        return
-    properties = {SECRETS: None, **draft.properties}
-    for integration in as_strings(properties[INTEGRATIONS]):
-        context.require_provided("INTEGRATION", (integration,))
-    for secret in as_mapping(properties[SECRETS]).values():
-        context.require_provided("SECRET", as_strings(secret))
 
 
 def require_unquoted(path: Name, message: str) -> None:
@@ -216,10 +192,9 @@ def format_integrations(obj: CatalogObject) -> str:
     return f"[{','.join(map(format_identifier, as_strings(obj.properties[INTEGRATIONS])))}]"
 
 
-def external_access_cells(app: CatalogObject) -> Cells:
-    secrets = as_mapping(app.properties[SECRETS])
+def external_access_cells(context: Context, app: CatalogObject) -> Cells:
     yield "external_access_integrations", format_integrations(app)
-    yield "external_access_secrets", json.dumps({key: format_name(as_strings(name)) for key, name in secrets.items()})
+    yield "external_access_secrets", format_secrets(context, app)
 
 
 def describe_from_cells(cells: Callable[[Context, CatalogObject], Cells]) -> Describer:

@@ -27,13 +27,9 @@ from freehold_devstack.snowflake.catalog.show_columns import (
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.apps.common import (
     FROM,
-    INTEGRATIONS,
     LIVE,
-    SECRETS,
     Cells,
-    SecretMap,
     WarehouseName,
-    check_external_access,
     describe_from_cells,
     external_access_cells,
     parse_from,
@@ -43,6 +39,12 @@ from freehold_devstack.snowflake.objects.apps.common import (
     version_actions,
     version_cells,
     warehouse_getter,
+)
+from freehold_devstack.snowflake.objects.secrets.external_access import (
+    INTEGRATIONS,
+    SECRETS,
+    SecretMap,
+    resolve_external_access,
 )
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.results import text
@@ -72,10 +74,10 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
         if "MAIN_FILE" not in given:
             raise errors.missing_options(["MAIN_FILE"])
         properties[FROM] = resolve_location(context, str(properties[FROM]), FROM)
-    check_external_access(context, draft, given)
-    return draft.with_properties(
+    draft = draft.with_properties(
         properties | {name: resolve_warehouse(context, properties[name]) for name in _WAREHOUSES}
     )
+    return resolve_external_access(context, draft, given)
 
 
 def _describe_cells(context: Context, notebook: CatalogObject) -> Cells:
@@ -90,7 +92,7 @@ def _describe_cells(context: Context, notebook: CatalogObject) -> Cells:
     yield from cells("RUNTIME_NAME", _POOL)
     yield "owner", context.owner_name(notebook)
     yield "import_urls", "[]"
-    yield from external_access_cells(notebook)
+    yield from external_access_cells(context, notebook)
     yield "code_warehouse", _code_warehouse(context, notebook)
     yield from cells(_IDLE_TIME, _ENVIRONMENT)
     yield "name", notebook.name

@@ -39,10 +39,8 @@ from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.apps import service_specification
 from freehold_devstack.snowflake.objects.apps.common import (
     FROM,
-    INTEGRATIONS,
     STARTED,
     account_label,
-    check_external_access,
     constant,
     format_integrations,
     is_starting,
@@ -51,6 +49,10 @@ from freehold_devstack.snowflake.objects.apps.common import (
     show_contents,
     stored,
     warehouse_getter,
+)
+from freehold_devstack.snowflake.objects.secrets.external_access import (
+    INTEGRATIONS,
+    resolve_external_access,
 )
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import (
@@ -131,8 +133,8 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
     for low, high in pairwise(_INSTANCES):
         if counts[low] > counts[high]:
             raise errors.invalid_combination((low, counts[low]), (high, counts[high]))
-    check_external_access(context, draft, given)
-    return draft.with_properties({**properties, _WAREHOUSE: resolve_warehouse(context, properties[_WAREHOUSE])})
+    draft = draft.with_properties({**properties, _WAREHOUSE: resolve_warehouse(context, properties[_WAREHOUSE])})
+    return resolve_external_access(context, draft, given)
 
 
 def _instance_counts(service: CatalogObject) -> dict[str, int]:

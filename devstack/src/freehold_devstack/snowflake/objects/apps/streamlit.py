@@ -30,12 +30,8 @@ from freehold_devstack.snowflake.catalog.show_columns import (
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
 from freehold_devstack.snowflake.objects.apps.common import (
     FROM,
-    INTEGRATIONS,
     LIVE,
-    SECRETS,
-    SecretMap,
     WarehouseName,
-    check_external_access,
     describe_from_cells,
     external_access_cells,
     parse_from,
@@ -45,6 +41,12 @@ from freehold_devstack.snowflake.objects.apps.common import (
     version_actions,
     version_cells,
     warehouse_getter,
+)
+from freehold_devstack.snowflake.objects.secrets.external_access import (
+    INTEGRATIONS,
+    SECRETS,
+    SecretMap,
+    resolve_external_access,
 )
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.results import text
@@ -93,8 +95,8 @@ def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) ->
         properties[_POOL] = _default_pool(old)
     if not (legacy or uses_container) and "/" in str(properties[_MAIN_FILE]):
         raise errors.invalid_property_value(str(properties[_MAIN_FILE]), _MAIN_FILE)
-    check_external_access(context, draft, given)
-    return replace(draft, properties={**properties, _WAREHOUSE: resolve_warehouse(context, properties[_WAREHOUSE])})
+    draft = replace(draft, properties={**properties, _WAREHOUSE: resolve_warehouse(context, properties[_WAREHOUSE])})
+    return resolve_external_access(context, draft, given)
 
 
 def _default_pool(old: CatalogObject | None) -> str:
@@ -121,7 +123,7 @@ def _describe_cells(context: Context, app: CatalogObject) -> Iterator[tuple[str,
     yield "default_packages", "python==3.11.*,snowflake-snowpark-python,streamlit"
     yield "user_packages", ""
     yield "import_urls", f"[{','.join(as_strings(properties[_IMPORTS]))}]"
-    yield from external_access_cells(app)
+    yield from external_access_cells(context, app)
     yield "name", app.name
     if not legacy:
         yield "comment", property_getter("COMMENT")(context, app)

@@ -3,14 +3,15 @@
 from dataclasses import replace
 
 from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause, ObjectProperty, PropertyValues
-from freehold_devstack.snowflake.catalog.model import AlterAction, AlterHandler, Context
+from freehold_devstack.snowflake.catalog.model import AlterAction, Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.objects.routines import external
 from freehold_devstack.snowflake.objects.routines.languages import (
     JAVASCRIPT,
     PYTHON,
     SQL,
     RuntimeVersion,
-    check_altered_properties,
+    check_allowed_properties,
     check_names,
     check_properties,
     check_types,
@@ -26,8 +27,14 @@ from freehold_devstack.snowflake.objects.routines.signature import (
     returns_of,
 )
 from freehold_devstack.snowflake.objects.routines.sql_bodies import check_function_body
+from freehold_devstack.snowflake.objects.secrets.external_access import (
+    INTEGRATIONS,
+    SECRETS,
+    SecretMap,
+    resolve_external_access,
+)
 from freehold_devstack.snowflake.sql import errors
-from freehold_devstack.snowflake.sql.parser import Name, Parser
+from freehold_devstack.snowflake.sql.parser import Parser
 from freehold_devstack.snowflake.sql.scripting import check_block
 from freehold_devstack.snowflake.sql.values import ListOf, ObjectReference, QualifiedName, Scalar, Text, Value
 from freehold_devstack.snowflake.statements.create import TEMPORARY
@@ -41,7 +48,7 @@ _MAX_BODY_BYTES = 1_048_576
 _CALLED_ON_NULL = "CALLED ON NULL INPUT"
 _NULL_ON_NULL = "RETURNS NULL ON NULL INPUT"
 
-_IMMUTABLE_PROPERTIES = ("LANGUAGE", "HANDLER", "VOLATILITY", "NULL_HANDLING", "ARGUMENTS", "AGGREGATE")
+_IMMUTABLE_PROPERTIES = ("LANGUAGE", "HANDLER", "VOLATILITY", "NULL_HANDLING", "ARGUMENTS", "AGGREGATE", "TARGET_PATH")
 """Properties that CREATE OR ALTER cannot change."""
 
 
@@ -58,21 +65,6 @@ def parse_body(parser: Parser) -> PropertyValues:
     body = parser.string()
     parser.expect_end()
     return {"BODY": body}
-
-
-def _parse_secrets(parser: Parser) -> PropertyValues:
-    """Parse `= ('<variable>' = <secret> [, …])`."""
-    parser.expect("=", "(")
-    secrets: dict[str, Name] = {}
-    while not parser.accept(")"):
-        if secrets:
-            parser.expect(",")
-        variable = parser.string()
-        if variable in secrets:
-            raise errors.duplicate_property(variable)
-        parser.expect("=")
-        secrets[variable] = parser.name(parts=3)
-    return {"SECRETS": secrets}
 
 
 BLOCK = "BLOCK"
@@ -92,7 +84,6 @@ CLAUSES: tuple[Clause | CustomClause, ...] = (
     _keyword_clause("STRICT", "NULL_HANDLING", _NULL_ON_NULL, default=_CALLED_ON_NULL),
     _keyword_clause("VOLATILE", "VOLATILITY", "VOLATILE", default="VOLATILE"),
     _keyword_clause("IMMUTABLE", "VOLATILITY", "IMMUTABLE", default="VOLATILE"),
-    CustomClause("SECRETS", _parse_secrets, {"SECRETS": None}),
 )
 
 
@@ -105,22 +96,13 @@ def routine_properties(default_comment: str) -> tuple[ObjectProperty, ...]:
         ObjectProperty("IMPORTS", ListOf(Text()), only="CREATE"),
         ObjectProperty("PACKAGES", ListOf(Text()), only="CREATE"),
         ObjectProperty("ARTIFACT_REPOSITORY", QualifiedName(), only="CREATE"),
-        ObjectProperty("EXTERNAL_ACCESS_INTEGRATIONS", ListOf(ObjectReference("INTEGRATION"))),
+        ObjectProperty("TARGET_PATH", Text(), only="CREATE"),
+        ObjectProperty(INTEGRATIONS, ListOf(ObjectReference("INTEGRATION"))),
+        ObjectProperty(SECRETS, SecretMap()),
     )
 
 
 PARAMETERS = ("ENABLE_CONSOLE_OUTPUT", "LOG_EVENT_LEVEL", "LOG_LEVEL", "METRIC_LEVEL", "TRACE_LEVEL")
-
-
-def _set_secrets(parser: Parser) -> AlterHandler:
-    given = _parse_secrets(parser)
-
-    def act(context: Context, routine: CatalogObject) -> None:
-        changed = routine.with_properties(given)
-        check_altered_properties(context, changed, frozenset(given))
-        context.catalog.update(routine, changed)
-
-    return act
 
 
 def keyword_action(keywords: str, name: str, value: Value) -> AlterAction:
@@ -132,9 +114,6 @@ def keyword_action(keywords: str, name: str, value: Value) -> AlterAction:
     return AlterAction(keywords, lambda _: act)
 
 
-ACTIONS = (AlterAction("SET SECRETS", _set_secrets),)
-
-
 # --- Validation ---
 
 
@@ -142,12 +121,28 @@ def normalize_routine(context: Context, draft: CatalogObject, given: frozenset[s
     """Validate a new or changed routine against the rules of its language and kind."""
     if "AUTO_EVENT_LOGGING" in given and draft.properties["LANGUAGE"] != SQL:
         raise errors.invalid_property("AUTO_EVENT_LOGGING", draft.kind)
+    if draft.properties.get("EXTERNAL"):
+        draft = external.normalize(context, draft, given)
+    else:
+        for name in sorted(given & {each.name for each in external.PROPERTIES}):
+            raise errors.invalid_property(name, draft.kind)
     if "RETURNS" not in given:
-        check_altered_properties(context, draft, given)
-        return draft
+        return _normalize_altered(context, draft, given)
     routine = _use_block_as_body(draft)
+    check_allowed_properties(routine, given)
+    routine = resolve_external_access(context, routine, given)
     _check_definition(context, routine, given)
     return routine
+
+
+def _normalize_altered(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+    check_allowed_properties(draft, given)
+    if SECRETS in given and draft.properties[SECRETS] is None:
+        raise errors.invalid_property(SECRETS, draft.kind)
+    if INTEGRATIONS in given and draft.properties[INTEGRATIONS] is None:
+        # UNSET also removes the secrets from DESCRIBE.
+        return draft.with_properties({SECRETS: None})
+    return resolve_external_access(context, draft, given)
 
 
 def _use_block_as_body(draft: CatalogObject) -> CatalogObject:
@@ -170,7 +165,7 @@ def _check_definition(context: Context, routine: CatalogObject, given: frozenset
     language, body = str(routine.properties["LANGUAGE"]), routine.properties["BODY"]
     arguments, returns = arguments_of(routine.properties), returns_of(routine.properties)
     _check_immutable_properties(context, routine)
-    check_properties(context, routine, given)
+    check_properties(context, routine)
     if routine.kind == "FUNCTION" and language == PYTHON:
         _check_python_function(routine, arguments, returns)
     _check_signature(routine, arguments, returns)

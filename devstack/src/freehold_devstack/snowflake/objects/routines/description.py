@@ -1,14 +1,15 @@
 """SHOW and DESCRIBE output for functions and procedures."""
 
-import json
 from collections.abc import Iterator, Sequence
 
 from freehold_devstack.snowflake.catalog.model import Context, ShowColumn
 from freehold_devstack.snowflake.catalog.show_columns import CREATED_ON, NAME, property_getter
-from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
-from freehold_devstack.snowflake.objects.routines.languages import PYTHON, SQL
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
+from freehold_devstack.snowflake.objects.routines import external, jvm
+from freehold_devstack.snowflake.objects.routines.languages import HANDLER_LANGUAGES, PYTHON, SQL
 from freehold_devstack.snowflake.objects.routines.python import resolve_packages
 from freehold_devstack.snowflake.objects.routines.signature import arguments_of, returns_of
+from freehold_devstack.snowflake.objects.secrets.external_access import format_secrets
 from freehold_devstack.snowflake.sql.parser import format_identifier, format_name
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text
 from freehold_devstack.snowflake.sql.values import Scalar, Value
@@ -79,18 +80,33 @@ def _describe_rows(context: Context, routine: CatalogObject) -> Iterator[tuple[s
     if routine.kind == "PROCEDURE":
         yield "execute as", _string_or_none(properties["EXECUTE_AS"])
     yield "body", None if is_hidden else _string_or_none(properties["BODY"])
-    if language == PYTHON:
-        for name, value in _python_rows(context, routine):
+    if language in HANDLER_LANGUAGES:
+        for name, value in _handler_rows(context, routine):
             yield name, None if is_hidden else value
+    if language == external.LANGUAGE:
+        yield from external.describe_rows(routine, hidden=is_hidden)
     if language == PYTHON and routine.kind == "FUNCTION":
         yield "is_aggregate", str(bool(properties["AGGREGATE"])).lower()
 
 
+def _handler_rows(context: Context, routine: CatalogObject) -> Iterator[tuple[str, Scalar]]:
+    properties = routine.properties
+    yield "imports", f"[{','.join(as_strings(properties['IMPORTS']))}]"
+    yield "handler", _string_or_none(properties["HANDLER"])
+    yield "runtime_version", _string_or_none(properties["RUNTIME_VERSION"])
+    if properties["LANGUAGE"] == PYTHON:
+        yield from _python_rows(context, routine)
+    else:
+        yield "packages", f"[{','.join(jvm.resolve_packages(as_strings(properties['PACKAGES'])))}]"
+        yield "target_path", _string_or_none(properties["TARGET_PATH"])
+    if integrations := as_strings(properties["EXTERNAL_ACCESS_INTEGRATIONS"]):
+        yield "external_access_integrations", f"[{','.join(map(format_identifier, integrations))}]"
+    if properties["SECRETS"]:
+        yield "secrets", format_secrets(context, routine)
+
+
 def _python_rows(context: Context, routine: CatalogObject) -> Iterator[tuple[str, Scalar]]:
     packages = as_strings(routine.properties["PACKAGES"])
-    yield "imports", f"[{','.join(as_strings(routine.properties['IMPORTS']))}]"
-    yield "handler", _string_or_none(routine.properties["HANDLER"])
-    yield "runtime_version", _string_or_none(routine.properties["RUNTIME_VERSION"])
     default = _PYPI_REPOSITORY if context.identity.python_packages == "PYPI" else ()
     repository = as_strings(routine.properties["ARTIFACT_REPOSITORY"]) or default
     yield "packages", _format_packages(() if repository else packages)
@@ -98,10 +114,6 @@ def _python_rows(context: Context, routine: CatalogObject) -> Iterator[tuple[str
         yield "artifact_repository", format_name(repository)
         yield "artifact_repository_packages", _format_packages(packages)
     yield "installed_packages", _format_packages(resolve_packages(packages))
-    if integrations := as_strings(routine.properties["EXTERNAL_ACCESS_INTEGRATIONS"]):
-        yield "external_access_integrations", f"[{','.join(map(format_identifier, integrations))}]"
-    if secrets := as_mapping(routine.properties["SECRETS"]):
-        yield "secrets", json.dumps({variable: format_name(as_strings(name)) for variable, name in secrets.items()})
 
 
 def _format_packages(packages: Sequence[str]) -> str:

@@ -3,8 +3,9 @@
 from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause
 from freehold_devstack.snowflake.catalog.model import AccessRules, LifecycleHooks, ObjectType, ShowColumn, ShowGrammar
 from freehold_devstack.snowflake.catalog.show_columns import property_getter
+from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.objects.routines import external
 from freehold_devstack.snowflake.objects.routines.definition import (
-    ACTIONS,
     CLAUSES,
     MODIFIERS,
     PARAMETERS,
@@ -24,9 +25,14 @@ from freehold_devstack.snowflake.objects.routines.signature import overload_key,
 from freehold_devstack.snowflake.sql.results import text
 from freehold_devstack.snowflake.sql.values import Scalar
 
+
+def _is_external(function: CatalogObject) -> bool:
+    return bool(function.properties["EXTERNAL"])
+
+
 _COLUMNS = (
     *routine_show_columns(ShowColumn(text("is_aggregate"), lambda _, obj: yes_no(bool(obj.properties["AGGREGATE"])))),
-    always_no_column("is_external_function"),
+    ShowColumn(text("is_external_function"), lambda _, obj: yes_no(_is_external(obj))),
     ShowColumn(text("language"), property_getter("LANGUAGE")),
     ShowColumn(text("is_memoizable"), lambda _, obj: yes_no(bool(obj.properties["MEMOIZABLE"]))),
     always_no_column("is_data_metric"),
@@ -43,11 +49,11 @@ TYPE = ObjectType(
     plural="FUNCTIONS",
     container="SCHEMA",
     overload=overload_key,
-    modifiers=(*MODIFIERS, Clause("AGGREGATE", "AGGREGATE")),
+    modifiers=(*MODIFIERS, Clause("AGGREGATE", "AGGREGATE"), Clause("EXTERNAL", "EXTERNAL")),
     signature=parse_arguments,
     clauses=(*CLAUSES, Clause("MEMOIZABLE", "MEMOIZABLE"), CustomClause("AS", parse_body, {"BODY": None})),
     required=("RETURNS",),
-    properties=routine_properties("user-defined function"),
+    properties=(*routine_properties("user-defined function"), *external.PROPERTIES),
     parameters=PARAMETERS,
     parameters_in_create=False,
     or_alter=True,
@@ -58,11 +64,16 @@ TYPE = ObjectType(
         shown_to=frozenset({"USAGE"}),
     ),
     actions=(
-        *ACTIONS,
         keyword_action("SET SECURE", "SECURE", value=True),
         keyword_action("UNSET SECURE", "SECURE", value=False),
     ),
-    show=ShowGrammar(_COLUMNS, names_missing_scope=True, truncates=True, has_user_form=True, built_in=(_SQUARE_ROW,)),
+    show=ShowGrammar(
+        _COLUMNS,
+        names_missing_scope=True,
+        truncates=True,
+        subsets=(("USER", lambda _: True), ("EXTERNAL", _is_external)),
+        built_in=(_SQUARE_ROW,),
+    ),
     describe=describe,
     lifecycle=LifecycleHooks(
         normalize=normalize_routine,

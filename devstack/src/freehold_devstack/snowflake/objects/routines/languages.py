@@ -6,25 +6,29 @@ from dataclasses import dataclass
 
 from freehold_devstack.snowflake.catalog.grammar import PropertyValues
 from freehold_devstack.snowflake.catalog.model import Context
-from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
+from freehold_devstack.snowflake.objects.routines import external, jvm
+from freehold_devstack.snowflake.objects.routines.jvm import JAVA, SCALA
 from freehold_devstack.snowflake.objects.routines.python import SNOWPARK, package_name, resolve_packages
 from freehold_devstack.snowflake.objects.routines.signature import ReturnType, SignatureArgument
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import DataType
-from freehold_devstack.snowflake.sql.parser import IDENTIFIER_PATTERN, STAGE_PATTERN, Literal, Name, Parser, phrases
+from freehold_devstack.snowflake.sql.parser import IDENTIFIER_PATTERN, STAGE_PATTERN, Literal, Parser, phrases
 from freehold_devstack.snowflake.sql.tokens import TokenKind, tokenize
-from freehold_devstack.snowflake.sql.values import InvalidValueError, Scalar, Value
+from freehold_devstack.snowflake.sql.values import InvalidValueError, Scalar
 
 SQL, JAVASCRIPT, PYTHON = "SQL", "JAVASCRIPT", "PYTHON"
-_UNIMPLEMENTED_LANGUAGES = ("JAVA", "SCALA")
+HANDLER_LANGUAGES = (PYTHON, JAVA, SCALA)
+"""Languages whose routines have a handler, and can have packages, imports and external access."""
 
 _PYTHON_VERSIONS = ("3.10", "3.11", "3.12", "3.13", "3.14")
 _RETIRED_PYTHON_VERSIONS = ("3.8", "3.9")
 
 _UNSUPPORTED_TYPES: Mapping[str, frozenset[str]] = {
     SQL: frozenset(),
+    external.LANGUAGE: frozenset({"GEOGRAPHY"}),
     JAVASCRIPT: frozenset({"NUMBER", "TIME", "DECFLOAT"}),
-    PYTHON: frozenset({"DECFLOAT"}),
+    **dict.fromkeys(HANDLER_LANGUAGES, frozenset({"DECFLOAT"})),
 }
 """SQL types that a language cannot represent."""
 
@@ -39,15 +43,8 @@ _JAVASCRIPT_RESERVED_WORDS = frozenset(
 
 
 def parse_language(parser: Parser) -> PropertyValues:
-    """Parse the name after LANGUAGE.
-
-    Raises:
-        SqlError: 001003 for an unknown language, 000002 for an unimplemented one.
-    """
-    language = parser.expect_one_of(SQL, JAVASCRIPT, PYTHON, *_UNIMPLEMENTED_LANGUAGES)
-    if language in _UNIMPLEMENTED_LANGUAGES:
-        raise errors.unsupported(f"LANGUAGE {language}")
-    return {"LANGUAGE": language}
+    """Parse the name after LANGUAGE."""
+    return {"LANGUAGE": parser.expect_one_of(SQL, JAVASCRIPT, *HANDLER_LANGUAGES)}
 
 
 @dataclass(frozen=True)
@@ -66,40 +63,46 @@ class RuntimeVersion:
 # --- Properties ---
 
 
-def check_properties(context: Context, routine: CatalogObject, given: frozenset[str]) -> None:
-    """Reject properties that are unsupported, missing or invalid for the routine's language.
-
-    Args:
-        given: Properties that the statement specifies.
+def check_properties(context: Context, routine: CatalogObject) -> None:
+    """Reject properties that are missing or invalid for the routine's language.
 
     Raises:
-        SqlError: 001420 or 001423 for an unsupported property. 001422 for an invalid version. 002003 for a missing
-            referenced object. 391525, 391528 or 391531 for Python. 999999 for a missing property.
+        SqlError: 001422 for an invalid version. 002003 for a missing referenced object. 391516, 391525, 391528 or
+            391531 for a handler. 999999 for a missing property.
     """
-    if routine.properties["LANGUAGE"] == PYTHON:
+    language = routine.properties["LANGUAGE"]
+    _check_imports(context, _imports(routine))
+    if language == PYTHON:
         _check_python(context, routine)
-    else:
-        _check_inline(str(routine.properties["LANGUAGE"]), given)
-    if routine.properties["BODY"] is None and not (routine.properties["LANGUAGE"] == PYTHON and _imports(routine)):
+    elif language in HANDLER_LANGUAGES:
+        if (target := routine.properties["TARGET_PATH"]) is not None:
+            _check_location(context, str(target), "TARGET_PATH", "WRITE")
+        jvm.check_definition(context, routine)
+    if routine.properties["BODY"] is None and not _imports(routine):
         raise errors.unnumbered(f"{routine.kind.capitalize()} {routine.name} has no body.")
 
 
-def _check_inline(language: str, given: frozenset[str]) -> None:
-    """Reject handler and dependency properties for a language whose body is the whole program."""
+def check_allowed_properties(routine: CatalogObject, given: frozenset[str]) -> None:
+    """Raise 001420 or 001423 if CREATE or ALTER names a property that the routine's language does not have."""
+    language = str(routine.properties["LANGUAGE"])
+    for name, languages in (("ARTIFACT_REPOSITORY", (PYTHON,)), ("TARGET_PATH", (JAVA, SCALA))):
+        if name in given and language not in languages:
+            raise errors.invalid_property(name, "FUNCTION")
+    if language in HANDLER_LANGUAGES:
+        return
     if "IMPORTS" in given:
         raise errors.feature_not_enabled("imports", "dependency import list")
     if "RUNTIME_VERSION" in given:
         raise errors.invalid_property("RUNTIME_VERSION", "FUNCTION")
     if "HANDLER" in given:
         raise errors.handler_not_allowed(language)
-    for name in ("PACKAGES", "ARTIFACT_REPOSITORY", "EXTERNAL_ACCESS_INTEGRATIONS", "SECRETS"):
+    for name in ("PACKAGES", "EXTERNAL_ACCESS_INTEGRATIONS", "SECRETS"):
         if name in given:
             raise errors.invalid_property(name, "FUNCTION")
 
 
 def _check_python(context: Context, routine: CatalogObject) -> None:
     properties = routine.properties
-    _check_imports(context, _imports(routine))
     version, packages = properties["RUNTIME_VERSION"], as_strings(properties["PACKAGES"])
     if version is None:
         raise errors.unnumbered("Property 'runtime_version' must be specified", prefix="")
@@ -109,42 +112,13 @@ def _check_python(context: Context, routine: CatalogObject) -> None:
         raise errors.unnumbered("Property 'handler' must be specified", prefix="")
     if version in _RETIRED_PYTHON_VERSIONS:
         raise errors.runtime_retired("Python", str(version), _PYTHON_VERSIONS[0])
-    check_references(context, properties)
+    if (repository := properties["ARTIFACT_REPOSITORY"]) is not None:
+        context.require_provided("ARTIFACT REPOSITORY", as_strings(repository))
     if context.current("WAREHOUSE") is None:
         raise errors.python_warehouse(routine.kind)
     if routine.kind == "PROCEDURE" and SNOWPARK not in map(package_name, packages):
         raise errors.unnumbered(f"PACKAGES of a Python procedure must include '{SNOWPARK}'.")
     resolve_packages(packages)
-
-
-def check_altered_properties(context: Context, routine: CatalogObject, given: frozenset[str]) -> None:
-    """Check the properties that ALTER sets.
-
-    Raises:
-        SqlError: 001420 for an unsupported property, 002003 for a missing referenced object.
-    """
-    if routine.properties["LANGUAGE"] != PYTHON:
-        _check_inline(str(routine.properties["LANGUAGE"]), given)
-    check_references(context, routine.properties)
-
-
-def check_references(context: Context, properties: Mapping[str, Value]) -> None:
-    """Check that referenced repositories, external access integrations and secrets are in the seed.
-
-    Raises:
-        SqlError: 002003.
-    """
-    if (repository := properties["ARTIFACT_REPOSITORY"]) is not None:
-        context.require_provided("ARTIFACT REPOSITORY", _name(repository))
-    for integration in as_strings(properties["EXTERNAL_ACCESS_INTEGRATIONS"]):
-        context.require_provided("INTEGRATION", (integration,))
-    secrets = properties["SECRETS"]
-    for secret in as_mapping(secrets).values():
-        context.require_provided("SECRET", _name(secret))
-
-
-def _name(value: Value) -> Name:
-    return as_strings(value)
 
 
 # --- Imports ---
@@ -156,19 +130,23 @@ def _imports(routine: CatalogObject) -> tuple[str, ...]:
     return as_strings(routine.properties["IMPORTS"])
 
 
+def _check_location(context: Context, location: str, name: str, privilege: str) -> str:
+    """Check that the role has the privilege, or USAGE, on the stage of a location. Return the path on the stage."""
+    match = _STAGED_FILE_PATTERN.fullmatch(location)
+    if match is None:
+        raise errors.invalid_property_value(location, name)
+    if match["stage"] is not None:
+        stage = context.resolve_reference("STAGE", Parser(tokenize(match["stage"])).name(parts=3), "CREATE")
+        if not any(context.authorizer.has_privilege(each, stage, primary_only=True) for each in (privilege, "USAGE")):
+            raise context.insufficient(privilege, stage)
+    return match["path"]
+
+
 def _check_imports(context: Context, imports: Iterable[str]) -> None:
     """Check that the imported locations are on readable stages. The existence of the files cannot be checked."""
     files: set[str] = set()
     for location in imports:
-        match = _STAGED_FILE_PATTERN.fullmatch(location)
-        if match is None:
-            raise errors.invalid_property_value(location, "IMPORTS")
-        if match["stage"] is not None:
-            name = Parser(tokenize(match["stage"])).name(parts=3)
-            stage = context.resolve_reference("STAGE", name, "CREATE")
-            if not any(context.authorizer.has_privilege(each, stage, primary_only=True) for each in ("READ", "USAGE")):
-                raise context.insufficient("READ", stage)
-        file = match["path"].rpartition("/")[2]
+        file = _check_location(context, location, "IMPORTS", "READ").rpartition("/")[2]
         if file in files:
             raise errors.unnumbered(f"File '{file}' is imported more than once.")
         files.add(file)

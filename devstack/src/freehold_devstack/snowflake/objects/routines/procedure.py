@@ -3,7 +3,6 @@
 from freehold_devstack.snowflake.catalog.grammar import CustomClause, PropertyValues
 from freehold_devstack.snowflake.catalog.model import AccessRules, LifecycleHooks, ObjectType, ShowGrammar
 from freehold_devstack.snowflake.objects.routines.definition import (
-    ACTIONS,
     BLOCK,
     CLAUSES,
     MODIFIERS,
@@ -59,15 +58,12 @@ TYPE = ObjectType(
         describe="USAGE",
         shown_to=frozenset({"USAGE"}),
     ),
-    actions=(
-        *ACTIONS,
-        *(keyword_action(f"EXECUTE AS {rights}", "EXECUTE_AS", rights) for rights in _EXECUTE_AS_OPTIONS),
-    ),
+    actions=tuple(keyword_action(f"EXECUTE AS {rights}", "EXECUTE_AS", rights) for rights in _EXECUTE_AS_OPTIONS),
     show=ShowGrammar(
         routine_show_columns(always_no_column("is_aggregate")),
         names_missing_scope=True,
         truncates=True,
-        has_user_form=True,
+        subsets=(("USER", lambda _: True),),
     ),
     describe=describe,
     lifecycle=LifecycleHooks(

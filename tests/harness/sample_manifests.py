@@ -12,7 +12,7 @@ from freehold.base.identity import Name
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.property import Change, SpecField, Target
+from freehold.snowflake.model.property import Change, ClausePosition, SpecField, Target
 from freehold.snowflake.model.references import NamePartsResolver, find_references, with_resolved_names
 from freehold.snowflake.sql.datatypes import signature
 from tests.harness.paths import SAMPLES
@@ -110,7 +110,7 @@ def sample_spec(kind: Kind, name: str, *, minimal: bool) -> dict[str, Any]:
 
 def _is_required(kind: Kind, field: SpecField) -> bool:
     # Argument types are part of the name, and the body uses the arguments.
-    in_signature = kind.signature is not None and field.name == "arguments"
+    in_signature = kind.signature is not None and field.property.position is ClausePosition.ELEMENTS
     return (
         in_signature
         or field.property.change is Change.IDENTITY

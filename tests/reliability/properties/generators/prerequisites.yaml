@@ -147,6 +147,8 @@ values:
   MaskingPolicyApplication.objectType: [TABLE]
   onAllTablesInSchema: [SALES.RAW]
   rootLocation: ["@SALES.RAW.UPLOADS", "@SALES.RAW.UPLOADS/app/"]
+  stagedImports.path: [c.jar, "lib/it's; $$ d.zip"]
+  targetPath: ["@SALES.RAW.UPLOADS/out.jar", "@~/it's.jar"]
   sourceDatabaseName: [SALES]
   sourceSchemaName: [RAW]
   maskingPolicy.using: [CUSTOMER, REGION]
@@ -171,6 +173,16 @@ values:
   constraints.check: [ID > 0, "CUSTOMER <> 'it''s; )'"]
   FunctionJavascript.name: [f, $_é]
   FunctionJavascript.arguments.name: [a, B, $c]
+  ProcedureJavascript.name: [f, $_é]
+  ProcedureJavascript.arguments.name: [a, B, $c]
+  FunctionJava.body: &jvm_bodies ["class Main { run() { '$$; \\\\ \" --' } }\n", "class Main { run() } // $"]
+  FunctionScala.body: *jvm_bodies
+  ProcedureJava.body: *jvm_bodies
+  ProcedureScala.body: *jvm_bodies
+  FunctionJava.handler: &jvm_handlers [Main.run, com.example.Main.run]
+  FunctionScala.handler: *jvm_handlers
+  ProcedureJava.handler: *jvm_handlers
+  ProcedureScala.handler: *jvm_handlers
   FunctionPython.body: ["def slug(*a):\n    return '$$; \\\\ \" --'\n", "def slug(*a): pass # $"]
   FunctionSQL.returns: [int, "NUMBER(12, 2)", "decimal(10,2)"]
   FunctionSQL.body: ["1", "LENGTH('it''s; $$') -- \\", "  SELECT 2\n"]
@@ -276,6 +288,9 @@ rejections:
   conflict with another object:
     - can have only one masking policy per data type
     - is not an allowed value of tag
+    - Integrations do not allow secret
+    - ^(Streamlit|Notebook) .* Using secrets requires a valid external access integration
+    - ^(Function|Procedure)\w+ .* File '.*' already exists
     - does not currently have a database
     - ^MaskingPolicyApplication .* Object found is of type
     - ^TableConstraint .* primary key already exists

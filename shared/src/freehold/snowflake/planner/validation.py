@@ -9,7 +9,7 @@ from typing import Any
 from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
 from freehold.api.model import Model, nested_model
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.property import spec_fields
+from freehold.snowflake.model.property import ClausePosition, spec_fields
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff
 from freehold.snowflake.sql import datatypes
@@ -109,8 +109,9 @@ def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str 
     before, after = (datatypes.signature(kind.signature(spec)) for spec in (old, new))
     if before == after:
         return None
+    name = next((each.name for each in kind.fields if each.property.position is ClausePosition.ELEMENTS), "arguments")
     return (
-        f"spec.arguments cannot be changed from ({', '.join(before)}) to ({', '.join(after)}) because the argument "
+        f"spec.{name} cannot be changed from ({', '.join(before)}) to ({', '.join(after)}) because the argument "
         f"types identify the {kind.object_type.lower()}; create a new resource, and delete this one when it has no "
         "more callers"
     )

@@ -1,16 +1,16 @@
-"""Fields for Python, Java and Scala handlers: runtime, packages, imports, external access and secrets."""
+"""Staged files, external access integrations and secrets, which routines and apps use."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import partial
 from typing import Annotated, Any, Protocol
 
 import orjson
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
 from freehold.api.model import Model
+from freehold.api.resource import exactly_one, with_cel_rules
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import (
@@ -24,58 +24,19 @@ from freehold.base.identifiers import (
     unquote,
 )
 from freehold.base.sql import Sql
-from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import checked, clause, custom, prop
+from freehold.snowflake.kinds.common.references import SecretReference
+from freehold.snowflake.model.codecs import Codec, StringSet
+from freehold.snowflake.model.fields import checked, ref
 from freehold.snowflake.model.observation import (
-    DESCRIBE_QUERY,
     UNKNOWN,
-    Observation,
-    describe_property,
-    null_as,
-    owner_only_property,
 )
-from freehold.snowflake.model.property import Change, Target
 
-Package = Annotated[Text, Field(min_length=1, max_length=256, pattern=r"^[^\s'\"]+$")]
 Import = Annotated[
     str, Field(min_length=2, max_length=2048), Names("STAGE", "use", lambda text: parse_staged_file(text)[0])
 ]
 
-_REQUIREMENT = re.compile(r"([A-Za-z0-9._-]+)(.*)")
 _PART = r'(?:"(?:[^"]|"")+"|[^."/]+)'
 _STAGE_PATH = re.compile(rf"@(?P<stage>~|%{_PART}|{_PART}(?:\.{_PART}){{0,2}})(?:/(?P<path>.*))?", re.DOTALL)
-
-
-def _literal_list(values: Sequence[str]) -> Sql:
-    return sql.sql("({all})", all=sql.join(map(sql.literal, values), ", "))
-
-
-class PackageSet(Codec):
-    """Codec for packages with optional version constraints. A package without a constraint matches any version."""
-
-    def render(self, value: Sequence[str]) -> Sql:
-        return _literal_list(value)
-
-    def canonical(self, value: Sequence[str]) -> frozenset[tuple[str, str]]:
-        return frozenset(map(_parse_requirement, value))
-
-    def read(self, raw: object) -> frozenset[tuple[str, str]]:
-        listed = str(raw)
-        # A comma before an operator separates the constraints of one package.
-        unquoted = re.split(r",(?!\s*[<>=!~])", listed.strip().removeprefix("[").removesuffix("]"))
-        return self.canonical(re.findall(r"'([^']*)'", listed) or [each.strip() for each in unquoted if each.strip()])
-
-    def matches(self, desired: Any, observed: Any) -> bool:
-        versions = dict(observed)
-        return dict(desired).keys() == versions.keys() and all(
-            version in ("", versions[name]) for name, version in desired
-        )
-
-
-def _parse_requirement(package: str) -> tuple[str, str]:
-    match = _REQUIREMENT.match(package)
-    name, version = match.groups() if match else (package, "")
-    return re.sub(r"[-_.]+", "-", name).lower(), "".join(version.split())
 
 
 StagePath = tuple[tuple[str, ...], str]
@@ -89,7 +50,7 @@ class StagedFilesCodec(Codec):
 
     def render(self, value: Sequence[str | StagePath]) -> Sql:
         # Snowflake rejects duplicate files.
-        return _literal_list(list(dict.fromkeys(map(stage_path_sql, value))))
+        return StringSet().render(dict.fromkeys(map(stage_path_sql, value)))
 
     def canonical(self, value: Sequence[str]) -> tuple[StagePath, ...]:
         return tuple(sorted(set(map(parse_staged_file, value))))
@@ -162,12 +123,16 @@ class IntegrationsCodec(Codec):
 class SecretUse(Model):
     """A Snowflake secret that the handler code can read."""
 
+    model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("secretName", "secretRef")))
+
     variable_name: Annotated[Text, Field(min_length=1, max_length=256)]
     """Name that the handler code uses to access the secret."""
-    secret_name: Annotated[str, Names("SECRET", "use", split_exact)] = checked(
-        split_in_schema, min_length=1, max_length=1024
+    secret_name: Annotated[str, Names("SECRET", "use", split_exact)] | None = checked(
+        split_in_schema, default=None, min_length=1, max_length=1024
     )
     """Fully qualified name of the secret."""
+    secret_ref: SecretReference | None = ref(SecretReference, resolves_to="secret_name", qualified=True)
+    """Reference to the resource of the secret. Alternative to secretName."""
 
 
 class SecretsCodec(Codec):
@@ -180,12 +145,12 @@ class SecretsCodec(Codec):
                 variable=sql.literal(variable),
                 secret=sql.identifier(*split_in_schema(secret)),
             )
-            for variable, secret in map(_secret_pair, value)
+            for variable, secret in _secret_pairs(value)
         )
         return sql.sql("({all})", all=sql.join(uses, ", "))
 
     def canonical(self, value: Sequence[SecretUse]) -> tuple[tuple[str, str], ...]:
-        return self._sorted((variable, split_exact(secret)) for variable, secret in map(_secret_pair, value))
+        return self._sorted((variable, split_exact(secret)) for variable, secret in _secret_pairs(value))
 
     def read(self, raw: object) -> object:
         try:
@@ -199,118 +164,10 @@ class SecretsCodec(Codec):
         return tuple(sorted({(variable, qualified(secret)) for variable, secret in uses}))
 
 
-def _secret_pair(secret: SecretUse | tuple[str, str]) -> tuple[str, str]:
-    return secret if isinstance(secret, tuple) else (secret.variable_name, secret.secret_name)
-
-
-def _alter_secrets(target: Target, desired: Sequence[SecretUse] | None, _observed: object) -> Sequence[Sql]:
-    # Snowflake rejects UNSET SECRETS.
-    return (target.alter(sql.sql("SET SECRETS = {all}", all=SecretsCodec().render(desired or ()))),)
-
-
-_described_clause = partial(clause, details=(DESCRIBE_QUERY,))
-
-
-def runtime_version() -> Any:
-    """Declare the runtimeVersion field."""
-    return _described_clause(
-        "RUNTIME_VERSION",
-        observe=owner_only_property("runtime_version"),
-        source="describe.runtime_version",
-        required=True,
-        pattern=r"^[0-9]+(\.[0-9]+)*$",
-        max_length=16,
-    )
-
-
-def handler(check: Callable[[str], object] | None = None) -> Any:
-    """Declare the handler field."""
-    return _described_clause(
-        "HANDLER",
-        change=Change.RECREATE,
-        observe=owner_only_property("handler"),
-        source="describe.handler",
-        check=check,
-        required=True,
-        min_length=1,
-        max_length=1024,
-    )
-
-
-def _with_snowpark(spec: Any) -> list[str] | None:
-    listed: list[str] | None = spec.packages
-    if spec.snowpark_package is None:
-        return listed
-    name, _ = _parse_requirement(spec.snowpark_package)
-    return [spec.snowpark_package, *(each for each in listed or () if _parse_requirement(each)[0] != name)]
-
-
-def _observe_packages(observation: Observation) -> object:
-    """Read the packages from both properties of DESCRIBE that can list them.
-
-    Packages from an artifact repository are in `artifact_repository_packages`. Accounts created since 26 June 2026 use
-    a repository by default (BCR-2325).
-    """
-    lists = (
-        owner_only_property("packages")(observation),
-        null_as("", describe_property("artifact_repository_packages", missing=""))(observation),
-    )
-    if UNKNOWN in lists:
-        return UNKNOWN
-    return f"[{','.join(filter(None, (str(each).strip().removeprefix('[').removesuffix(']') for each in lists)))}]"
-
-
-def packages() -> Any:
-    """Declare the packages field. The spec's `snowpark_package` is sent as the first package."""
-    return _described_clause(
-        "PACKAGES",
-        codec=PackageSet(),
-        observe=_observe_packages,
-        source="describe.packages",
-        derived=_with_snowpark,
-        max_length=500,
-    )
-
-
-def imports() -> Any:
-    """Declare the imports field."""
-    return _described_clause(
-        "IMPORTS",
-        codec=StagedFilesCodec(),
-        observe=owner_only_property("imports"),
-        source="describe.imports",
-        check=parse_staged_file,
-        max_length=500,
-    )
-
-
-def external_access_integrations() -> Any:
-    """Declare the externalAccessIntegrations field."""
-    return prop(
-        "EXTERNAL_ACCESS_INTEGRATIONS",
-        observe=owner_only_property("external_access_integrations", missing=""),
-        codec=IntegrationsCodec(),
-        details=(DESCRIBE_QUERY,),
-        max_length=100,
-    )
-
-
-def secrets() -> Any:
-    """Declare the secrets field."""
-    return custom(
-        alter=_alter_secrets,
-        observe=owner_only_property("secrets", missing=""),
-        source="describe.secrets",
-        clause=lambda value: sql.sql("SECRETS = {all}", all=SecretsCodec().render(value)),
-        codec=SecretsCodec(),
-        details=(DESCRIBE_QUERY,),
-        max_length=100,
-    )
-
-
-def repository_clause(name: str) -> Sql:
-    """Build the ARTIFACT_REPOSITORY clause."""
-    return sql.sql("ARTIFACT_REPOSITORY = {name}", name=sql.identifier(*split_in_schema(name)))
+def _secret_pairs(uses: Iterable[SecretUse | tuple[str, str]]) -> Iterator[tuple[str, str]]:
+    """Yield (variable, secret) for each use, except those whose reference is not resolved yet."""
+    pairs = (each if isinstance(each, tuple) else (each.variable_name, each.secret_name) for each in uses)
+    return ((variable, secret) for variable, secret in pairs if secret)
 
 
 class HasSecrets(Protocol):

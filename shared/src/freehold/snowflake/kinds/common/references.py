@@ -23,6 +23,13 @@ class NotificationIntegrationReference(ReferenceWithKind):
     """Kind of the resource."""
 
 
+class StageReference(ReferenceWithKind):
+    """Reference to a stage resource."""
+
+    kind: Literal["InternalStage", "ExternalStage"] = "InternalStage"
+    """Kind of the resource."""
+
+
 class SecretReference(ReferenceWithKind):
     """Reference to a resource that manages a Snowflake secret."""
 

@@ -10,9 +10,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import Any, Literal, TypeVar
+from typing import Any, Generic, Literal, TypeVar, Unpack
 
 from freehold.api.common import ArgumentName
 from freehold.api.model import Model
@@ -34,6 +34,7 @@ from freehold.snowflake.model.capabilities import (
 )
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Comment
 from freehold.snowflake.model.fields import (
+    Options,
     alter_secure,
     checked,
     clause,
@@ -60,8 +61,8 @@ from freehold.snowflake.sql.datatypes import InvalidDataType
 from freehold.snowflake.sql.returns import ReturnType, matches, parse, parse_observed
 
 
-class RoutineArgument(Model):
-    """An argument of a function or procedure."""
+class Argument(Model):
+    """An argument without a default value."""
 
     name: ArgumentName
     """Name of the argument. As in SQL, it is converted to uppercase unless it needs quotes or is double-quoted. It
@@ -69,8 +70,17 @@ class RoutineArgument(Model):
     """
     type: Text = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
     """Data type of the argument. Snowflake ignores length, precision and scale."""
+
+
+class RoutineArgument(Argument):
+    """An argument of a function or procedure."""
+
     default_value: SqlText | None = checked(lexer.check_expression, default=None, min_length=1, max_length=4096)
     """Default expression, which makes the argument optional. Enclose string literals in single quotes."""
+
+
+def _default(argument: Argument) -> str | None:
+    return argument.default_value if isinstance(argument, RoutineArgument) else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,8 +97,8 @@ class ObservedArguments:
 class ArgumentsCodec(Codec):
     """Codec for an argument list. Snowflake reports whether an argument has a default, but not its value."""
 
-    def canonical(self, value: Sequence[RoutineArgument]) -> tuple[tuple[str, str, str | None], ...]:
-        return tuple((each.name, datatypes.parse_observed(each.type).signature, each.default_value) for each in value)
+    def canonical(self, value: Sequence[Argument]) -> tuple[tuple[str, str, str | None], ...]:
+        return tuple((each.name, datatypes.parse_observed(each.type).signature, _default(each)) for each in value)
 
     def read(self, raw: object) -> object:
         return raw
@@ -106,7 +116,7 @@ class ArgumentsCodec(Codec):
         ]
 
 
-def observe_arguments(observation: Observation) -> object:
+def _observe_arguments(observation: Observation) -> object:
     """Observe the signature from DESCRIBE and the optional flags from SHOW. Return None if there are no arguments."""
     signature, optional = owner_only_property("signature")(observation), parse_optional_flags(observation.row)
     if signature is UNKNOWN or optional is None:
@@ -114,28 +124,16 @@ def observe_arguments(observation: Observation) -> object:
     return ObservedArguments(str(signature), optional) if optional else None
 
 
-def argument_definitions(arguments: Sequence[RoutineArgument]) -> Sql:
+def _argument_definitions(arguments: Sequence[Argument]) -> Sql:
     """Build the argument list for CREATE, without parentheses."""
     return sql.join(map(_argument_definition, arguments), ", ")
 
 
-def _argument_definition(argument: RoutineArgument) -> Sql:
+def _argument_definition(argument: Argument) -> Sql:
     typed = sql.join((sql.identifier(argument.name), sql.keywords(datatypes.parse(argument.type).ddl)))
-    if argument.default_value is None:
+    if (default := _default(argument)) is None:
         return typed
-    return sql.sql("{typed} DEFAULT {value}", typed=typed, value=lexer.to_sql(argument.default_value))
-
-
-def argument_errors(arguments: Sequence[RoutineArgument]) -> Iterator[str]:
-    """Yield validation errors for duplicate names and for required arguments after optional arguments."""
-    folded = [argument.name.upper() for argument in arguments]
-    optional = False
-    for index, argument in enumerate(arguments):
-        if folded[index] in folded[:index]:
-            yield f"spec.arguments[{index}].name: duplicate argument name {argument.name} (case-insensitive)"
-        if optional and argument.default_value is None:
-            yield f"spec.arguments[{index}].defaultValue: required because an earlier argument has a default"
-        optional = optional or argument.default_value is not None
+    return sql.sql("{typed} DEFAULT {value}", typed=typed, value=lexer.to_sql(default))
 
 
 _MAX_SIGNATURE_BYTES = 9_800
@@ -155,72 +153,142 @@ class ReturnTypeCodec(Codec):
         return matches(desired, observed)
 
 
+_MAX_BODY_LENGTH = 1_000_000
+"""Maximum length in characters. Snowflake limits a statement to 1 MB."""
+
+
+class BodyCodec(Codec):
+    """Codec for a routine body. It is compared exactly, except for line endings and whitespace at the end."""
+
+    def canonical(self, value: Any) -> str:
+        return str(value).replace("\r\n", "\n").rstrip()
+
+
+# --- Fields ---
+
 NullInputBehavior = Literal["CALLED ON NULL INPUT", "RETURNS NULL ON NULL INPUT", "STRICT"]
+Volatility = Literal["VOLATILE", "IMMUTABLE"]
+ExecuteAs = Literal["OWNER", "CALLER", "RESTRICTED CALLER"]
 _NULL_INPUT_CODEC = Choice(quoted=False, spellings={"STRICT": "RETURNS NULL ON NULL INPUT"})
+
 telemetry_parameter = partial(parameter, create=False, or_alter=True, position=ClausePosition.AFTER_PROPERTIES)
 """Declare a telemetry parameter of a routine. These parameters have no effect in CREATE."""
-_described_clause = partial(clause, details=(DESCRIBE_QUERY,))
 
 
-class RoutineSpec(RenamableSpec, InSchemaSpec):
-    """Fields common to functions and procedures."""
+def described_clause(keyword: str, row: str, **options: Unpack[Options]) -> Any:
+    """Declare a clause of CREATE that is observed in a row of DESCRIBE."""
+    options.setdefault("observe", owner_only_property(row))
+    options.setdefault("details", (DESCRIBE_QUERY,))
+    options.setdefault("source", f"describe.{row}")
+    return clause(keyword, **options)
 
-    arguments: list[RoutineArgument] | None = _described_clause(
+
+def arguments_field(derived: Callable[[Any], Any]) -> Any:
+    """Declare the argument list. `derived` returns the arguments of a spec with their exact names."""
+    return described_clause(
+        "",
+        "signature",
         change=Change.RECREATE,
-        clause=argument_definitions,
+        clause=_argument_definitions,
         codec=ArgumentsCodec(),
-        derived=lambda spec: with_exact_names(spec.arguments, spec.body or "", spec.uses_exactly),
-        observe=observe_arguments,
-        source="describe.signature",
+        derived=derived,
+        observe=_observe_arguments,
         position=ClausePosition.ELEMENTS,
         min_length=1,
         max_length=500,
     )
-    """Arguments, in order. Defaults to none. The argument types identify the overload, so different types require a
-    separate resource.
-    """
-    returns: Text = _described_clause(
+
+
+def returns_field(change: Change) -> Any:
+    """Declare the return type."""
+    return described_clause(
         "RETURNS",
+        "returns",
+        change=change,
         clause=lambda value: sql.sql("RETURNS {type}", type=parse(value).ddl),
         codec=ReturnTypeCodec(),
-        observe=owner_only_property("returns"),
-        source="describe.returns",
         position=ClausePosition.AFTER_NAME,
         check=parse,
         required=True,
         min_length=1,
         max_length=65_536,
     )
-    """Return type: a data type, or TABLE (<column> <type>, ...)."""
-    returns_not_null: bool | None = _described_clause(
+
+
+def not_null_field(change: Change, *, when: bool) -> Any:
+    """Declare a flag that adds NOT NULL to the return type if its value is `when`."""
+
+    def observe(observation: Observation) -> object:
+        returns = owner_only_property("returns")(observation)
+        return UNKNOWN if returns is UNKNOWN else str(returns).endswith(" NOT NULL") == when
+
+    return described_clause(
         "NOT NULL",
-        clause=lambda value: sql.keywords("NOT NULL") if value else None,
+        "returns",
+        change=change,
+        clause=lambda value: sql.keywords("NOT NULL") if value == when else None,
         codec=Boolean(),
-        observe=lambda observation: _returns_not_null(owner_only_property("returns")(observation)),
-        source="describe.returns",
-        server_default=False,
+        observe=observe,
+        server_default=not when,
         position=ClausePosition.AFTER_NAME,
     )
-    """Declares that the result is never NULL. Snowflake does not verify this."""
-    null_input_behavior: NullInputBehavior | None = _described_clause(
-        change=Change.RECREATE,
-        clause=_NULL_INPUT_CODEC.render,
-        codec=_NULL_INPUT_CODEC,
-        observe=owner_only_property("null handling"),
-        source="describe.null handling",
-        server_default="CALLED ON NULL INPUT",
+
+
+def _keyword_choice(row: str, codec: Choice, default: str) -> Any:
+    return described_clause("", row, change=Change.RECREATE, clause=codec.render, codec=codec, server_default=default)
+
+
+null_input_field = partial(_keyword_choice, "null handling", _NULL_INPUT_CODEC, "CALLED ON NULL INPUT")
+volatility_field = partial(_keyword_choice, "volatility", Choice(quoted=False), "VOLATILE")
+
+
+def body_field(**options: Unpack[Options]) -> Any:
+    """Declare the body field."""
+    defaults: Options = {
+        "clause": lambda value: sql.sql("AS {source}", source=sql.source_literal(value)),
+        "codec": BodyCodec(),
+        "position": ClausePosition.END,
+        "check": lexer.check_source,
+        "secret": True,
+        "min_length": 1,
+        "max_length": _MAX_BODY_LENGTH,
+    }
+    return described_clause("AS", "body", **(defaults | options))
+
+
+def comment_field(noun: str, position: ClausePosition = ClausePosition.AFTER_PROPERTIES) -> Any:
+    """Declare the comment field. Snowflake prints `user-defined <noun>` for a routine without a comment."""
+    codec = Comment(absent=f"user-defined {noun}")
+    return prop("COMMENT", show="description", codec=codec, position=position, max_length=1_000_000)
+
+
+def alter_secure_if_changed(target: Target, desired: object, observed: object) -> Sequence[Sql]:
+    """Build SET SECURE or UNSET SECURE for a function, unless it already has the desired value."""
+    return () if bool(desired) == observed else alter_secure(target, desired, observed)
+
+
+def _execute_as_clause(rights: ExecuteAs | None) -> Sql:
+    return sql.sql("EXECUTE AS {rights}", rights=sql.keywords(rights or "OWNER"))
+
+
+class RoutineSpec(RenamableSpec, InSchemaSpec):
+    """Fields common to functions and procedures."""
+
+    arguments: list[RoutineArgument] | None = arguments_field(
+        lambda spec: with_exact_names(spec.arguments, spec.body or "", spec.uses_exactly)
     )
+    """Arguments, in order. Defaults to none. The argument types identify the overload, so different types require a
+    separate resource.
+    """
+    returns: Text = returns_field(Change.CREATE_OR_ALTER)
+    """Return type: a data type, or TABLE (<column> <type>, ...)."""
+    returns_not_null: bool | None = not_null_field(Change.CREATE_OR_ALTER, when=True)
+    """Declares that the result is never NULL. Snowflake does not verify this."""
+    null_input_behavior: NullInputBehavior | None = null_input_field()
     """Behavior if an argument is NULL: call the routine anyway, or return NULL immediately. STRICT is the same as
     RETURNS NULL ON NULL INPUT.
     """
-    volatility: Literal["VOLATILE", "IMMUTABLE"] | None = _described_clause(
-        change=Change.RECREATE,
-        clause=sql.keywords,
-        codec=Choice(quoted=False),
-        observe=owner_only_property("volatility"),
-        source="describe.volatility",
-        server_default="VOLATILE",
-    )
+    volatility: Volatility | None = volatility_field()
     """VOLATILE if the same arguments can produce different results, and otherwise IMMUTABLE."""
     log_level: LogLevel | None = telemetry_parameter("LOG_LEVEL")
     """Minimum severity of the log messages to capture. Requires an event table."""
@@ -239,15 +307,13 @@ class RoutineSpec(RenamableSpec, InSchemaSpec):
         return is_quoted_in(body, name)
 
 
-def _alter_secure_if_changed(target: Target, desired: object, observed: object) -> Sequence[Sql]:
-    return () if bool(desired) == observed else alter_secure(target, desired, observed)
-
-
 class FunctionSpec(RoutineSpec):
     """Fields common to functions."""
 
-    secure: bool | None = secure(_alter_secure_if_changed)
+    secure: bool | None = secure(alter_secure_if_changed)
     """Hides the function's definition from all roles except its owner."""
+    comment: Text | None = comment_field("function")
+    """Comment on the function."""
 
 
 class ProcedureSpec(RoutineSpec):
@@ -263,67 +329,72 @@ class ProcedureSpec(RoutineSpec):
         position=ClausePosition.BEFORE_TYPE,
     )
     """Hides the procedure's definition from all roles except its owner."""
-
-
-ExecuteAs = Literal["OWNER", "CALLER", "RESTRICTED CALLER"]
-
-
-def execute_as() -> Any:
-    """Declare the executeAs field."""
-
-    def change(target: Target, desired: ExecuteAs | None, _observed: object) -> Sequence[Sql]:
-        return (target.alter(sql.sql("EXECUTE AS {rights}", rights=sql.keywords(desired or "OWNER"))),)
-
-    return custom(
-        alter=change,
+    comment: Text | None = comment_field("procedure")
+    """Comment on the procedure."""
+    execute_as: ExecuteAs | None = custom(
+        alter=lambda target, desired, _observed: (target.alter(_execute_as_clause(desired)),),
         observe=owner_only_property("execute as"),
         source="describe.execute as",
         codec=Choice(quoted=False),
-        clause=lambda value: sql.sql("EXECUTE AS {rights}", rights=sql.keywords(value)),
-        position=ClausePosition.AFTER_PROPERTIES,
+        clause=_execute_as_clause,
+        position=ClausePosition.END,
         details=(DESCRIBE_QUERY,),
         reset=set_to("OWNER"),
     )
+    """Privileges with which the procedure runs: the owner's (the default) or the caller's."""
 
 
-def comment(default: str) -> Any:
-    """Declare the comment field. Snowflake prints `default` for a routine without a comment."""
-    return prop("COMMENT", show="description", codec=Comment(absent=default), max_length=1_000_000)
+# --- Validation ---
 
 
-def _returns_not_null(returns: object) -> object:
-    return UNKNOWN if returns is UNKNOWN else str(returns).endswith(" NOT NULL")
+@dataclass(frozen=True)
+class Signature:
+    """The name, arguments and return type of a routine, with the manifest names of the last two."""
+
+    name: str
+    arguments: Sequence[Argument]
+    returns: str
+    arguments_field: str = "arguments"
+    returns_field: str = "returns"
+
+    @classmethod
+    def of(cls, spec: RoutineSpec) -> Signature:
+        return cls(spec.name, spec.arguments or (), spec.returns)
+
+    def errors(self, language: str, unsupported_types: Mapping[str, str]) -> Iterator[str]:
+        """Yield the validation errors. `unsupported_types` has the type to use instead of each `DataType.base`."""
+        path = f"spec.{self.arguments_field}"
+        folded = [argument.name.upper() for argument in self.arguments]
+        optional = False
+        for index, argument in enumerate(self.arguments):
+            if folded[index] in folded[:index]:
+                yield f"{path}[{index}].name: duplicate argument name {argument.name} (case-insensitive)"
+            if optional and _default(argument) is None:
+                yield f"{path}[{index}].defaultValue: required because an earlier argument has a default"
+            optional = optional or _default(argument) is not None
+        text = f"{self.name}({', '.join(f'{each.name} {each.type}' for each in self.arguments)}){self.returns}"
+        if (size := len(text.encode())) > _MAX_SIGNATURE_BYTES:
+            yield f"{path}: the name, arguments and return type total {size} bytes; the limit is {_MAX_SIGNATURE_BYTES}"
+        types = {f"{path}[{index}].type": each.type for index, each in enumerate(self.arguments)}
+        for where, type_ in {**types, f"spec.{self.returns_field}": self.returns}.items():
+            if unsupported_types and (base := datatypes.parse_observed(type_).base) in unsupported_types:
+                yield f"{where}: {language} does not support {base}; use {unsupported_types[base]}"
+
+    @property
+    def returns_table(self) -> bool:
+        """True if the return type is a table. An invalid return type is reported by the field check instead."""
+        try:
+            return parse(self.returns).type is None
+        except InvalidDataType:
+            return False
+
+    def scalar_errors(self, routine: str) -> Iterator[str]:
+        """Yield an error if the return type is a table. `routine` is a noun, such as "a Scala function"."""
+        if self.returns_table:
+            yield f"spec.{self.returns_field}: {routine} cannot return a table; use a scalar type"
 
 
-def routine_errors(spec: RoutineSpec) -> Iterator[str]:
-    """Yield the validation errors that apply in every language."""
-    routine_arguments = spec.arguments or ()
-    yield from argument_errors(routine_arguments)
-    signature = f"{spec.name}({', '.join(f'{each.name} {each.type}' for each in routine_arguments)}){spec.returns}"
-    if (size := len(signature.encode())) > _MAX_SIGNATURE_BYTES:
-        yield (
-            f"spec.arguments: the name, arguments and return type total {size} bytes; "
-            f"the limit is {_MAX_SIGNATURE_BYTES}"
-        )
-
-
-def returns_table(spec: RoutineSpec) -> bool:
-    """Return whether the routine returns a table. An invalid return type is reported by the field check instead."""
-    try:
-        return parse(spec.returns).type is None
-    except InvalidDataType:
-        return False
-
-
-def unsupported_type_errors(
-    spec: RoutineSpec, language: str, unsupported: frozenset[str], remedy: str
-) -> Iterator[str]:
-    """Yield a validation error for each argument or return type whose `DataType.base` is unsupported."""
-    types_by_path = {f"spec.arguments[{index}].type": each.type for index, each in enumerate(spec.arguments or ())}
-    for path, text in {**types_by_path, "spec.returns": spec.returns}.items():
-        base = datatypes.parse_observed(text).base
-        if base in unsupported:
-            yield f"{path}: {language} does not support {base}; {remedy}"
+# --- Kinds ---
 
 
 def _argument_defaults(spec: RoutineSpec) -> list[str] | None:
@@ -342,84 +413,90 @@ _SQL_WRITE_ONLY_FIELDS: Mapping[str, tuple[Callable[[RoutineSpec], object], str]
 
 def _adoption_blocker(language: str, observation: Observation) -> str | None:
     row = observation.row
-    for flag, description in {"is_external_function": "an external", "is_data_metric": "a data metric"}.items():
-        if row.get(flag) == "Y":
-            return f"it is {description} function"
+    if row.get("is_external_function") == "Y":
+        return None if language == "EXTERNAL" else "it is an external function"
+    if row.get("is_data_metric") == "Y":
+        return "it is a data metric function"
     actual = row.get("language") or owner_only_property("language")(observation)
     return None if actual in (UNKNOWN, language) else f"its language is {actual}, not {language}"
 
 
+def adopts_language(language: str) -> Adoption:
+    """Return the adoption rule for routines in one language, spelled as Snowflake prints it."""
+    return Adoption(check=partial(_adoption_blocker, language), queries=(DESCRIBE,))
+
+
+# SHOW FUNCTIONS also lists hundreds of built-in functions.
+FUNCTION_TYPE = ObjectType("FUNCTION", Scope.SCHEMA, plural="USER FUNCTIONS")
+ROUTINE_SHOW = ShowOptions(paginated=False, database_column="catalog_name")
+
 S = TypeVar("S", bound=RoutineSpec)
+S_contra = TypeVar("S_contra", bound=RoutineSpec, contravariant=True)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Language(Generic[S_contra]):
+    """The rules of a language, which apply to its functions and its procedures.
+
+    Attributes:
+        name: The name in messages. In uppercase, it is the name in SQL.
+        unsupported_types: The type to use instead of each `DataType.base` that the language does not support.
+        validate, warnings, rules, recreation_cost: See `ObjectKind`.
+        set_together: See `AlterOptions`.
+    """
+
+    name: str
+    unsupported_types: Mapping[str, str] = field(default_factory=dict)
+    validate: Callable[[S_contra], Iterable[str]] = lambda _spec: ()
+    warnings: Callable[[S_contra], Iterable[str]] = lambda _spec: ()
+    rules: tuple[Rule, ...] = ()
+    recreation_cost: str = ""
+    set_together: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+
+
+SQL = Language[RoutineSpec](name="SQL")
 
 
 def routine_kind(
     spec: type[S],
-    object_type: Literal["FUNCTION", "PROCEDURE"],
-    language: str,
+    language: Language[S],
     *,
-    language_clause: str,
     short_name: str,
-    validate: Callable[[S], Iterable[str]],
-    warnings: Callable[[S], Iterable[str]] = lambda _spec: (),
+    validate: Callable[[S], Iterable[str]] = lambda _spec: (),
     rules: tuple[Rule, ...] = (),
     rewrite: StepRewriter | None = None,
 ) -> ObjectKind[S]:
-    """Declare the kind for the functions or procedures of one language, spelled as Snowflake prints it.
+    """Declare the kind for the functions or the procedures of one language, depending on the base class of `spec`.
 
-    `language_clause` is for CREATE and may be empty. See `Kind` and `AlterOptions` for the callbacks and rules.
+    `validate` and `rules` are added to those of the language. See `AlterOptions` for `rewrite`.
     """
+    is_function, keyword = issubclass(spec, FunctionSpec), language.name.upper()
+
+    def errors(found: S) -> Iterator[str]:
+        yield from Signature.of(found).errors(language.name, language.unsupported_types)
+        yield from language.validate(found)
+        yield from validate(found)
+
     return ObjectKind(
         spec=spec,
         domain=Domain.SCHEMA,
-        type=ObjectType(
-            object_type,
-            Scope.SCHEMA,
-            # SHOW FUNCTIONS also lists hundreds of built-in functions.
-            plural="USER FUNCTIONS" if object_type == "FUNCTION" else "",
-        ),
+        type=FUNCTION_TYPE if is_function else ObjectType("PROCEDURE", Scope.SCHEMA),
         holds_data=False,
+        recreation_cost=language.recreation_cost,
         short_names=(short_name,),
         signature=lambda found: [each.type for each in found.arguments or ()],
         privileges=CONTAINER_PRIVILEGES,
         queries=(DESCRIBE,),
         write_only={
             "arguments.defaultValue": (_argument_defaults, None),
-            **(_SQL_WRITE_ONLY_FIELDS if language == "SQL" else {}),
+            **(_SQL_WRITE_ONLY_FIELDS if keyword == "SQL" else {}),
         },
-        show=ShowOptions(paginated=False, parameters=True, database_column="catalog_name"),
-        create=CreateOptions(after_name=language_clause),
-        alter=AlterOptions(create_or_alter=True, rewrite=rewrite),
-        adoption=Adoption(check=partial(_adoption_blocker, language), queries=(DESCRIBE,)),
-        rules=(*IN_SCHEMA_RULES, *rules),
-        validate=validate,
-        warnings=warnings,
-    )
-
-
-_MAX_BODY_LENGTH = 1_000_000
-"""Maximum length in characters. Snowflake limits a statement to 1 MB."""
-
-
-class BodyCodec(Codec):
-    """Codec for a routine body. It is compared exactly, except for line endings and whitespace at the end."""
-
-    def canonical(self, value: Any) -> str:
-        return str(value).replace("\r\n", "\n").rstrip()
-
-
-def body_field(*, required: bool = True) -> Any:
-    """Declare the body field."""
-    return clause(
-        "AS",
-        clause=lambda value: sql.sql("AS {source}", source=sql.source_literal(value)),
-        codec=BodyCodec(),
-        observe=owner_only_property("body"),
-        source="describe.body",
-        details=(DESCRIBE_QUERY,),
-        position=ClausePosition.END,
-        check=lexer.check_source,
-        secret=True,
-        required=required,
-        min_length=1,
-        max_length=_MAX_BODY_LENGTH,
+        show=replace(ROUTINE_SHOW, parameters=True),
+        # The syntax of a SQL function has no LANGUAGE clause.
+        create=CreateOptions(after_name="" if is_function and keyword == "SQL" else f"LANGUAGE {keyword}"),
+        alter=AlterOptions(create_or_alter=True, set_together=language.set_together, rewrite=rewrite),
+        adoption=adopts_language(keyword),
+        rules=(*IN_SCHEMA_RULES, *language.rules, *rules),
+        validate=errors,
+        warnings=language.warnings,
     )

@@ -1,4 +1,4 @@
-"""The FunctionSQL kind."""
+"""The FunctionSQL kind. See CREATE FUNCTION and ALTER FUNCTION in the Snowflake SQL reference."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from freehold.api.resource import Rule
-from freehold.api.text import SqlText, Text
+from freehold.api.text import SqlText
 from freehold.snowflake.kinds.routines import _common
 from freehold.snowflake.model.fields import keyword, unsupported
 from freehold.snowflake.model.observation import column
@@ -25,9 +25,7 @@ class FunctionSQLSpec(_common.FunctionSpec):
         "MEMOIZABLE", position=ClausePosition.PROPERTIES, observe=column("is_memoizable"), source="show.is_memoizable"
     )
     """Caches the results for identical arguments."""
-    comment: Text | None = _common.comment("user-defined function")
-    """Comment on the function."""
-    body: SqlText = _common.body_field()
+    body: SqlText = _common.body_field(required=True)
     """SQL expression or query. A table function requires a query."""
 
 
@@ -42,7 +40,6 @@ def _memoization_blockers(spec: FunctionSQLSpec) -> Iterator[str]:
 
 
 def _validate(spec: FunctionSQLSpec) -> Iterator[str]:
-    yield from _common.routine_errors(spec)
     for reason in _memoization_blockers(spec) if spec.memoizable else ():
         yield f"spec.memoizable: a function that {reason} cannot be memoizable; remove the field"
     tokens = spec.body.split(maxsplit=1)
@@ -52,9 +49,7 @@ def _validate(spec: FunctionSQLSpec) -> Iterator[str]:
 
 FUNCTION_SQL = _common.routine_kind(
     FunctionSQLSpec,
-    "FUNCTION",
-    "SQL",
-    language_clause="",
+    _common.SQL,
     short_name="fsql",
     validate=_validate,
     rules=(

@@ -1,10 +1,10 @@
-"""The ProcedureSQL kind."""
+"""The ProcedureSQL kind. See CREATE PROCEDURE and ALTER PROCEDURE in the Snowflake SQL reference."""
 
 from __future__ import annotations
 
 from typing import Literal
 
-from freehold.api.text import SqlText, Text
+from freehold.api.text import SqlText
 from freehold.base import sql
 from freehold.snowflake.kinds.routines import _common
 from freehold.snowflake.model.observation import Observation, object_level_parameter
@@ -17,15 +17,11 @@ _AUTO_EVENT_LOGGING = "AUTO_EVENT_LOGGING"
 class ProcedureSQLSpec(_common.ProcedureSpec):
     """A Snowflake stored procedure written in Snowflake Scripting."""
 
-    comment: Text | None = _common.comment("user-defined procedure")
-    """Comment on the procedure."""
-    execute_as: _common.ExecuteAs | None = _common.execute_as()
-    """Privileges with which the procedure runs: the owner's (the default) or the caller's."""
     auto_event_logging: Literal["LOGGING", "TRACING", "ALL", "OFF"] | None = _common.telemetry_parameter(
         _AUTO_EVENT_LOGGING, separate_statement=True, inherit_only="OFF"
     )
     """Telemetry to record automatically for each statement in the procedure."""
-    body: SqlText = _common.body_field()
+    body: SqlText = _common.body_field(required=True)
     """Snowflake Scripting block, from BEGIN or DECLARE to END. Unquoted identifiers in it are converted to uppercase.
     """
 
@@ -46,12 +42,4 @@ def _unset_instead_of_off(
     return tuple(unset if each == off else each for each in steps)
 
 
-PROCEDURE_SQL = _common.routine_kind(
-    ProcedureSQLSpec,
-    "PROCEDURE",
-    "SQL",
-    language_clause="LANGUAGE SQL",
-    short_name="psql",
-    rewrite=_unset_instead_of_off,
-    validate=_common.routine_errors,
-)
+PROCEDURE_SQL = _common.routine_kind(ProcedureSQLSpec, _common.SQL, short_name="psql", rewrite=_unset_instead_of_off)

@@ -39,6 +39,7 @@ NOT_RENAMABLE = {
     **{name: "it has no name" for name, kind in KINDS.items() if "name" not in kind.spec.model_fields},
 }
 RENAMABLE = (
+    "FunctionJava", "FunctionScala", "ProcedureJava", "ProcedureJavascript", "ProcedurePython", "ProcedureScala",
     "AccountRole", "Database", "DatabaseRole", "ExternalStage", "FileFormat", "FunctionJavascript", "FunctionPython",
     "FunctionSQL", "InternalStage", "MaskingPolicy", "NetworkPolicy", "ProcedureSQL", "RowAccessPolicy", "Schema",
     "SecondaryDatabase", "Sequence", "SharedDatabase", "Streamlit", "Table", "TableConstraint", "Tag", "User", "View",

@@ -19,6 +19,7 @@ DELETED = """
     FunctionPython FunctionSQL GrantOwnership GrantPrivilegesToAccountRole GrantPrivilegesToDatabaseRole
     GrantPrivilegesToShare MaskingPolicy NetworkPolicy NetworkRule ProcedureSQL ResourceMonitor RowAccessPolicy
     TableConstraint Task View Warehouse
+    FunctionJava FunctionScala ProcedureJava ProcedureJavascript ProcedurePython ProcedureScala
 """
 
 

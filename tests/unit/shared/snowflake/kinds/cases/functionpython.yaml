@@ -1,7 +1,7 @@
 # Expected statements for FunctionPython.
 - case: package, handler and comment
   spec: {databaseName: DB, schemaName: SC, name: F, arguments: [{name: I, type: 'NUMBER(36,2)'}], returns: VARIANT, runtimeVersion: '3.11', packages: [numpy], handler: udf, comment: c, body: "def udf(i):\n    return i\n"}
-  create: "CREATE FUNCTION \"DB\".\"SC\".\"F\" (\"I\" NUMBER(36,2)) RETURNS VARIANT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' COMMENT = 'c' PACKAGES = ('numpy') HANDLER = 'udf' AS $$def udf(i):\n    return i\n$$"
+  create: "CREATE FUNCTION \"DB\".\"SC\".\"F\" (\"I\" NUMBER(36,2)) RETURNS VARIANT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' PACKAGES = ('numpy') HANDLER = 'udf' COMMENT = 'c' AS $$def udf(i):\n    return i\n$$"
   drop: DROP FUNCTION "DB"."SC"."F"(NUMBER)
 - case: secure is set and the comment is removed
   spec: {databaseName: DB, schemaName: SC, name: F, arguments: [{name: I, type: 'NUMBER(36,2)'}], returns: VARIANT, runtimeVersion: '3.11', handler: udf, secure: true, body: udf = 1}
@@ -27,7 +27,7 @@
     handler: a.Sum
     externalAccessIntegrations: [A, b]
     secrets: [{variableName: "it's", secretName: DB.SC."s"}]
-  create: CREATE SECURE AGGREGATE FUNCTION "DB"."SC"."F" () RETURNS VARCHAR NOT NULL LANGUAGE PYTHON CALLED ON NULL INPUT VOLATILE RUNTIME_VERSION = '3.12' COMMENT = 'c' IMPORTS = ('@DB.SC."my stage"/lib/a.py', '@S/b.py') PACKAGES = ('pandas==2.2.3', 'scikit-learn') ARTIFACT_REPOSITORY = "SNOWFLAKE"."SNOWPARK"."PYPI_SHARED_REPOSITORY" HANDLER = 'a.Sum' EXTERNAL_ACCESS_INTEGRATIONS = ("A", "b") SECRETS = ('it''s' = "DB"."SC"."s")
+  create: CREATE SECURE AGGREGATE FUNCTION "DB"."SC"."F" () RETURNS VARCHAR NOT NULL LANGUAGE PYTHON CALLED ON NULL INPUT VOLATILE RUNTIME_VERSION = '3.12' IMPORTS = ('@DB.SC."my stage"/lib/a.py', '@S/b.py') PACKAGES = ('pandas==2.2.3', 'scikit-learn') HANDLER = 'a.Sum' EXTERNAL_ACCESS_INTEGRATIONS = ("A", "b") SECRETS = ('it''s' = "DB"."SC"."s") ARTIFACT_REPOSITORY = "SNOWFLAKE"."SNOWPARK"."PYPI_SHARED_REPOSITORY" COMMENT = 'c'
   drop: DROP FUNCTION "DB"."SC"."F"()
 - case: in sync with Snowflake's spelling and order
   spec: *all
@@ -40,13 +40,13 @@
   tracked: [externalAccessIntegrations, secrets]
   show: {name: F, arguments: F() RETURN VARCHAR}
   details: {describe: [{property: external_access_integrations, value: '[A]'}]}
-  update: ['ALTER FUNCTION "DB"."SC"."F"() SET EXTERNAL_ACCESS_INTEGRATIONS = ("C")', "ALTER FUNCTION \"DB\".\"SC\".\"F\"() SET SECRETS = ('x' = \"DB\".\"SC\".\"S\")"]
+  update: ["ALTER FUNCTION \"DB\".\"SC\".\"F\"() SET EXTERNAL_ACCESS_INTEGRATIONS = (\"C\"), SECRETS = ('x' = \"DB\".\"SC\".\"S\")"]
 - case: external access is removed, with an empty list for secrets
   spec: {databaseName: DB, schemaName: SC, name: F, returns: VARCHAR, runtimeVersion: '3.12', handler: h, body: h = 1}
   tracked: [externalAccessIntegrations, secrets]
   show: {name: F, arguments: F() RETURN VARCHAR}
   details: {describe: [{property: external_access_integrations, value: '[A]'}, {property: secrets, value: '{"x":"\"DB\".\"SC\".\"S\""}'}]}
-  update: [ALTER FUNCTION "DB"."SC"."F"() UNSET EXTERNAL_ACCESS_INTEGRATIONS, ALTER FUNCTION "DB"."SC"."F"() SET SECRETS = ()]
+  update: [ALTER FUNCTION "DB"."SC"."F"() SET SECRETS = (), ALTER FUNCTION "DB"."SC"."F"() UNSET EXTERNAL_ACCESS_INTEGRATIONS]
 - case: unparsable secrets are not drift
   spec: {databaseName: DB, schemaName: SC, name: F, returns: VARCHAR, runtimeVersion: '3.12', handler: h, secrets: [{variableName: x, secretName: DB.SC.S}], body: h = 1}
   tracked: [secrets]

@@ -96,7 +96,7 @@
   details: {describe: [{property: signature, value: ()}, {property: returns, value: VARCHAR(10) NOT NULL}, {property: body, value: "'a'"}]}
   update: []
   skipped_diffs: {returns: CREATE_OR_ALTER, returnsNotNull: CREATE_OR_ALTER}
-  create_or_alter: CREATE OR ALTER SECURE FUNCTION "DB"."SC"."F" () RETURNS VARCHAR(100) IMMUTABLE COMMENT = 'c' LOG_LEVEL = 'INFO' AS $$'a'$$
+  create_or_alter: CREATE OR ALTER SECURE FUNCTION "DB"."SC"."F" () RETURNS VARCHAR(100) IMMUTABLE LOG_LEVEL = 'INFO' COMMENT = 'c' AS $$'a'$$
 - case: body change does not discard an unmanaged comment
   spec: *body
   tracked: [returns, body]

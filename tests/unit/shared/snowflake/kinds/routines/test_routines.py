@@ -12,11 +12,12 @@ from freehold.base import sql
 from freehold.base.identity import Name
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row, UnrecognizedRow
-from freehold.snowflake.planner import diff, validation
+from freehold.snowflake.planner import validation
 from freehold.snowflake.sql import returns
 from freehold.snowflake.sql.datatypes import InvalidDataType
 from freehold_devstack.snowflake.sql.parser import Parser
 from freehold_devstack.snowflake.sql.tokens import tokenize
+from tests.reliability.properties.generators.schemas import spec_node
 
 FUNCTION = KINDS["FunctionSQL"]
 PROCEDURE = KINDS["ProcedureSQL"]
@@ -130,8 +131,22 @@ def test_invalid_return_type_is_rejected(text: str) -> None:
 
 
 X = {"name": "X", "type": "FLOAT"}
+JVM = {"handler": "M.run", "runtimeVersion": "17"}
 ERROR_CASES = [
     # Kind, fields, expected error.
+    (KINDS["ProcedureJava"], JVM, "spec.snowparkPackage: required for a procedure; set it to com.snowflake:snowpark"),
+    (KINDS["ProcedurePython"], {**JVM, "packages": ["numpy"]}, "spec.snowparkPackage: required for a procedure"),
+    (KINDS["FunctionJava"], {**JVM, "snowparkPackage": "numpy"}, "spec.snowparkPackage: 'numpy' must be com.snowflake"),
+    (KINDS["FunctionJava"], {**JVM, "targetPath": "f.jar"}, "spec.targetPath: invalid staged file"),
+    (
+        KINDS["FunctionJava"],
+        {**JVM, "imports": ["@~/a/f.jar"], "stagedImports": [{"stageRef": {"name": "s"}, "path": "f.jar"}]},
+        "spec.stagedImports[0]: another file is also named f.jar",
+    ),
+    (KINDS["FunctionScala"], {**JVM, "returns": "TABLE (A INT)"}, "spec.returns: a Scala function cannot return a"),
+    (KINDS["ProcedureScala"], {**JVM, "returns": "DECFLOAT"}, "spec.returns: Scala does not support DECFLOAT"),
+    (KINDS["ProcedureJavascript"], {"returns": "TABLE ()"}, "spec.returns: a JavaScript procedure cannot return a"),
+    (KINDS["ProcedureJavascript"], {"returns": "INT"}, "spec.returns: JavaScript does not support NUMBER"),
     (FUNCTION, {"arguments": [X, {**X, "name": "x"}]}, "spec.arguments[1].name: duplicate argument name x"),
     (
         FUNCTION,
@@ -191,7 +206,23 @@ def test_body_with_valid_semicolons_is_accepted(body: str) -> None:
     assert not validation.validate_spec(FUNCTION, _spec(body=body))
 
 
-def test_secret_without_external_access_integration_produces_warning() -> None:
-    fields = {"secrets": [{"variableName": "a", "secretName": "D.S.X"}], "handler": "h", "runtimeVersion": "3.12"}
-    assert any(each.startswith("spec.secrets:") for each in diff.spec_warnings(PYTHON, _spec(PYTHON, **fields)))
-    assert not diff.spec_warnings(PYTHON, _spec(PYTHON, externalAccessIntegrations=["A"], **fields))
+SECRET = {"variableName": "a", "secretName": "D.S.X"}
+RULE_CASES = [
+    # Fields of a Java function, and the start of the message of the rule that they break.
+    ({"body": "b", "secrets": [SECRET]}, "secrets require"),
+    ({"body": "b", "secrets": [SECRET], "externalAccessIntegrations": []}, "secrets require"),
+    ({"body": "b", "secrets": [SECRET], "externalAccessIntegrationRefs": [{"name": "a"}]}, None),
+    ({"body": "b", "secrets": []}, None),
+    ({"imports": []}, "body is required"),
+    ({"stagedImports": [{"stageRef": {"name": "s"}, "path": "a.jar"}]}, None),
+    ({"imports": ["@~/a.jar"], "targetPath": "@~/b.jar"}, "targetPath requires body"),
+]
+
+
+@pytest.mark.parametrize(("fields", "message"), RULE_CASES)
+def test_handler_rules(fields: dict[str, Any], message: str | None) -> None:
+    spec = {"databaseName": "D", "schemaName": "S", "name": "F", "returns": "FLOAT", "handler": "M.run", **fields}
+    node = spec_node("FunctionJava")
+    messages = {each["rule"]: each["message"] for each in node.schema["x-kubernetes-validations"]}
+    broken = [messages[each.text] for each in node.rules if not each.holds(spec)]
+    assert [each[: len(message or "")] for each in broken] == ([message] if message else [])

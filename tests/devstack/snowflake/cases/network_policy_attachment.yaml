@@ -113,7 +113,7 @@ privileges:
   - {sql: ALTER USER u UNSET NETWORK_POLICY, status: Statement executed successfully.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/drop-database; seen: snowflakedb/terraform-provider-snowflake docs/resources/database.md
-policies that are not emulated cannot be attached:
+missing policies cannot be attached:
   - {as: ACCOUNTADMIN, sql: CREATE DATABASE d}
   - CREATE SCHEMA s
   - {sql: ALTER ACCOUNT SET PASSWORD POLICY d.s.pp, error: '002003', sqlstate: '02000', text: Password policy 'D.S.PP' does not exist or not authorized.}

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from functools import partial
+from typing import cast
 
 from freehold_devstack.snowflake.auth import login as words
 from freehold_devstack.snowflake.auth.access_token import AccessTokenAuthenticator
@@ -10,13 +11,19 @@ from freehold_devstack.snowflake.auth.key_pair import KeyPairAuthenticator
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, check_lock_and_expiry, require_enabled
 from freehold_devstack.snowflake.auth.oauth import ExternalOAuth, OAuthAuthenticator
 from freehold_devstack.snowflake.auth.password import PasswordAuthenticator
-from freehold_devstack.snowflake.auth.policies import LoginPolicy
+from freehold_devstack.snowflake.auth.policies import (
+    LoginPolicy,
+    NetworkPolicyEvaluation,
+    check_authentication_policy,
+    check_password_age,
+)
 from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.auth.workload_identity import WorkloadIdentityAuthenticator
 from freehold_devstack.snowflake.catalog.identity import AccountIdentity
 from freehold_devstack.snowflake.catalog.network_access import allows_address, effective_policy
 from freehold_devstack.snowflake.catalog.sessions import Session
-from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject, as_mapping
+from freehold_devstack.snowflake.catalog.user_policies import AUTHENTICATION, PASSWORD, effective_attachment
 from freehold_devstack.snowflake.sql.errors import LoginError, session_lost
 
 
@@ -60,6 +67,12 @@ class Authenticator:
             raise LoginError(390139, f"{text} Contact your local system administrator to get the correct URL to use.")
         result = method(login, now)
         check_lock_and_expiry(result.user, now)
+        if attached := effective_attachment(self._catalog, result.user, AUTHENTICATION):
+            check_authentication_policy(attached.policy, result.user, login)
+        if login.authenticator == words.PASSWORD and (
+            attached := effective_attachment(self._catalog, result.user, PASSWORD)
+        ):
+            check_password_age(attached.policy, result.user, now)
         self._effective_policy(result.user).check(login)
         return replace(result, user=self._record_login(result.user, now))
 
@@ -81,8 +94,13 @@ class Authenticator:
         return self._catalog.set_properties(user, {"LAST_SUCCESS_LOGIN": int(now * 1000), "LOCKED_UNTIL": None})
 
     def _effective_policy(self, user: CatalogObject) -> LoginPolicy:
-        """Return the user's login policy. A network policy attached in the catalog overrides the seeded one."""
+        """Return the user's login policy. Policies that are attached in the catalog override the seeded ones."""
         policy, attached = self._policy(user.name), effective_policy(self._catalog, user)
+        if authentication := effective_attachment(self._catalog, user, AUTHENTICATION):
+            evaluation = as_mapping(authentication.policy.properties["PAT_POLICY"])["NETWORK_POLICY_EVALUATION"]
+            policy = replace(
+                policy, methods=frozenset({"ALL"}), access_tokens=cast("NetworkPolicyEvaluation", evaluation)
+            )
         return (
             policy
             if attached is None

@@ -38,6 +38,7 @@ class LoginAttempt:
     database: str | None = None
     schema: str | None = None
     warehouse: str | None = None
+    driver_version: str = ""
 
     @classmethod
     def parse(cls, credentials: LoginData, query: Mapping[str, str], address: str = "") -> "LoginAttempt":
@@ -50,6 +51,7 @@ class LoginAttempt:
             token=credentials.token or "",
             provider=(credentials.provider or "").upper(),
             address=address,
+            driver_version=credentials.client_app_version or "",
             parameters=credentials.session_parameters or {},
             role=query.get("roleName") or None,
             database=query.get("databaseName") or None,

@@ -31,6 +31,7 @@ class LoginData(BaseModel):
     password: str | None = None
     token: str | None = None
     provider: str | None = None
+    client_app_version: str | None = None
     session_parameters: _Parameters | None = None
 
 

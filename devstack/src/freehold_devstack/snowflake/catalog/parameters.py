@@ -272,6 +272,21 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
             False,
             "enforce network policies for internal stages",
         ),
+        ParameterDefinition("ALLOW_CLIENT_MFA_CACHING", Boolean(), False, "let clients cache MFA tokens"),
+        ParameterDefinition("CORTEX_ENABLED_CROSS_REGION", Text(), "DISABLED", "regions for Cortex inference"),
+        ParameterDefinition("CORTEX_MODELS_ALLOWLIST", Text(), "ALL", "models that Cortex may use"),
+        ParameterDefinition("DISABLE_UI_DOWNLOAD_BUTTON", Boolean(), False, "hide the download button in Snowsight"),
+        ParameterDefinition("ENABLE_IDENTIFIER_FIRST_LOGIN", Boolean(), True, "ask for the login name first"),
+        ParameterDefinition("ENABLE_INTERNAL_STAGES_PRIVATELINK", Boolean(), False, "private access to stages"),
+        ParameterDefinition("MIN_DATA_RETENTION_TIME_IN_DAYS", Integer(0, 90), 0, "minimum retention", standard_max=1),
+        *(
+            ParameterDefinition(f"{each}_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST", Boolean(), True, "block system roles")
+            for each in ("EXTERNAL_OAUTH", "OAUTH")
+        ),
+        *(
+            ParameterDefinition(f"REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_{each}", Boolean(), False, "forbid credentials")
+            for each in ("CREATION", "OPERATION")
+        ),
         ParameterDefinition("PERIODIC_DATA_REKEYING", Boolean(), False, "rekey old data every year"),
         ParameterDefinition("SSO_LOGIN_PAGE", Boolean(), False, "redirect logins to the identity provider"),
         ParameterDefinition("DISABLE_USER_PRIVILEGE_GRANTS", Boolean(), False, "disable granting privileges to users"),

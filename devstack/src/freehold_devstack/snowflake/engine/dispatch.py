@@ -109,7 +109,7 @@ def parse(sql: str, types: TypeRegistry, *, fold_quoted: bool = False) -> Statem
 
 def _dispatch_alter(parser: Parser, types: TypeRegistry) -> Statement:
     for target in ("SESSION", "ACCOUNT"):
-        if parser.accept(target):
+        if not parser.at("SESSION", "POLICY") and parser.accept(target):
             tags = target == "ACCOUNT" and (parser.has_ahead("SET", "TAG") or parser.has_ahead("UNSET", "TAG"))
             return parse_account_tags(parser) if tags else parse_parameters(parser, target)
     return parse_alter(parser, types)

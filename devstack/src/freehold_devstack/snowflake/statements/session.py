@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import product
 
 from freehold_devstack.snowflake.catalog.model import (
     CURRENT_ATTRIBUTES,
@@ -16,6 +17,7 @@ from freehold_devstack.snowflake.catalog.network_access import check_activation
 from freehold_devstack.snowflake.catalog.parameters import PARAMETERS, SESSION_PARAMETERS
 from freehold_devstack.snowflake.catalog.sessions import SecondaryRoles
 from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.catalog.user_policies import POLICY_KINDS
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.parser import Literal, Name, Parser
@@ -208,25 +210,6 @@ class SetResourceMonitor:
         return DONE
 
 
-@dataclass(frozen=True)
-class AttachPolicy:
-    """ALTER ACCOUNT { SET <kind> <policy> [FORCE] | UNSET <kind> }. An empty name means UNSET."""
-
-    kind: str
-    policy: Name = ()
-
-    @property
-    def form(self) -> StatementForm:
-        return StatementForm("ALTER", "ACCOUNT", (), self.kind)
-
-    def execute(self, context: Context) -> ResultSet:
-        if self.policy:
-            policy_attachments.attach(context, context.catalog.account, self.kind, self.policy)
-        else:
-            policy_attachments.detach(context, context.catalog.account, self.kind)
-        return DONE
-
-
 def parse_parameters(parser: Parser, target: str) -> Statement:
     if target == "ACCOUNT" and (attachment := _parse_account_attachment(parser)):
         return attachment
@@ -244,11 +227,7 @@ def _parse_account_attachment(parser: Parser) -> Statement | None:
         return SetResourceMonitor(parser.identifier())
     if parser.accept("UNSET", "RESOURCE_MONITOR"):
         return SetResourceMonitor(None)
-    for kind in policy_attachments.POLICY_KINDS:
-        if parser.accept_phrase(f"SET {kind}"):
-            policy = parser.name(parts=3)
-            parser.accept("FORCE")
-            return AttachPolicy(kind, policy)
-        if parser.accept_phrase(f"UNSET {kind}"):
-            return AttachPolicy(kind)
+    for verb, kind in product(("SET", "UNSET"), POLICY_KINDS):
+        if parser.accept_phrase(f"{verb} {kind}"):
+            return policy_attachments.parse_change(verb, kind, parser, account=True)
     return None

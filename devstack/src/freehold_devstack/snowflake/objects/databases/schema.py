@@ -16,6 +16,7 @@ from freehold_devstack.snowflake.catalog.model import (
 from freehold_devstack.snowflake.catalog.parameters import STORAGE_PARAMETERS
 from freehold_devstack.snowflake.catalog.show_columns import COMMENT, CREATED_ON, NAME, OWNER, OWNER_ROLE_TYPE
 from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.catalog.user_policies import POLICY_KINDS
 from freehold_devstack.snowflake.objects import opaque
 from freehold_devstack.snowflake.objects.databases.database import check_retention, check_unreferenced, check_unused
 from freehold_devstack.snowflake.sql import errors
@@ -108,7 +109,7 @@ TYPE = ObjectType(
         grantable=frozenset(
             phrases("ADD SEARCH OPTIMIZATION, APPLYBUDGET, EXECUTE AUTO CLASSIFICATION, MODIFY, MONITOR, USAGE")
         )
-        | {f"CREATE {kind}" for kind in (*_CREATABLE_KINDS, *_OPAQUE_KINDS)},
+        | {f"CREATE {kind}" for kind in (*_CREATABLE_KINDS, *POLICY_KINDS, *_OPAQUE_KINDS)},
         alter="MODIFY",
         describe="MONITOR",
     ),

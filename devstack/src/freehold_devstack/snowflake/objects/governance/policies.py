@@ -28,6 +28,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
 )
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
 from freehold_devstack.snowflake.catalog.tags import tag_policy_ids
+from freehold_devstack.snowflake.catalog.user_policies import all_attachments
 from freehold_devstack.snowflake.objects.relations.columns import COLUMNS, read_columns
 from freehold_devstack.snowflake.objects.routines.sql_bodies import check_function_call
 from freehold_devstack.snowflake.sql import errors
@@ -198,7 +199,11 @@ def relations(catalog: Catalog) -> Iterator[CatalogObject]:
 
 
 def _policy_usages(catalog: Catalog) -> Iterator[tuple[CatalogObject, int]]:
-    """Yield (object, policy ID) for each policy on a tag, table or view, set directly or through a tag."""
+    """Yield (object, policy ID) for each policy on a tag, table or view, set directly or through a tag.
+
+    The policies of the account and of users are included.
+    """
+    yield from ((each.holder, each.policy.id) for each in all_attachments(catalog))
     policies_by_tag = {str(tag.id): policy_ids for tag in catalog.of_kind("TAG") if (policy_ids := tag_policy_ids(tag))}
     for tag, policies in policies_by_tag.items():
         yield from ((catalog[int(tag)], policy) for policy in policies)

@@ -10,6 +10,7 @@ from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.network_access import attached_policy, attachment_targets
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.catalog.tags import associations, tag_policy_ids
+from freehold_devstack.snowflake.catalog.user_policies import POLICY_KINDS, all_attachments
 from freehold_devstack.snowflake.objects.governance.policies import attachments, policy_arguments, relations
 from freehold_devstack.snowflake.objects.relations.columns import RelationColumn, columns_of
 from freehold_devstack.snowflake.objects.relations.policies import PROJECTION_POLICY, attached_policies
@@ -25,7 +26,7 @@ COLUMNS = (
 
 NETWORK_POLICY = "NETWORK POLICY"
 _ACTIVE = "ACTIVE"
-_KINDS = ("MASKING POLICY", "ROW ACCESS POLICY")
+_KINDS = ("MASKING POLICY", "ROW ACCESS POLICY", *POLICY_KINDS)
 
 
 @dataclass(frozen=True)
@@ -94,6 +95,10 @@ def _references_by_policy(context: Context, arguments: Mapping[str, str]) -> lis
             PolicyReference(network_policy, target) for target in attachment_targets(context.catalog, network_policy)
         ]
     policy = _resolve_policy(context, path)
+    if policy.kind in POLICY_KINDS:
+        return [
+            PolicyReference(policy, each.holder) for each in all_attachments(context.catalog) if each.policy == policy
+        ]
     entities = (*relations(context.catalog), *context.catalog.of_kind("TAG"))
     references = [
         reference for entity in entities for reference in _references(context, entity) if reference.policy == policy
@@ -102,9 +107,9 @@ def _references_by_policy(context: Context, arguments: Mapping[str, str]) -> lis
 
 
 def _resolve_policy(context: Context, path: Name) -> CatalogObject:
-    """Return the masking or row access policy with this name. The role must have APPLY on it."""
+    """Return the policy with this name. The role must have APPLY on it."""
     kinds = [context.types[kind] for kind in _KINDS]
-    container = context.container(kinds[0], path, "SELECT")
+    container = context.container(kinds[-1], path, "SELECT")
     for kind in kinds:
         policy = context.lookup(kind, path[-1], container)
         if policy is not None and _can_apply(context, policy):
@@ -120,7 +125,8 @@ def _references_by_entity(context: Context, name: str, domain: str) -> list[Poli
     entity = _resolve_entity(context, path, domain)
     if entity.kind in {"ACCOUNT", "USER"}:
         policy = attached_policy(context.catalog, entity)
-        return [] if policy is None or not context.can_see(policy) else [PolicyReference(policy, entity)]
+        policies = (policy, *(each.policy for each in all_attachments(context.catalog) if each.holder == entity))
+        return [PolicyReference(each, entity) for each in policies if each is not None and context.can_see(each)]
     references = list(_references(context, entity))
     visible = [reference for reference in references if _is_visible(context, reference)]
     if references and not visible:

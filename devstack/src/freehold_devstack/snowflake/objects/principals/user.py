@@ -13,6 +13,7 @@ from freehold_devstack.snowflake.auth import jws
 from freehold_devstack.snowflake.auth.access_token import TOKENS
 from freehold_devstack.snowflake.auth.key_pair import KEY_PROPERTIES, decode_key
 from freehold_devstack.snowflake.auth.password import hash_password, verify_password
+from freehold_devstack.snowflake.catalog import user_policies
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog.grammar import CustomClause, ObjectProperty, unsupported_syntax
 from freehold_devstack.snowflake.catalog.model import (
@@ -188,8 +189,21 @@ COUNTDOWNS: Mapping[str, tuple[str, int]] = {
 _MIN_KEY_BITS = 2048
 
 # Default password policy: https://docs.snowflake.com/en/user-guide/password-authentication
-_MIN_PASSWORD_LENGTH, _MAX_PASSWORD_LENGTH = 14, 256
-_PASSWORD_RULES = {"DIGITS": r"\d", "UPPER_CASE": "[A-Z]", "LOWER_CASE": "[a-z]"}
+_MAX_PASSWORD_LENGTH = 256
+_BUILT_IN_PASSWORD_POLICY: Mapping[str, Value] = {
+    "PASSWORD_MIN_LENGTH": 14,
+    "PASSWORD_MAX_LENGTH": _MAX_PASSWORD_LENGTH,
+    "PASSWORD_MIN_NUMERIC_CHARS": 1,
+    "PASSWORD_MIN_UPPER_CASE_CHARS": 1,
+    "PASSWORD_MIN_LOWER_CASE_CHARS": 1,
+    "PASSWORD_MIN_SPECIAL_CHARS": 0,
+}
+_PASSWORD_RULES = {
+    "DIGITS": ("PASSWORD_MIN_NUMERIC_CHARS", r"\d"),
+    "UPPER_CASE": ("PASSWORD_MIN_UPPER_CASE_CHARS", "[A-Z]"),
+    "LOWER_CASE": ("PASSWORD_MIN_LOWER_CASE_CHARS", "[a-z]"),
+    "SPECIAL": ("PASSWORD_MIN_SPECIAL_CHARS", "[^A-Za-z0-9]"),
+}
 
 
 def normalize_user(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -248,24 +262,27 @@ def _password_properties(context: Context, user: CatalogObject, old: CatalogObje
     if password is None:
         return {}
     history = str(old.properties.get("PASSWORD_HISTORY") or old.properties["PASSWORD"] or "").split() if old else []
+    attached = user_policies.effective_attachment(context.catalog, user, user_policies.PASSWORD)
+    policy = attached.policy.properties if attached else _BUILT_IN_PASSWORD_POLICY
+    remembered = int(str(policy.get("PASSWORD_HISTORY", context.identity.password_history)))
     if old is not None:
         # A history of one password is the current password, which UNSET removes.
-        kept = context.identity.password_history > 1 or old.properties["PASSWORD"] is not None
-        _check_password(str(password), history if kept else ())
+        kept = remembered > 1 or old.properties["PASSWORD"] is not None
+        _check_password(str(password), history[:remembered] if kept else (), policy)
     if len(str(password)) > _MAX_PASSWORD_LENGTH:
         raise errors.password_rejected("LENGTH")
     hashed = hash_password(str(password))
-    latest = " ".join([hashed, *history][: context.identity.password_history])
+    latest = " ".join([hashed, *history][:remembered])
     return {"PASSWORD": hashed, "PASSWORD_HISTORY": latest, "PASSWORD_LAST_SET_TIME": context.now}
 
 
-def _check_password(password: str, history: Sequence[str]) -> None:
+def _check_password(password: str, history: Sequence[str], policy: Mapping[str, Value]) -> None:
     if any(verify_password(each, password) for each in history):
         raise errors.password_rejected("PRIOR_USE")
-    if len(password) < _MIN_PASSWORD_LENGTH:
+    if not int(str(policy["PASSWORD_MIN_LENGTH"])) <= len(password) <= int(str(policy["PASSWORD_MAX_LENGTH"])):
         raise errors.password_rejected("LENGTH")
-    for reason, pattern in _PASSWORD_RULES.items():
-        if not re.search(pattern, password):
+    for reason, (minimum, pattern) in _PASSWORD_RULES.items():
+        if len(re.findall(pattern, password)) < int(str(policy[minimum])):
             raise errors.password_rejected(reason)
 
 
@@ -543,21 +560,8 @@ def _abort_all_queries(_parser: Parser) -> AlterHandler:
     return lambda context, user: context.aborted.add(user.id)
 
 
-def _parse_attach_policy(kind: str, parser: Parser) -> AlterHandler:
-    policy = parser.name(parts=3)
-    parser.accept("FORCE")
-
-    def act(context: Context, user: CatalogObject) -> None:
-        policy_attachments.attach(context, user, kind, policy)
-
-    return act
-
-
-def _parse_detach_policy(kind: str, _parser: Parser) -> AlterHandler:
-    def act(context: Context, user: CatalogObject) -> None:
-        policy_attachments.detach(context, user, kind)
-
-    return act
+def _parse_policy_change(verb: str, kind: str, parser: Parser) -> AlterHandler:
+    return policy_attachments.parse_change(verb, kind, parser, account=False).apply
 
 
 def _parse_delegation(preposition: str, parser: Parser) -> AlterHandler:
@@ -617,12 +621,9 @@ TYPE = ObjectType(
     actions=(
         *(AlterAction(words, unsupported_syntax(words)) for words in _UNSUPPORTED_ACTIONS),
         *(
-            AlterAction(f"SET {kind}", partial(_parse_attach_policy, kind), None)
-            for kind in policy_attachments.POLICY_KINDS
-        ),
-        *(
-            AlterAction(f"UNSET {kind}", partial(_parse_detach_policy, kind), None)
-            for kind in policy_attachments.POLICY_KINDS
+            AlterAction(f"{verb} {kind}", partial(_parse_policy_change, verb, kind), None)
+            for verb in ("SET", "UNSET")
+            for kind in user_policies.POLICY_KINDS
         ),
         *credentials.ACTIONS,
         AlterAction("ABORT ALL QUERIES", _abort_all_queries),

@@ -2,6 +2,7 @@
 
 import importlib
 import pkgutil
+from dataclasses import replace
 from functools import cache
 
 from freehold_devstack.snowflake.catalog.model import ObjectType, TypeRegistry
@@ -15,4 +16,11 @@ def load() -> TypeRegistry:
     declared: list[ObjectType] = [
         module.TYPE for module in modules if isinstance(getattr(module, "TYPE", None), ObjectType)
     ]
-    return TypeRegistry([*declared, *opaque.TYPES])
+    types = [*declared, *opaque.TYPES]
+    return TypeRegistry(_with_create_privileges(each, types) if each.kind == "SCHEMA" else each for each in types)
+
+
+def _with_create_privileges(schema: ObjectType, types: list[ObjectType]) -> ObjectType:
+    """Return the schema type, on which the CREATE privilege of each type that it contains can be granted."""
+    privileges = {each.create_privilege for each in types if each.container == schema.kind}
+    return replace(schema, access=replace(schema.access, grantable=schema.access.grantable | privileges))

@@ -16,8 +16,6 @@ from freehold_devstack.snowflake.catalog.model import (
 from freehold_devstack.snowflake.catalog.parameters import STORAGE_PARAMETERS
 from freehold_devstack.snowflake.catalog.show_columns import COMMENT, CREATED_ON, NAME, OWNER, OWNER_ROLE_TYPE
 from freehold_devstack.snowflake.catalog.store import CatalogObject
-from freehold_devstack.snowflake.catalog.user_policies import POLICY_KINDS
-from freehold_devstack.snowflake.objects import opaque
 from freehold_devstack.snowflake.objects.databases.database import check_retention, check_unreferenced, check_unused
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, phrases
@@ -90,13 +88,6 @@ _TERSE_COLUMNS = (
     ShowColumn(text("schema_name"), lambda *_: None),
 )
 
-_CREATABLE_KINDS = phrases("""
-    CORTEX SEARCH SERVICE, IMAGE REPOSITORY, NOTEBOOK, SERVICE,
-    ALERT, FILE FORMAT, FUNCTION, MASKING POLICY, NETWORK RULE, PIPE, PROCEDURE, ROW ACCESS POLICY, SEQUENCE, STAGE,
-    STREAM, STREAMLIT, TABLE, TAG, TASK, TEMPORARY TABLE, VIEW
-""")
-_OPAQUE_KINDS = tuple(each.kind for each in opaque.TYPES if each.container == "SCHEMA")
-
 TYPE = ObjectType(
     kind="SCHEMA",
     plural="SCHEMAS",
@@ -109,7 +100,7 @@ TYPE = ObjectType(
         grantable=frozenset(
             phrases("ADD SEARCH OPTIMIZATION, APPLYBUDGET, EXECUTE AUTO CLASSIFICATION, MODIFY, MONITOR, USAGE")
         )
-        | {f"CREATE {kind}" for kind in (*_CREATABLE_KINDS, *POLICY_KINDS, *_OPAQUE_KINDS)},
+        | {"CREATE TEMPORARY TABLE"},
         alter="MODIFY",
         describe="MONITOR",
     ),

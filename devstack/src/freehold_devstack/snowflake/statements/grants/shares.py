@@ -119,7 +119,7 @@ def _check_role_privilege(share: CatalogObject, obj: CatalogObject, privilege: s
 
 def is_imported(obj: CatalogObject) -> bool:
     """Return True for a database created from another account's share."""
-    return bool(obj.properties.get(ORIGIN))
+    return obj.kind == "DATABASE" and bool(obj.properties.get(ORIGIN))
 
 
 def is_shared(context: Context, database: CatalogObject) -> bool:

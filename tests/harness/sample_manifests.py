@@ -13,12 +13,21 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, ClausePosition, SpecField, Target
-from freehold.snowflake.model.references import NamePartsResolver, find_references, with_resolved_names
+from freehold.snowflake.model.references import (
+    NamePartsResolver,
+    find_references,
+    find_secret_references,
+    with_resolved_names,
+    with_secret_values,
+)
+from freehold.snowflake.model.secrets import build_secret_input
 from freehold.snowflake.sql.datatypes import signature
 from tests.harness.paths import SAMPLES
 
 PLATFORM_NAMESPACE = "platform"
 """Namespace of the ProviderConfigs and of the referenced samples."""
+
+_SECRET_VALUE = "Correct-Horse-3"
 
 FOREIGN_DATABASE = "OTHERS"
 """Name of a foreign database and of the schema in it."""
@@ -29,6 +38,16 @@ def load_sample(kind: str) -> Mapping[str, Any]:
     """Return the sample manifest of a kind."""
     manifest: dict[str, Any] = yaml.load((SAMPLES / f"{kind.lower()}.yaml").read_text(), yaml.CSafeLoader)
     return manifest
+
+
+@cache
+def sample_secrets() -> Mapping[str, Mapping[str, str]]:
+    """Return the Kubernetes Secrets that the samples of the Snowflake kinds reference: values by name and key."""
+    secrets: dict[str, dict[str, str]] = {}
+    for kind in KINDS.values():
+        for each in find_secret_references(kind.spec.model_validate(load_sample(kind.name)["spec"])):
+            secrets.setdefault(each.name, {})[each.key] = _SECRET_VALUE
+    return secrets
 
 
 def crash_tested_kinds() -> tuple[Kind, ...]:
@@ -138,7 +157,9 @@ def create_statement(kind: Kind, parts: tuple[str, ...]) -> str:
     """Return the CREATE statement for the sample with another name. It references the objects of other samples."""
     model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
     names = {each.field: _parts(KINDS[each.kind]) for each in find_references(model, "")}
-    return kind.build_create(sample_target(kind, parts), with_resolved_names(model, names)).text
+    secrets = {each: build_secret_input(each, _SECRET_VALUE, "uid") for each in find_secret_references(model)}
+    resolved = with_secret_values(with_resolved_names(model, names), secrets)
+    return kind.build_create(sample_target(kind, parts), resolved).text
 
 
 def alterable_change(kind: Kind) -> dict[str, Any] | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import base64
 import itertools
 import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -13,7 +14,7 @@ from typing import Any
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.claims.model import CLAIM
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, StatementResult
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
@@ -40,6 +41,7 @@ from tests.harness.fakes.reconciler import (
     FrozenReflector,
     build_dependencies,
 )
+from tests.harness.sample_manifests import sample_secrets
 
 
 class ReconcilerRig:
@@ -50,7 +52,7 @@ class ReconcilerRig:
         role, warehouse: Used by new sessions.
         before_write: Called with each write statement. It may raise.
         rewrite_rows: Receives each query and its rows, and returns the rows that Freehold gets.
-        secrets: UID and data of each Secret, by name.
+        secrets: UID and data of each Secret, by name. Initially those of the samples.
         queries: The read statements so far.
         seconds: The clock that determines when in-flight statements time out.
         events: Reason and note of each Event so far.
@@ -72,7 +74,9 @@ class ReconcilerRig:
         self.kube = CrashingKube(CrashPoint(0, done=False))
         self.before_write: Callable[[str], None] = lambda _text: None
         self.rewrite_rows: Callable[[str, Sequence[Row]], Iterable[Row]] = lambda _text, rows: rows
-        self.secrets: dict[str, tuple[str, dict[str, str]]] = {}
+        self.secrets: dict[str, tuple[str, dict[str, str]]] = {
+            name: (name, dict(data)) for name, data in sample_secrets().items()
+        }
         self.role, self.warehouse = OUR_ROLE, ""
         self._written: list[str] = []
         self.queries: list[str] = []
@@ -82,6 +86,10 @@ class ReconcilerRig:
         self.cached_claims: list[Object] | None = None
         self._in_flight = InFlightStatements(STATEMENT_TIMEOUT, lambda: self.seconds)
         self.apply_provider_config()
+        for name, data in sample_secrets().items():
+            # `freehold plan` reads Secrets from the API server.
+            encoded = {key: base64.b64encode(value.encode()).decode() for key, value in data.items()}
+            self.kube.put(SECRETS, name, "n", metadata={"uid": name}, data=encoded)
 
     def apply_provider_config(self, **spec: Any) -> None:
         """Apply the ProviderConfig. Its default policy is Delete; pass `deletion={}` for the defaults of the kinds."""

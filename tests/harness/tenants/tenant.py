@@ -15,6 +15,7 @@ from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.api import ApiError
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.sample_manifests import sample_secrets
 
 DEADLINE = 30.0
 HIGH_RATE_LIMIT = {each: {"rate": 10_000, "burst": 10_000} for each in ("perController", "perAccount")}
@@ -92,6 +93,12 @@ class Tenant:
 
     def apply_secret(self, name: str, password: str) -> None:
         self.apply("Secret", name, api="v1", data={"password": base64.b64encode(password.encode()).decode()})
+
+    def apply_sample_secrets(self) -> None:
+        """Apply the Secrets that the samples reference."""
+        for name, data in sample_secrets().items():
+            encoded = {key: base64.b64encode(value.encode()).decode() for key, value in data.items()}
+            self.apply("Secret", name, api="v1", data=encoded)
 
     def apply_provider(self, user: str | None, name: str = "default", **spec: Any) -> None:
         """Apply a ProviderConfig that uses a password by default. A None value in `spec` removes the field."""

@@ -142,6 +142,7 @@ class ChaosEnvironment:
         tenant = Tenant(self._control_plane, self.emulator, name)
         tenant.allow_secret_reads()
         tenant.apply_secret(SECRET, "Another horse, 2 batteries")
+        tenant.apply_sample_secrets()
         for path in (_ROLES, ROLE_BINDINGS):
             obj = await self.kube.get(path, _LEASES, NAMESPACE)
             copied = {key: value for key, value in obj.raw.items() if key in ("rules", "roleRef", "subjects")}

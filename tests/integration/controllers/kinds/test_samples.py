@@ -22,6 +22,7 @@ def _sample(kind: str) -> dict[str, Any]:
 
 def test_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None:
     tenant.allow_export_writes()
+    tenant.apply_sample_secrets()
     tenant.wait_ready("providerconfig", "default")
     samples = {kind: _sample(kind) for kind in KINDS}
     since = tenant.emulator.sequence

@@ -30,6 +30,7 @@ STATEMENTS: Sequence[str] = _DATA["statements"]
 ONLY_SET = frozenset(_DATA["onlySet"])
 UNOBSERVED_FIELDS = frozenset(_DATA["unobserved"])
 SECRETS = {
+    **sample_manifests.sample_secrets(),
     "texts": {"benign": "Correct-Horse-1", "hostile": f"Correct-Horse-2{_TWIN_SUFFIX}"},
     "keys": dict(zip(("one", "other"), _DATA["values"]["rsaPublicKeyValue"], strict=True)),
 }

@@ -56,6 +56,7 @@ def secret(
     reset: Reset = UNSET,
     ignored_error: IgnoredError | None = None,
     details: tuple[str, ...] = (),
+    required: bool = False,
 ) -> Any:
     """Declare a `SecretKeyReference` field for a property that Snowflake never returns.
 
@@ -72,6 +73,7 @@ def secret(
         on_change=True,
         ignored_error=ignored_error,
         details=details,
+        required=required,
     )
 
 

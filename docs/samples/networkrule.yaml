@@ -1,11 +1,11 @@
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: NetworkRule
 metadata:
-  name: office
+  name: rates-api
 spec:
   schemaRef: {name: sales-raw}
-  name: OFFICE
-  type: IPV4
-  mode: INGRESS
-  valueList: [192.0.2.0/24, 198.51.100.7]
-  comment: Where our people sit
+  name: RATES_API
+  type: HOST_PORT
+  mode: EGRESS
+  valueList: [rates.example.com, "backup.example.com:8443"]
+  comment: Hosts of the exchange rate service

@@ -34,6 +34,7 @@ accounts:
 
 # Statements to run after the samples and their twins are created.
 statements:
+  - CREATE NETWORK RULE SALES.RAW.EGRESS TYPE = HOST_PORT MODE = EGRESS VALUE_LIST = ('example.com')
   - ALTER USER LOADER SET EMAIL = 'loader@example.com'
   - ALTER VIEW SALES.RAW.REGIONS SET SECURE
   - CREATE SECURE FUNCTION SALES.RAW.ONE(X NUMBER) RETURNS NUMBER AS '1'
@@ -47,7 +48,8 @@ statements:
 twins:
   Schema: {managedAccess: null}
   Table: {constraints: null}
-  NetworkPolicy: {allowedNetworkRuleRefs: null, allowedIPList: [127.0.0.1]}
+  NetworkPolicy: {allowedIPList: [127.0.0.1]}
+  NetworkRule: {type: IPV4, mode: INGRESS, valueList: [192.0.2.0/24]}
   Tag: {allowedValues: null}
   User: {name: "it's \"a.b\" $$; -- \\ é", email: twin@example.com}
   View: {secure: true}
@@ -89,6 +91,7 @@ baseSpecs:
     - {objectType: VIEW, tableRef: null, tableName: SALES.RAW.REGIONS, columnName: REGION}
   OAuthIntegrationForPartnerApplications: [{}, {oauthClient: LOOKER, oauthRedirectURI: "https://looker.example.com/"}]
   Pipe: [{copyStatement: COPY INTO SALES.RAW.ORDERS FROM @SALES.RAW.%ORDERS}]
+  NetworkRule: [{}, {type: IPV4, mode: INGRESS, valueList: [192.0.2.0/24]}]
   ResourceMonitor: [{}, {triggers: null}]
   SharedDatabase: [{}, {fromShare: null, comment: null, fromListing: GZ1}]
   Streamlit: [{}, {runtimeName: SYSTEM$ST_CONTAINER_RUNTIME_PY3_11, computePool: OTHER}]
@@ -127,6 +130,12 @@ values:
   Warehouse.tables: *in_schema
 
   # Names of existing objects.
+  ExternalAccessIntegration.allowedNetworkRuleRefs: [{name: rates-api}]
+  ExternalAccessIntegration.allowedNetworkRules: [SALES.RAW.RATES_API, SALES.RAW.EGRESS]
+  allowedNetworkRuleRefs: &ingress_ref [{name: twin}]
+  allowedNetworkRuleList: &ingress ['SALES.RAW."RATES_API it''s ""a.b"", $$; -- \ é"']
+  blockedNetworkRuleRefs: *ingress_ref
+  blockedNetworkRuleList: *ingress
   accounts: &accounts [ACME.PARTNER, acme.vault]
   accountIdentifier: *accounts
   asReplicaOf: [ACME.PARTNER.PRICES]
@@ -235,6 +244,9 @@ unobserved:
   - FunctionSQL.volatility
   - ProcedureSQL.nullInputBehavior
   - ProcedureSQL.volatility
+  - SecretWithAuthorizationCodeGrant.oauthRefreshToken
+  - SecretWithBasicAuthentication.password
+  - SecretWithGenericString.secretString
   - Streamlit.from
   - User.password
 

@@ -32,7 +32,19 @@ from tests.harness.tenants.seed import SEED
 
 NOT_RENAMABLE = {
     **dict.fromkeys(
-        ("Alert", "NetworkRule", "Pipe", "ResourceMonitor", "Share", "StorageIntegrationAWS", "StreamOnTable", "Task"),
+        (
+            "Alert",
+            "ExternalAccessIntegration",
+            "NetworkRule",
+            "Pipe",
+            "ResourceMonitor",
+            "SecretWithBasicAuthentication",
+            "SecretWithGenericString",
+            "Share",
+            "StorageIntegrationAWS",
+            "StreamOnTable",
+            "Task",
+        ),
         "the ALTER statement of the type has no RENAME clause in the Snowflake SQL reference",
     ),
     **{name: "it has no RENAME clause" for name, kind in KINDS.items() if kind.object_type == "SECURITY INTEGRATION"},

@@ -14,12 +14,39 @@ ORPHANED = """
     Sequence Share SharedDatabase StorageIntegrationAWS StreamOnTable Streamlit Table Tag TagAssociation User
 """
 DELETED = """
+    AccountRole
+    AccountRoleAssignment
+    Alert
+    DatabaseRole
+    DatabaseRoleAssignment
+    ExternalAccessIntegration
     ExternalOAuthIntegration
-    AccountRole AccountRoleAssignment Alert DatabaseRole DatabaseRoleAssignment FileFormat FunctionJavascript
-    FunctionPython FunctionSQL GrantOwnership GrantPrivilegesToAccountRole GrantPrivilegesToDatabaseRole
-    GrantPrivilegesToShare MaskingPolicy NetworkPolicy NetworkRule ProcedureSQL ResourceMonitor RowAccessPolicy
-    TableConstraint Task View Warehouse
-    FunctionJava FunctionScala ProcedureJava ProcedureJavascript ProcedurePython ProcedureScala
+    FileFormat
+    FunctionJava
+    FunctionJavascript
+    FunctionPython
+    FunctionSQL
+    FunctionScala
+    GrantOwnership
+    GrantPrivilegesToAccountRole
+    GrantPrivilegesToDatabaseRole
+    GrantPrivilegesToShare
+    MaskingPolicy
+    NetworkPolicy
+    NetworkRule
+    ProcedureJava
+    ProcedureJavascript
+    ProcedurePython
+    ProcedureSQL
+    ProcedureScala
+    ResourceMonitor
+    RowAccessPolicy
+    SecretWithBasicAuthentication
+    SecretWithGenericString
+    TableConstraint
+    Task
+    View
+    Warehouse
 """
 
 

@@ -1,0 +1,1 @@
+"""Secrets, and the kinds that use them to reach external services."""

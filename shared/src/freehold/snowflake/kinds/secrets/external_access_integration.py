@@ -1,0 +1,132 @@
+"""The ExternalAccessIntegration kind. See CREATE and ALTER EXTERNAL ACCESS INTEGRATION in the SQL reference."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Annotated, Any
+
+from pydantic import StringConstraints
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, at_most_one, exactly_one
+from freehold.api.text import Names, Text
+from freehold.base import sql
+from freehold.base.identifiers import qualified, split, split_in_schema, split_name_list, unquote
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, integration_type
+from freehold.snowflake.kinds.common.references import APIAuthenticationReference, SecretReference
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions
+from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.fields import comment, described, ref
+from freehold.snowflake.model.kind import ObjectKind
+
+_MAX_ITEMS = 100
+_ALL = "ALL"
+
+
+def _printed_names(raw: object) -> list[str]:
+    """Return the items of a list that DESCRIBE prints as `[A, B]`."""
+    return split_name_list(str(raw or "").removeprefix("[").removesuffix("]"))
+
+
+def _parse_secret(text: str) -> tuple[str, ...]:
+    return () if text == _ALL else split_in_schema(text)
+
+
+class _SchemaObjectsCodec(Codec):
+    """A set of qualified names, or ALL."""
+
+    def render(self, value: Any) -> Sql:
+        if _ALL in value:
+            return sql.keywords(_ALL)
+        names = (sql.identifier(*split_in_schema(each)) for each in self.canonical(value))
+        return sql.sql("({all})", all=sql.join(names, ", ")) if value else sql.keywords("NONE")
+
+    def canonical(self, value: Any) -> tuple[str, ...]:
+        return tuple(sorted({qualified(_parse_secret(each)) or _ALL for each in value}))
+
+    def read(self, raw: object) -> tuple[str, ...]:
+        names = _printed_names(raw)
+        return self.canonical(_ALL if each.upper() == _ALL else qualified(split(each)) for each in names)
+
+
+class _IntegrationsCodec(Codec):
+    """A set of names of integrations."""
+
+    def render(self, value: Any) -> Sql:
+        names = sql.join(map(sql.identifier, self.canonical(value)), ", ")
+        return sql.sql("({all})", all=names) if value else sql.keywords("NONE")
+
+    def canonical(self, value: Any) -> tuple[str, ...]:
+        return tuple(sorted(set(value)))
+
+    def read(self, raw: object) -> tuple[str, ...]:
+        return self.canonical(map(unquote, _printed_names(raw)))
+
+
+_Qualified = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
+RuleName = Annotated[_Qualified, Names("NETWORK RULE", "use", split_in_schema)]
+SecretName = Annotated[_Qualified, Names("SECRET", "use", _parse_secret, privilege="USAGE")]
+
+
+class ExternalAccessIntegrationSpec(IntegrationSpec):
+    """A Snowflake external access integration. It lets functions, procedures and apps reach external hosts, and use
+    secrets to authenticate there.
+    """
+
+    allowed_network_rules: list[RuleName] | None = described(
+        "ALLOWED_NETWORK_RULES", codec=_SchemaObjectsCodec(), check=split_in_schema, min_length=1, max_length=_MAX_ITEMS
+    )
+    """Network rules with the mode EGRESS, as DATABASE.SCHEMA.NAME."""
+    allowed_network_rule_refs: list[Reference] | None = ref(
+        "NetworkRule", resolves_to="allowed_network_rules", qualified=True, min_length=1, max_length=_MAX_ITEMS
+    )
+    """References to NetworkRule resources. Alternative to allowedNetworkRules."""
+    allowed_api_authentication_integrations: list[Annotated[Name, Names("INTEGRATION", "use")]] | None = described(
+        "ALLOWED_API_AUTHENTICATION_INTEGRATIONS",
+        codec=_IntegrationsCodec(),
+        alias="allowedAPIAuthenticationIntegrations",
+        max_length=_MAX_ITEMS,
+    )
+    """Names of security integrations whose OAuth secrets the code can use. Case-sensitive."""
+    allowed_api_authentication_integration_refs: list[APIAuthenticationReference] | None = ref(
+        APIAuthenticationReference,
+        resolves_to="allowed_api_authentication_integrations",
+        alias="allowedAPIAuthenticationIntegrationRefs",
+        max_length=_MAX_ITEMS,
+    )
+    """References to security integrations. Alternative to allowedAPIAuthenticationIntegrations."""
+    allowed_authentication_secrets: list[SecretName] | None = described(
+        "ALLOWED_AUTHENTICATION_SECRETS", codec=_SchemaObjectsCodec(), check=_parse_secret, max_length=_MAX_ITEMS
+    )
+    """Secrets that the code can use, as DATABASE.SCHEMA.NAME. [ALL] allows every secret, and [] none."""
+    allowed_authentication_secret_refs: list[SecretReference] | None = ref(
+        SecretReference, resolves_to="allowed_authentication_secrets", qualified=True, max_length=_MAX_ITEMS
+    )
+    """References to secrets. Alternative to allowedAuthenticationSecrets."""
+    comment: Text | None = comment()
+    """Comment on the integration."""
+
+
+def _validate(spec: ExternalAccessIntegrationSpec) -> Iterator[str]:
+    secrets = spec.allowed_authentication_secrets or ()
+    if _ALL in secrets and len(secrets) > 1:
+        yield "spec.allowedAuthenticationSecrets: ALL includes every secret; remove it or the other entries"
+
+
+EXTERNAL_ACCESS_INTEGRATION = ObjectKind(
+    spec=ExternalAccessIntegrationSpec,
+    domain=Domain.ACCOUNT,
+    type=integration_type("EXTERNAL ACCESS"),
+    holds_data=False,
+    short_names=("eai",),
+    queries=(DESCRIBE,),
+    show=INTEGRATION_SHOW,
+    alter=AlterOptions(separator=" "),
+    rules=(
+        exactly_one("allowedNetworkRules", "allowedNetworkRuleRefs"),
+        at_most_one("allowedAPIAuthenticationIntegrations", "allowedAPIAuthenticationIntegrationRefs"),
+        at_most_one("allowedAuthenticationSecrets", "allowedAuthenticationSecretRefs"),
+    ),
+    validate=_validate,
+)

@@ -29,6 +29,7 @@ from freehold.base.text import format_names
 from freehold.catalog import column_renames
 from freehold.catalog.named_objects import tracked_after_renames
 from freehold.claims.model import CLAIM, ClaimSpec, Holder
+from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
@@ -42,7 +43,7 @@ from freehold.snowflake.observer.grants import (
 )
 from freehold.snowflake.observer.scope_grants import with_overlaps
 from freehold.snowflake.planner import diff, hashes, statements
-from freehold.snowflake.planner.decide import after_binding, check_paused, decide, find_drift
+from freehold.snowflake.planner.decide import after_binding, check_paused, decide, find_drift, is_applied_but_unhealthy
 from freehold.snowflake.planner.decide_deletion import check_option_revoked
 from freehold.snowflake.planner.diff import with_spec_changes
 from freehold.snowflake.planner.overlap import overlap_state
@@ -480,6 +481,7 @@ def _build_input(
         target=client.target,
         claim=claim,
         role=client.role,
+        digests=ctx.writer.digests,
         overlap=overlap_state(ctx.writer.stored.previous_key_expires_at, ctx.deps.now),
         create_or_alter_unsupported=(account, managed.kind.object_type) in ctx.deps.create_or_alter_unsupported,
         update_attempts=MAX_UPDATE_ATTEMPTS if ctx.non_converging_hash == ctx.writer.applied_hash else 0,
@@ -512,13 +514,14 @@ async def _converge(
                 # Track fields before sending them, so that a field removed from the spec after a crash is still reset.
                 await writer.track_fields(inputs.changed)
                 state = await create(deps, managed, client, handle, writer)
+                inputs = replace(inputs, digests={})
                 inputs = replace(
                     inputs, changed=all_fields, edited=frozenset(), unsent=diff.fields_not_in_create(kind, managed.spec)
                 )
             case RecordOwnership(origin=origin), Observation() as observed:
                 # Adopt the object, or finish a CREATE that a crash interrupted. An ALTER requires this proof.
                 await take_ownership(managed, client, handle, writer, origin, observed)
-                inputs = replace(inputs, changed=all_fields, edited=frozenset(), unsent=all_fields)
+                inputs = replace(inputs, changed=all_fields, edited=frozenset(), unsent=all_fields, digests={})
                 state = await client.observe_or_absence("deep", handle.spec.ownership)
             case Update() as change, Observation() as observed:
                 inputs = await writer.start_overlap(inputs, change)
@@ -532,6 +535,8 @@ async def _converge(
                 raise_if_blocked(check_option_revoked(inputs, change.diffs, state))
                 writer.report_update(change)
                 tracked = {*writer.applied, *statements.tracked_after_create_or_alter(change.diffs, inputs.tracked)}
+                sent = {each.name for each in change.diffs}
+                inputs = replace(inputs, digests={name: v for name, v in inputs.digests.items() if name not in sent})
                 attempts = inputs.update_attempts + 1
                 inputs = replace(
                     inputs, tracked=tracked, edited=frozenset(), unsent=frozenset(), update_attempts=attempts
@@ -546,6 +551,7 @@ async def _converge(
                 # Clear the intent before any ALTER, so that a crash does not leave a wait for a DROP that is over.
                 await handle.clear_intent()
             case Blocked() as blocked, _:
+                await _record_if_applied(writer, inputs, state)
                 raise ReconcileError.of(blocked)
             case (InSync() | ReportDrift()) as result, Observation() as observed:
                 # A crash or lost response may have left two values of the binding recorded as ours.
@@ -554,6 +560,12 @@ async def _converge(
                 await writer.end_overlap(inputs, observed)
                 return ObjectResult(client.target, result, observed)
     raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} keeps changing during the reconcile")
+
+
+async def _record_if_applied(writer: ManagedStatusWriter, inputs: ReconcileInput, state: ObservedState | None) -> None:
+    """Record the spec of an unhealthy object, so that retries do not send the values that cannot be observed."""
+    if isinstance(state, Observation) and is_applied_but_unhealthy(inputs, state):
+        await writer.record_applied(state)
 
 
 def _watch_sources(ctx: ReconcileContext, identity: Identity, sources: Iterable[tuple[str, ...]]) -> None:
@@ -587,7 +599,10 @@ async def _record_redefined(
 
 async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: ReconcileInput) -> ObservedState:
     """Make the first observation. A shared result can show that the object is in sync, but cannot justify a write."""
-    ctx.observed_deep = bool(inputs.changed) or ctx.depth == "deep"
+    # A shallow observation would hide a problem that only the health check's queries show.
+    health = client.kind.health
+    unconfirmed = bool(health and health.queries) and not is_current(ctx.writer.resource, "Ready")
+    ctx.observed_deep = bool(inputs.changed) or ctx.depth == "deep" or unconfirmed
     depth: Depth = "deep" if ctx.observed_deep else "shallow"
     proof = inputs.claim.ownership if inputs.claim else None
     state = await client.observe_or_absence(depth, proof, not_before=ctx.not_before)

@@ -102,6 +102,25 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         """Value hashes of all fields that were ever sent, or None if unknown."""
         return self.stored.tracked_parameters
 
+    @property
+    def digests(self) -> Mapping[str, str]:
+        """The stored value of the `Property.digest` column, by field name."""
+        columns = self.stored.show_output or {}
+        digested = (each for each in self._kind.fields if each.property.digest in columns)
+        return {each.name: columns[each.property.digest] for each in digested}
+
+    async def record_applied(self, observed: Observation) -> None:
+        """Record that an object that is not ready matches the spec. Digests may still change, so omit them."""
+        digests = {each.property.digest for each in self._kind.fields}
+        row = {column: value for column, value in observed.row.items() if column not in digests}
+        tracked = self._with_spare(self.applied) if self.stored.previous_key_expires_at else self.applied
+        if tracked != self.tracked or self.digests:
+            await self.write_fields(
+                last_applied_spec_hash=self.applied_hash,
+                tracked_parameters=tracked,
+                show_output=self._kind.status_columns(row),
+            )
+
     async def track_fields(self, changed: Collection[str], records: Mapping[str, str] | None = None) -> None:
         """Record the names of the fields about to be sent.
 
@@ -166,10 +185,13 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         if uncorrected:
             message = f"{self} differs from the spec and was not corrected{cause}. See the {DRIFT_DETECTED} condition."
             self.drift |= uncorrected
+        # The previous digest is the only record of drift that was not corrected.
+        drifted = (each.field for diffs in uncorrected.values() for each in diffs if each.field.property.digest)
+        kept = {each.property.digest: self.digests[each.name] for each in drifted if each.name in self.digests}
         fields: dict[str, object] = {
             "fully_qualified_name": self.name,
             "account": login.account.name,
-            "show_output": self._kind.status_columns(_merge_rows(result.observed.row for result in results)),
+            "show_output": self._kind.status_columns(_merge_rows(result.observed.row for result in results)) | kept,
             "plan": None,
             "last_handled_reconcile_now": reconcile_request(self.resource),
         }

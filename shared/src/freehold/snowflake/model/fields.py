@@ -83,6 +83,7 @@ class Options(Constraints, total=False):
     cost: Callable[[Any, Any], str | None] | None
     derived: Callable[[Any], Any]
     check: Callable[[Any], object] | None
+    digest: str
     secret: bool
     on_change: bool
     ignored_error: IgnoredError | None

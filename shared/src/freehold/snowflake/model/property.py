@@ -348,6 +348,8 @@ class Property:
         unsupported: Reason this release rejects the field, or None if it is supported.
         derived: Computes the value from the whole spec, if it depends on other fields.
         check: Validates the value, or each list element. Raises ValueError with a user-facing message.
+        digest: For a value that cannot be observed, the SHOW column that changes with it. The value has drifted if the
+            column differs from the one in the status.
         secret: Never display the value.
         on_change: Send the value when the spec changes, but do not correct drift. This is implied if `observe` is None.
             An observed field is also sent if it is unset, and skipped if it already matches.
@@ -386,6 +388,7 @@ class Property:
     unsupported: str | None = None
     derived: Callable[[Any], Any] | None = None
     check: Callable[[Any], object] | None = None
+    digest: str = ""
     secret: bool = False
     on_change: bool = False
     ignored_error: IgnoredError | None = None

@@ -189,6 +189,16 @@ def _is_correctable(drift: FieldDiff) -> bool:
     return drift.change in _CORRECTABLE_CHANGES and not drift.cost
 
 
+def is_applied_but_unhealthy(subject: ReconcileInput, observed: Observation) -> bool:
+    """Return True if a deep observation shows that our object matches the spec, but is pending or broken."""
+    health = subject.kind.health
+    if health is None or observed.details is None or observed.unreadable or observed.broken:
+        return False
+    proof = subject.claim.ownership if subject.claim else None
+    ours = observed.has_created_on and matches_ownership(proof, subject.kind, observed)
+    return ours and isinstance(health.check(observed), Pending | Broken) and not _compute_diffs(subject, observed)
+
+
 def find_drift(subject: ReconcileInput, observed: ObservedState | None) -> tuple[FieldDiff, ...]:
     """Return the external changes to an object that we own."""
     proof = subject.claim.ownership if subject.claim else None
@@ -209,6 +219,7 @@ def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[Fiel
         for each in diff.diff_fields(kind, spec, observed, tracked, subject.unsent)
         if _is_actionable(subject, each)
     )
+    diffs += tuple(_digest_diffs(subject, observed, diffs))
     diffs += tuple(_repair_diffs(subject, observed, diffs))
     return statements.with_recreate_fallback(
         kind,
@@ -243,6 +254,16 @@ def _block_unobservable_changes(subject: ReconcileInput, observed: Observation) 
             "current value in a form that Freehold recognizes. Revert the change, or check the role's privileges.",
         )
     return None
+
+
+def _digest_diffs(subject: ReconcileInput, observed: Observation, diffs: tuple[FieldDiff, ...]) -> Iterator[FieldDiff]:
+    """Yield a diff for each field whose digest has changed, unless that field already differs."""
+    for field in subject.kind.fields if subject.digests else ():
+        known, current = subject.digests.get(field.name), observed.row.get(field.property.digest)
+        if known and current and known != current and all(each.name != field.name for each in diffs):
+            value = field.property.canonical(field.value(subject.spec))
+            message = "was changed outside Freehold"
+            yield FieldDiff("", value, value, message=message, restored=f"{message} and was applied again", field=field)
 
 
 def _repair_diffs(subject: ReconcileInput, observed: Observation, diffs: tuple[FieldDiff, ...]) -> Iterator[FieldDiff]:

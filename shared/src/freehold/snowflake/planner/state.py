@@ -7,7 +7,7 @@ observation, and after a CREATE fails because the name is taken. A decision is t
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import Literal
 
@@ -66,6 +66,7 @@ class ReconcileInput:
         changed: Names of the fields that the user changed. Their diffs are not drift.
         edited: The names in `changed` whose new value was certainly not sent to this object instance.
         unsent: Names of the fields whose value may not have been applied yet. Used if the value cannot be observed.
+        digests: The last known value of the `Property.digest` column, by field name.
         overlap: State of the grace period of a replaced value, or None if none was started. See `Overlap`.
         force_new_hash: Value of the force-new annotation, or None.
         confirmed_hash: Value of the confirm-change annotation, or None.
@@ -92,6 +93,7 @@ class ReconcileInput:
     changed: frozenset[str] = frozenset()
     edited: frozenset[str] = frozenset()
     unsent: frozenset[str] = frozenset()
+    digests: Mapping[str, str] = field(default_factory=dict)
     overlap: Literal["active", "expired"] | None = None
     force_new_hash: str | None = None
     confirmed_hash: str | None = None

@@ -4,6 +4,7 @@ accounts:
   - peers: [ACME.PARTNER, ACME.VAULT]
     listings: {GZ1: ACME.PARTNER.MARKET}
     provided:
+      APPLICATION: [OTHER, APP]
       AGGREGATION POLICY: &in_schema [SALES.RAW.OTHER, 'SALES.RAW."it''s ""a.b"", $$; -- \ é"']
       ARTIFACT REPOSITORY: *in_schema
       COMPUTE POOL: &in_account [OTHER, '"it''s ""a.b"", $$; -- \ é"']
@@ -46,6 +47,7 @@ statements:
 
 # Fields in which a twin differs from its sample, besides the name. Null removes a field.
 twins:
+  ComputePool: {name: TWIN}
   Schema: {managedAccess: null}
   Table: {constraints: null}
   NetworkPolicy: {allowedIPList: [127.0.0.1]}
@@ -61,6 +63,14 @@ baseSpecs:
     - {}
     - {allowedRoleRefs: null}
     - {jwsKeysURL: null, rsaPublicKey: MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEUlHJig7ivGWTbmdGRtKIasIfD2p8V7FLZ9AkU+G0zhuA4dop8lR+rj3vDdlg3QBnniqyKr7F8xOnIVZmSSc5cw==}
+  CortexSearchService: [{}, {primaryKey: [ID]}]
+  Notebook: [{}, {runtimeName: SYSTEM$BASIC_RUNTIME}, {from: null}]
+  Service:
+    - {}
+    - {minInstances: 2, maxInstances: 3}
+    - {specification: null, specificationTemplate: "spec: {containers: [{name: a, image: /snowflake/images/a}]}"}
+    - {specification: null, specificationReference: "@SALES.RAW.UPLOADS/a.yaml"}
+    - {specification: null, specificationTemplateFile: a.yaml, specificationStage: SALES.RAW.UPLOADS}
   ExternalStage:
     - {}
     - {storageIntegrationRef: null}
@@ -112,6 +122,33 @@ baseSpecs:
 
 # Values to draw, by suffix of `<Kind>.<path>`. The first match applies. For a list, these are its items.
 values:
+  # Apps, containers and search services.
+  ComputePool.name: [POOL, _P$1]
+  ComputePool.forApplication: [OTHER, APP]
+  instanceFamily: [CPU_X64_S, GPU_NV_S]
+  backupInstanceFamilies: [CPU_X64_M, CPU_X64_L]
+  CortexSearchService.on: [BODY]
+  CortexSearchService.attributes: [ID, TOPIC]
+  CortexSearchService.primaryKey: [ID, TOPIC]
+  CortexSearchService.query: ["SELECT 'it''s; --' AS BODY, $$ ' $$ AS ID, 't' TOPIC -- '", "/* AS */ select 'x' body, 'y' id, 'z' topic;"]
+  CortexSearchService.targetLag: [60 seconds, 2 Hours, 1 day]
+  embeddingModel: [voyage-multilingual-2, snowflake-arctic-embed-l-v2.0]
+  ImageRepository.name: &plain [PLAIN, _P$1]
+  Notebook.defaultVersion: [FIRST, last]
+  Notebook.from.stage: [SALES.RAW.UPLOADS]
+  Notebook.from.stageRef: [{name: uploads}]
+  Notebook.runtimeName: [SYSTEM$BASIC_RUNTIME, SYSTEM$GPU_RUNTIME]
+  runtimeEnvironmentVersion: [WH-RUNTIME-1.0, WH-RUNTIME-2.0]
+  Service.name: *plain
+  Service.computePoolName: [APPS, TWIN]
+  specification: &specifications
+    - "spec: {containers: [{name: a, image: /snowflake/images/a}]} # it's $$; -- \\"
+    - "spec:\n  containers: [{name: b, image: /snowflake/images/b}]\n  endpoints: [{name: ui, port: 80, public: true}]\n"
+  specificationTemplate: *specifications
+  specificationReference: &specification_files ["@SALES.RAW.UPLOADS/b.yaml", "@SALES.RAW.UPLOADS/it's/c.yaml", b.yaml]
+  specificationTemplateFile: *specification_files
+  specificationStage: [SALES.RAW.UPLOADS]
+
   # Objects that the account provides.
   aggregationPolicy.policy: *in_schema
   artifactRepository: *in_schema
@@ -238,6 +275,9 @@ onlySet: [FunctionPython.body, MaskingPolicyApplication.policyName, StorageInteg
 
 # Fields whose values Snowflake does not return.
 unobserved:
+  - CortexSearchService.autoSuspend
+  - CortexSearchService.requestLogging
+  - Service.specification
   - ExternalStage.credentials
   - FileFormat.snappyCompression
   - FunctionSQL.nullInputBehavior

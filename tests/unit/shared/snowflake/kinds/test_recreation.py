@@ -16,6 +16,11 @@ _CONSTRAINT_REASON = "ALTER CONSTRAINT changes only RELY, so the constraint is d
 REASONS: Sequence[tuple[str, str, str]] = (
     # Kinds, fields, reason. Source: the ALTER and CREATE OR ALTER pages of the Snowflake SQL reference.
     ("Alert", "schedule", "an alert on a schedule and an alert on new data cannot be converted"),
+    ("ComputePool", "forApplication", _NO_CLAUSE),
+    ("CortexSearchService", "on embeddingModel refreshMode query", "the index is built from them"),
+    ("ImageRepository", "encryption", "the images are stored with this encryption"),
+    ("Notebook", "from title defaultVersion", _NO_CLAUSE),
+    ("Service", "computePoolName", _NO_CLAUSE),
     ("Database Schema SecondaryDatabase Table", "transient", _NO_CLAUSE),
     ("ExternalOAuthIntegration", "jwsKeysURL networkPolicy rsaPublicKey rsaPublicKey2", "it cannot be unset"),
     ("ExternalStage", "url endpoint", "the storage provider and its endpoint are fixed"),

@@ -1,37 +1,29 @@
-"""The Streamlit kind."""
+"""The Streamlit kind.
+
+Sources: CREATE STREAMLIT, ALTER STREAMLIT and DESCRIBE STREAMLIT in the Snowflake SQL reference.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
 from typing import Annotated, Any
 
-from freehold.api.common import Name, Reference
+from freehold.api.common import Reference
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split, split_exact
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Comment, Identifier
 from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, FieldReader, Observation, describe_column
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation
 from freehold.snowflake.model.property import KEEP, Target, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
-
-
-def _describe_column(name: str, *, empty: object = None, missing: object = UNKNOWN) -> FieldReader:
-    """Return an observer for a DESCRIBE column. `empty` replaces an empty value, and `missing` an absent column."""
-
-    def read(observation: Observation) -> object:
-        value = describe_column(name, missing=missing)(observation)
-        return empty if value in (None, "", "null") else value
-
-    return read
-
 
 # --- File locations ---
 
@@ -76,8 +68,8 @@ class _SourceDirectoryCodec(_DirectoryCodec):
 def _observe_root_location(observation: Observation) -> object:
     """Return the root location, or None if the app stores its own files under `snow://`."""
     # DESCRIBE has either this column or those of the versions.
-    has_versions = _describe_column("live_version_location_uri")(observation) is not UNKNOWN
-    location = _describe_column("root_location", missing=None if has_versions else UNKNOWN)(observation)
+    has_versions = _fields.described_column("live_version_location_uri")(observation) is not UNKNOWN
+    location = _fields.described_column("root_location", missing=None if has_versions else UNKNOWN)(observation)
     return location if location is UNKNOWN or str(location).startswith("@") else None
 
 
@@ -85,7 +77,7 @@ def _observe_source(observation: Observation) -> object:
     root = _observe_root_location(observation)
     if root is not None:
         return root
-    location = _describe_column("live_version_location_uri")(observation)
+    location = _fields.described_column("live_version_location_uri")(observation)
     return UNKNOWN if location is UNKNOWN else location is not None
 
 
@@ -96,15 +88,7 @@ def _add_live_version(target: Target, _desired: str | None, _observed: object) -
 # --- Kind ---
 
 
-def _check_uppercase(warehouse: str) -> None:
-    if warehouse != warehouse.upper():
-        raise ValueError(f"a Streamlit app requires an uppercase warehouse name, not {warehouse!r}")
-
-
 _WAREHOUSE_RUNTIME = "SYSTEM$WAREHOUSE_RUNTIME"
-
-_described_prop = partial(prop, details=(DESCRIBE_QUERY,))
-
 
 _StageDirectory = Annotated[str, Names("STAGE", "use", lambda text: _parse_directory(text)[0])]
 
@@ -132,7 +116,7 @@ class StreamlitSpec(RenamableSpec, InSchemaSpec):
     """
     stage_ref: Reference | None = ref("InternalStage", resolves_to="from_", qualified=True)
     """Reference to an InternalStage resource that has the files at its root. Alternative to from."""
-    root_location: _StageDirectory | None = _described_prop(
+    root_location: _StageDirectory | None = _fields.column_prop(
         "ROOT_LOCATION",
         observe=_observe_root_location,
         codec=_DirectoryCodec(),
@@ -143,24 +127,22 @@ class StreamlitSpec(RenamableSpec, InSchemaSpec):
         max_length=2048,
     )
     """Stage directory from which the app reads its files. This is Snowflake's legacy deployment method."""
-    main_file: Text | None = _described_prop(
+    main_file: Text | None = _fields.column_prop(
         "MAIN_FILE",
-        observe=_describe_column("main_file"),
         reset=set_to("streamlit_app.py"),
         min_length=1,
         max_length=1024,
     )
     """Entry point file of the app. Defaults to streamlit_app.py."""
-    warehouse_name: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
-        "QUERY_WAREHOUSE", show="query_warehouse", codec=Identifier(), check=_check_uppercase
+    warehouse_name: _fields.WarehouseName | None = prop(
+        "QUERY_WAREHOUSE", show="query_warehouse", codec=Identifier(), check=_fields.check_uppercase
     )
     """Warehouse that runs the app. The name must be uppercase. Without a warehouse, the app is created but cannot run.
     """
     warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
     """Reference to a Warehouse resource. Alternative to warehouseName."""
-    runtime_name: Text | None = _described_prop(
+    runtime_name: Text | None = _fields.column_prop(
         "RUNTIME_NAME",
-        observe=_describe_column("runtime_name"),
         codec=Choice(spellings={"SYSTEM$ST_WAREHOUSE_RUNTIME_PY3_11": _WAREHOUSE_RUNTIME}),
         reset=set_to(_WAREHOUSE_RUNTIME),
         min_length=1,
@@ -169,27 +151,20 @@ class StreamlitSpec(RenamableSpec, InSchemaSpec):
     """Runtime of the app: SYSTEM$WAREHOUSE_RUNTIME (the default) or a container runtime such as
     SYSTEM$ST_CONTAINER_RUNTIME_PY3_11.
     """
-    compute_pool: Annotated[Name, Names("COMPUTE POOL", "use")] | None = _described_prop(
-        "COMPUTE_POOL", observe=_describe_column("compute_pool"), codec=Identifier(), reset=KEEP
-    )
+    compute_pool: _fields.PoolName | None = _fields.column_prop("COMPUTE_POOL", codec=Identifier(), reset=KEEP)
     """Compute pool that runs the app's container."""
-    external_access_integrations: list[Annotated[Name, Names("INTEGRATION", "use")]] | None = _described_prop(
-        "EXTERNAL_ACCESS_INTEGRATIONS",
-        observe=_describe_column("external_access_integrations", empty=""),
-        codec=handlers.IntegrationsCodec(),
-        max_length=100,
-    )
+    compute_pool_ref: Reference | None = ref("ComputePool", resolves_to="compute_pool")
+    """Reference to a ComputePool resource. Alternative to computePool."""
+    external_access_integrations: _fields.IntegrationNames | None = _fields.external_access_integrations()
     """External access integrations that allow the app to reach hosts outside Snowflake."""
-    secrets: list[handlers.SecretUse] | None = _described_prop(
-        "SECRETS",
-        observe=_describe_column("external_access_secrets", empty=""),
-        codec=handlers.SecretsCodec(),
-        max_length=100,
-    )
+    external_access_integration_refs: list[Reference] | None = _fields.integration_refs()
+    """References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations."""
+    secrets: list[handlers.SecretUse] | None = _fields.secrets()
     """Snowflake secrets that the app can read. Each must be allowed by one of the externalAccessIntegrations."""
-    imports: list[handlers.Import] | None = _described_prop(
+    imports: list[handlers.Import] | None = _fields.column_prop(
         "IMPORTS",
-        observe=_describe_column("import_urls", empty=""),
+        "import_urls",
+        empty="",
         codec=handlers.StagedFilesCodec(),
         reset=set_to(()),
         check=handlers.parse_staged_file,
@@ -222,6 +197,7 @@ STREAMLIT = ObjectKind(
     type=ObjectType("STREAMLIT", Scope.SCHEMA),
     # Edits made in Snowsight are stored only in the app.
     holds_data=True,
+    recreation_cost="the edits made in Snowsight are lost, and its URL changes",
     short_names=("slt",),
     write_only={"from": (lambda spec: spec.from_ and handlers.format_stage_path(_parse_directory(spec.from_)), None)},
     queries=(Query(DESCRIBE_QUERY, Target.describe),),
@@ -236,7 +212,13 @@ STREAMLIT = ObjectKind(
         at_most_one("from", "stageRef", "rootLocation"),
         at_most_one("warehouseName", "warehouseRef"),
         only_when(("rootLocation",), "has(self.mainFile)", "rootLocation requires mainFile"),
-        only_when(("computePool",), _IS_CONTAINER_RUNTIME, "computePool requires a container runtime in runtimeName"),
+        at_most_one("computePool", "computePoolRef"),
+        _fields.EXTERNAL_ACCESS_RULE,
+        only_when(
+            ("computePool", "computePoolRef"),
+            _IS_CONTAINER_RUNTIME,
+            "computePool requires a container runtime in runtimeName",
+        ),
         only_when(
             ("rootLocation",),
             "!has(self.runtimeName) && !has(self.secrets)",

@@ -48,9 +48,11 @@ NOT_RENAMABLE = {
         "the ALTER statement of the type has no RENAME clause in the Snowflake SQL reference",
     ),
     **{name: "it has no RENAME clause" for name, kind in KINDS.items() if kind.object_type == "SECURITY INTEGRATION"},
+    **dict.fromkeys(("ComputePool", "CortexSearchService", "ImageRepository", "Service"), "it has no RENAME clause"),
     **{name: "it has no name" for name, kind in KINDS.items() if "name" not in kind.spec.model_fields},
 }
 RENAMABLE = (
+    "Notebook",
     "FunctionJava", "FunctionScala", "ProcedureJava", "ProcedureJavascript", "ProcedurePython", "ProcedureScala",
     "AccountRole", "Database", "DatabaseRole", "ExternalStage", "FileFormat", "FunctionJavascript", "FunctionPython",
     "FunctionSQL", "InternalStage", "MaskingPolicy", "NetworkPolicy", "ProcedureSQL", "RowAccessPolicy", "Schema",
@@ -204,6 +206,8 @@ async def test_lifecycle_with_names_that_need_quotes(estate: Estate, quoted: boo
         return f'{name} "1".2' if name == "LOADING" else f'{name.lower()} "1".2'
 
     for (kind, name), sample in specs().items():
+        if kind in ("ComputePool", "ImageRepository", "Service"):  # They support only names that need no quotes.
+            continue
         spec = sample | ({"name": special(sample["name"])} if "name" in sample else {})
         if kind == "Pipe":
             spec["copyStatement"] = re.sub(

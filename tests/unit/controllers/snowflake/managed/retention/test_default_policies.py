@@ -9,11 +9,13 @@ from freehold.snowflake.kinds.registry import KINDS
 from tests.harness.fakes.reconciler import new_env
 
 ORPHANED = """
+    ImageRepository Notebook
     OAuthIntegrationForCustomClients OAuthIntegrationForPartnerApplications SAML2Integration SCIMIntegration
     Database ExternalStage InternalStage MaskingPolicyApplication NetworkPolicyAttachment Pipe Schema SecondaryDatabase
     Sequence Share SharedDatabase StorageIntegrationAWS StreamOnTable Streamlit Table Tag TagAssociation User
 """
 DELETED = """
+    ComputePool CortexSearchService Service
     AccountRole
     AccountRoleAssignment
     Alert

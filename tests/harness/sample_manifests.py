@@ -132,6 +132,7 @@ def _is_required(kind: Kind, field: SpecField) -> bool:
     in_signature = kind.signature is not None and field.property.position is ClausePosition.ELEMENTS
     return (
         in_signature
+        or any(rule.cel.startswith(f"has(self.{field.name}) == (") for rule in kind.rules)
         or field.property.change is Change.IDENTITY
         or kind.spec.model_fields[field.attribute].is_required()
     )

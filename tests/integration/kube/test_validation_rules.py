@@ -19,12 +19,15 @@ ADAPTIVE = {"warehouseType": "ADAPTIVE"}
 INTERACTIVE = {"warehouseType": "INTERACTIVE"}
 
 BASES: dict[str, dict[str, Any]] = {
+    "FunctionSQL": {**IN_SCHEMA, "returns": "FLOAT", "body": "1"},
     "NetworkRule": IN_SCHEMA,
     "Task": {**IN_SCHEMA, "sqlStatement": "SELECT 1"},
     "Schema": {"databaseName": "D", "name": "S"},
     "User": {"name": "U"},
     "Warehouse": {"name": "W"},
     "ExternalStage": {**IN_SCHEMA, "url": "s3://b/p/"},
+    "APIIntegration": {"name": "I", "apiProvider": "git_https_api", "apiAllowedPrefixes": ["https://a/"]},
+    "QueueNotificationIntegration": {"name": "I", "notificationProvider": "GCP_PUBSUB", "gcpPubSubTopicName": "t"},
     "StorageIntegrationAWS": {"name": "I", "storageAWSRoleARN": ROLE, "storageAllowedLocations": ["s3://b/"]},
 }
 
@@ -56,6 +59,9 @@ VALID = [
     ("ExternalStage", {"url": "gcs://b/"} | _directory(autoRefresh=True, notificationIntegration="N")),
     ("ExternalStage", {"url": "gcs://b/"} | _directory(autoRefresh=False, refreshOnCreate=True)),
     ("ExternalStage", {"url": "azure://a.blob.core.windows.net/c"}),
+    ("ExternalStage", {"url": "gcs://b/", "storageIntegrationRef": {"kind": "StorageIntegrationGCS", "name": "i"}}),
+    ("APIIntegration", {"apiUserAuthentication": {"type": "SNOWFLAKE_GITHUB_APP"}}),
+    ("QueueNotificationIntegration", {}),
     ("StorageIntegrationAWS", {"storageAWSRoleARN": ROLE.replace("aws:", "aws-us-gov:", 1)}),
     ("StorageIntegrationAWS", {"storageProvider": "S3CHINA", "storageAllowedLocations": ["s3china://b/p q/"]}),
 ]
@@ -72,7 +78,7 @@ INVALID = [
     ("NetworkRule", _rule("IPV4", "INGRESS") | {"valueList": ["1.2.3.4,1.2.3.5"]}, "spec.valueList[0]"),
     ("Task", {"serverlessTaskMaxStatementSize": "XXXLARGE"}, 'serverlessTaskMaxStatementSize: Unsupported value: "XXX'),
     ("Task", {"userTaskManagedInitialWarehouseSize": "X4LARGE"}, "userTaskManagedInitialWarehouseSize: Unsupported"),
-    ("Task", {"errorIntegrationRef": {"name": "n"}}, "NotSupported: "),
+    ("FunctionSQL", {"nullInputBehavior": "STRICT"}, "NotSupported: "),
     ("Schema", {"userTaskManagedInitialWarehouseSize": "3X-Large"}, "userTaskManagedInitialWarehouseSize: Unsupported"),
     ("User", {"minsToUnlock": 525_600_001}, "spec.minsToUnlock"),
     ("User", {"daysToExpiry": 365_001}, "spec.daysToExpiry"),
@@ -111,7 +117,13 @@ INVALID = [
     ("StorageIntegrationAWS", {"storageAllowedLocations": ["s3://"]}, "spec.storageAllowedLocations[0]"),
     ("StorageIntegrationAWS", {"storageAllowedLocations": ["gcs://b/"]}, "spec.storageAllowedLocations[0]"),
     ("StorageIntegrationAWS", {"storageAllowedLocations": ["s3gov://b/"]}, "s3gov:// for S3GOV"),
-    ("StorageIntegrationAWS", {"storageBlockedLocations": ["*"]}, "locations must start with s3://"),
+    ("StorageIntegrationAWS", {"storageBlockedLocations": ["*"]}, "* cannot be a blocked location"),
+    ("ExternalStage", {"url": "gcs://b/", "storageIntegrationRef": {"name": "i"}}, "kind must match the url"),
+    ("ExternalStage", _directory(notificationIntegrationRef={"name": "n"}), "requires a Google Cloud or Azure url"),
+    ("QueueNotificationIntegration", {"direction": "INBOUND"}, "gcpPubSubSubscriptionName is required for INBOUND"),
+    ("QueueNotificationIntegration", {"awsSNSTopicARN": TOPIC}, "required for AWS_SNS, and otherwise forbidden"),
+    ("APIIntegration", {"allowedAuthenticationSecrets": ["ALL", "D.S.A"]}, "must be the only item"),
+    ("APIIntegration", {"apiUserAuthentication": {"type": "OAUTH2"}}, "clientId is required for type OAUTH2"),
 ]
 
 

@@ -43,6 +43,8 @@ statements:
   - GRANT USAGE ON DATABASE SALES TO SHARE "SALES_FOR_PARTNERS it's ""a.b"", $$; -- \ é"
   - GRANT USAGE ON SCHEMA SALES.RAW TO SHARE "SALES_FOR_PARTNERS it's ""a.b"", $$; -- \ é"
   - ALTER SCHEMA SALES.RAW DISABLE MANAGED ACCESS
+  - ALTER STORAGE INTEGRATION AZURE_LAKE SET STORAGE_ALLOWED_LOCATIONS = ('*')
+  - ALTER STORAGE INTEGRATION GCS_LAKE SET STORAGE_ALLOWED_LOCATIONS = ('*')
   - ALTER STORAGE INTEGRATION LAKE SET STORAGE_ALLOWED_LOCATIONS = ('*')
 
 # Fields in which a twin differs from its sample, besides the name. Null removes a field.
@@ -52,6 +54,8 @@ twins:
   Table: {constraints: null}
   NetworkPolicy: {allowedIPList: [127.0.0.1]}
   NetworkRule: {type: IPV4, mode: INGRESS, valueList: [192.0.2.0/24]}
+  QueueNotificationIntegration: &subscription
+    {notificationProvider: GCP_PUBSUB, direction: INBOUND, gcpPubSubSubscriptionName: s, awsSNSTopicARN: null, awsSNSRoleARN: null}
   Tag: {allowedValues: null}
   User: {name: "it's \"a.b\" $$; -- \\ é", email: twin@example.com}
   View: {secure: true}
@@ -71,11 +75,18 @@ baseSpecs:
     - {specification: null, specificationTemplate: "spec: {containers: [{name: a, image: /snowflake/images/a}]}"}
     - {specification: null, specificationReference: "@SALES.RAW.UPLOADS/a.yaml"}
     - {specification: null, specificationTemplateFile: a.yaml, specificationStage: SALES.RAW.UPLOADS}
+  APIIntegration:
+    - {}
+    - {allowedAuthenticationSecrets: null}
+    - {allowedAuthenticationSecrets: null, apiProvider: aws_api_gateway, apiAwsRoleArn: "arn:aws:iam::123456789012:role/a"}
+    - {allowedAuthenticationSecrets: null, apiProvider: azure_api_management, azureTenantId: t, azureAdApplicationId: a}
+    - {allowedAuthenticationSecrets: null, apiProvider: google_api_gateway, googleAudience: a}
   ExternalStage:
     - {}
     - {storageIntegrationRef: null}
     - {storageIntegrationRef: null, url: "s3compat://bucket/", endpoint: storage.example.com}
     - {storageIntegrationRef: null, url: "gcs://bucket/", directory: {enable: true, autoRefresh: true, notificationIntegration: OTHER}}
+    - {storageIntegrationRef: {kind: StorageIntegrationGCS, name: gcs-lake}, url: "gcs://bucket/", directory: {enable: true, notificationIntegrationRef: {name: twin}}}
   GrantOwnership:
     - {}
     - {objectType: TABLE, objectName: null, objectRef: {kind: Table, name: twin}}
@@ -102,6 +113,10 @@ baseSpecs:
   OAuthIntegrationForPartnerApplications: [{}, {oauthClient: LOOKER, oauthRedirectURI: "https://looker.example.com/"}]
   Pipe: [{copyStatement: COPY INTO SALES.RAW.ORDERS FROM @SALES.RAW.%ORDERS}]
   NetworkRule: [{}, {type: IPV4, mode: INGRESS, valueList: [192.0.2.0/24]}]
+  QueueNotificationIntegration:
+    - {}
+    - *subscription
+    - {<<: *subscription, notificationProvider: AZURE_STORAGE_QUEUE, gcpPubSubSubscriptionName: null, azureStorageQueuePrimaryURI: u, azureTenantID: t}
   ResourceMonitor: [{}, {triggers: null}]
   SharedDatabase: [{}, {fromShare: null, comment: null, fromListing: GZ1}]
   Streamlit: [{}, {runtimeName: SYSTEM$ST_CONTAINER_RUNTIME_PY3_11, computePool: OTHER}]
@@ -164,7 +179,10 @@ values:
   secretName: *in_schema
   storageLifecyclePolicy.policy: *in_schema
   successIntegrationName: *stored
+  tlsTrustedCertificates: *in_schema
   Warehouse.tables: *in_schema
+  webhookSecret: *in_schema
+  APIIntegration.allowedAuthenticationSecrets: [ALL, NONE, SALES.RAW.OTHER, 'SALES.RAW."it''s ""a.b"", $$; -- \ é"']
 
   # Names of existing objects.
   ExternalAccessIntegration.allowedNetworkRuleRefs: [{name: rates-api}]
@@ -185,6 +203,12 @@ values:
     - {function: SNOWFLAKE.CORE.NULL_COUNT, columns: [REGION]}
   defaultNotebookComputePoolCPU: &pools [SYSTEM_COMPUTE_POOL_CPU, SYSTEM_COMPUTE_POOL_GPU]
   defaultNotebookComputePoolGPU: *pools
+  allowedRecipients: &addresses [loader@example.com, twin@example.com]
+  defaultRecipients: *addresses
+  errorIntegrationRef: &outbound [{name: load-errors}]
+  successIntegrationRef: *outbound
+  Pipe.integrationRef: &inbound [{name: twin}]
+  notificationIntegrationRef: *inbound
   fromListing: [GZ1]
   fromShare: [ACME.PARTNER.MARKET]
   imports: ["@SALES.RAW.UPLOADS/a.zip", "@SALES.RAW.UPLOADS/lib/b.py"]
@@ -278,6 +302,8 @@ unobserved:
   - CortexSearchService.autoSuspend
   - CortexSearchService.requestLogging
   - Service.specification
+  - APIIntegration.allowedAuthenticationSecrets
+  - APIIntegration.apiKey
   - ExternalStage.credentials
   - FileFormat.snappyCompression
   - FunctionSQL.nullInputBehavior
@@ -374,6 +400,8 @@ rejections:
     - ^Warehouse (?!.*'warehouseSize').* invalid property combination .*'WAREHOUSE_SIZE'
     - ^Warehouse (?!.*'resourceConstraint').* invalid property combination 'RESOURCE_CONSTRAINT'='MEMORY_16X'
   only Snowflake validates it:
+    - ^QueueNotificationIntegration .* invalid value ('OUTBOUND'|\[QUEUE - AZURE_EVENT_GRID\])
+    - ^StorageIntegrationAzure .* Privatelink endpoints are not supported with
     - ^InternalStage .* REFRESH_ON_CREATE doesn't fit
     - ^Database .* Unsupported feature 'FAILOVER'
     - ^Warehouse .* invalid value '(ADAPTIVE|SNOWPARK-OPTIMIZED)' for property 'WAREHOUSE_TYPE'

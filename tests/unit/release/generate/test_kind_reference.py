@@ -5,10 +5,13 @@ from __future__ import annotations
 import pytest
 
 from freehold.catalog.registry import RESOURCES
+from freehold.snowflake.kinds import registry
 from release.generate.kind_reference import page
 
 
-def test_subfields_of_unsupported_field_are_omitted() -> None:
+def test_subfields_of_unsupported_field_are_omitted(monkeypatch: pytest.MonkeyPatch) -> None:
+    # A reference is unsupported if the release lacks its kind.
+    monkeypatch.setattr(registry, "KINDS", registry.KINDS.keys() - {"QueueNotificationIntegration"})
     text = page(next(each for each in RESOURCES if each.kind == "Task"), None)
     assert "| `warehouseRef.name` (required) |" in text
     assert "| `errorIntegrationRef` | object |  | Not supported: " in text

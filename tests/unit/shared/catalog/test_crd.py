@@ -73,17 +73,17 @@ def test_claim_identity_is_immutable() -> None:
 
 
 def test_unsupported_field_is_declared_and_rejected_with_reason() -> None:
-    spec = _schema(KINDS["Task"].resource)["properties"]["spec"]
-    assert "errorIntegrationRef" in spec["properties"]
-    (rule,) = (each for each in spec["x-kubernetes-validations"] if each["rule"] == "!has(self.errorIntegrationRef)")
-    assert rule["fieldPath"] == ".errorIntegrationRef"
-    assert rule["message"].startswith("NotSupported: kind QueueNotificationIntegration is not available")
+    spec = _schema(KINDS["FunctionSQL"].resource)["properties"]["spec"]
+    assert "nullInputBehavior" in spec["properties"]
+    (rule,) = (each for each in spec["x-kubernetes-validations"] if each["rule"] == "!has(self.nullInputBehavior)")
+    assert rule["fieldPath"] == ".nullInputBehavior"
+    assert rule["message"].startswith("NotSupported: SQL functions are always called")
 
 
 def test_descriptions_mark_unsupported_and_immutable_fields() -> None:
     fields = _schema(KINDS["Database"].resource)["properties"]["spec"]["properties"]
-    task_fields = _schema(KINDS["Task"].resource)["properties"]["spec"]["properties"]
-    assert task_fields["errorIntegrationRef"]["description"].startswith("Not supported: ")
+    function_fields = _schema(KINDS["FunctionSQL"].resource)["properties"]["spec"]["properties"]
+    assert function_fields["nullInputBehavior"]["description"].startswith("Not supported: ")
     assert fields["name"]["description"].endswith("an edit must resolve to the same object.")
     assert _schema(PROVIDER_CONFIG)["properties"]["spec"]["properties"]["user"]["description"].endswith("Immutable.")
     force_new_note = "the freehold.dev/force-new annotation, which drops and recreates the object."

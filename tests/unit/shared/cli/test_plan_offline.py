@@ -64,12 +64,16 @@ def test_plan_prints_the_statements_with_parents_resolved(tmp_path: Path) -> Non
 
 def test_plan_reports_invalid_and_unsupported_fields(tmp_path: Path) -> None:
     bad = MANIFESTS.replace("name: RAW}", "name: RAW, logLevel: LOUD}")
-    task = REFERRING_MANIFESTS.replace("name: T,", "name: T, errorIntegrationRef: {name: n},")
-    bad += "---" + task.replace("kind: ", "apiVersion: snowflake.freehold.dev/v1alpha1\nkind: ")
+    bad += """---
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: FunctionSQL
+metadata: {name: f}
+spec: {databaseName: D, schemaName: S, name: F, returns: FLOAT, body: "1", nullInputBehavior: STRICT}
+"""
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _write_manifests(tmp_path, bad)])
     assert result.exit_code == 1
     assert "spec.logLevel: Input should be 'TRACE'" in result.stderr
-    assert "spec.errorIntegrationRef: kind QueueNotificationIntegration is not available" in result.stderr
+    assert "spec.nullInputBehavior: SQL functions are always called" in result.stderr
 
 
 def test_kinds_lists_every_kind() -> None:

@@ -386,9 +386,11 @@ def _block_name_taken(subject: ReconcileInput) -> Blocked:
             f"{RECONCILE_NOW} to a new value.",
         )
     if _should_adopt(subject) or (claim and (claim.ownership or has_pending_create(claim))):
+        shares_names = subject.kind.object_class != subject.kind.object_type
+        cause = "An object of another type may have the name. " if shares_names else ""
         return Blocked(
             Reason.NOT_VISIBLE,
-            f"{format_not_visible(subject)}, but CREATE reports that it exists. {visibility_hint(subject)}",
+            f"{format_not_visible(subject)}, but CREATE reports that it exists. {cause}{visibility_hint(subject)}",
         )
     return Blocked(
         Reason.RESOURCE_ALREADY_EXISTS,

@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from freehold.api.model import Model
 from freehold.base.text import truncate_middle
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.kind import MAX_STATUS_VALUE_BYTES, Kind
@@ -23,6 +24,7 @@ from freehold.snowflake.model.property import (
     Property,
     SpecField,
     item_attributes,
+    spec_fields,
     tracked_value_name,
     tracked_values,
     values_to_compare,
@@ -55,8 +57,20 @@ def write_only_changes(
     """Yield (field, old value, new value) for each write-only field that differs between two specs."""
     before, after = hashes.write_only_markers(kind, old), hashes.write_only_markers(kind, new)
     for path, (read, _) in kind.write_only.items():
-        if read(new) is not None and before[path] != after[path]:
+        if read(new) is not None and before[path] != after[path] and not _is_set_by_reference(old, path):
             yield _write_only_field(path), read(old), read(new)
+
+
+def _is_set_by_reference(model: object, path: str) -> bool:
+    """Return True if a reference gives the value at a manifest path. The value is then unknown until it is resolved."""
+    if not isinstance(model, Model):
+        return False
+    name, _, rest = path.partition(".")
+    fields = spec_fields(type(model))
+    attribute = next((each.attribute for each in fields if each.name == name), "")
+    if rest:
+        return _is_set_by_reference(getattr(model, attribute, None), rest)
+    return any(each.property.resolves_to == attribute and each.value(model) for each in fields)
 
 
 def _write_only_field(path: str) -> SpecField:

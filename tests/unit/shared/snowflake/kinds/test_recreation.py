@@ -21,6 +21,7 @@ REASONS: Sequence[tuple[str, str, str]] = (
     ("ImageRepository", "encryption", "the images are stored with this encryption"),
     ("Notebook", "from title defaultVersion", _NO_CLAUSE),
     ("Service", "computePoolName", _NO_CLAUSE),
+    ("APIIntegration", "apiProvider apiUserAuthentication apiUserAuthentication.clientSecret", _NO_CLAUSE),
     ("Database Schema SecondaryDatabase Table", "transient", _NO_CLAUSE),
     ("ExternalOAuthIntegration", "jwsKeysURL networkPolicy rsaPublicKey rsaPublicKey2", "it cannot be unset"),
     ("ExternalStage", "url endpoint", "the storage provider and its endpoint are fixed"),
@@ -43,6 +44,12 @@ REASONS: Sequence[tuple[str, str, str]] = (
     ("OAuthIntegrationForPartnerApplications", "networkPolicy", "it cannot be unset"),
     ("OAuthIntegrationForPartnerApplications", "oauthClient", _NO_CLAUSE),
     ("Pipe", "autoIngest awsSnsTopic integrationName copyStatement", _NO_CLAUSE),
+    (
+        "QueueNotificationIntegration",
+        """azureEventGridTopicEndpoint azureStorageQueuePrimaryURI azureTenantID direction gcpPubSubSubscriptionName
+        gcpPubSubTopicName notificationProvider""",
+        "ALTER changes only the topic and the role of Amazon SNS",
+    ),
     ("ResourceMonitor", "triggers", "the last trigger cannot be removed"),
     ("RowAccessPolicy", "signature", _NO_CLAUSE),
     (

@@ -12,6 +12,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one, only_when, with_cel_rules
 from freehold.api.text import Names, Text
 from freehold.snowflake.kinds.common import arns
+from freehold.snowflake.kinds.common.references import StorageIntegrationReference
 from freehold.snowflake.kinds.loading._stages import (
     DETAIL,
     STAGE,
@@ -119,7 +120,10 @@ class ExternalDirectory(Directory):
 
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
-            directory_rule("autoRefresh", "refreshOnCreate", "notificationIntegration", "awsSnsTopic")
+            directory_rule(
+                "autoRefresh", "refreshOnCreate", "notificationIntegration", "notificationIntegrationRef", "awsSnsTopic"
+            ),
+            at_most_one("notificationIntegration", "notificationIntegrationRef"),
         )
     )
 
@@ -131,6 +135,10 @@ class ExternalDirectory(Directory):
         "NOTIFICATION_INTEGRATION", recreate_when=operator.ne
     )
     """Name of the notification integration that reports changes on Google Cloud or Azure. Case-sensitive."""
+    notification_integration_ref: Reference | None = ref(
+        "QueueNotificationIntegration", resolves_to="notification_integration"
+    )
+    """Reference to an inbound QueueNotificationIntegration resource. Alternative to notificationIntegration."""
     aws_sns_topic: Annotated[Text, StringConstraints(max_length=2048, pattern=arns.TOPIC)] | None = prop(
         "AWS_SNS_TOPIC", recreate_when=operator.ne
     )
@@ -160,8 +168,10 @@ class ExternalStageSpec(RenamableSpec, InSchemaSpec):
         "STORAGE_INTEGRATION", show="storage_integration", codec=Identifier(), details=(DETAIL,)
     )
     """Storage integration that provides access to the files. Removal uses CREATE OR ALTER."""
-    storage_integration_ref: Reference | None = ref("StorageIntegrationAWS", resolves_to="storage_integration")
-    """Reference to a StorageIntegrationAWS resource. Alternative to storageIntegration."""
+    storage_integration_ref: StorageIntegrationReference | None = ref(
+        StorageIntegrationReference, resolves_to="storage_integration"
+    )
+    """Reference to a storage integration resource for the cloud of the url. Alternative to storageIntegration."""
     credentials: StageCredentials | None = prop(
         "CREDENTIALS",
         codec=PropertyGroup(StageCredentials),
@@ -207,6 +217,7 @@ def _replaced_fields(spec: ExternalStageSpec) -> tuple[str, ...]:
 
 _IS_AMAZON_S3 = "self.url.startsWith('s3') && !self.url.startsWith('s3compat://')"
 _HAS_INTEGRATION = "has(self.storageIntegration) || has(self.storageIntegrationRef)"
+_HAS_NOTIFICATIONS = "has(self.directory.notificationIntegration) || has(self.directory.notificationIntegrationRef)"
 
 EXTERNAL_STAGE = ObjectKind(
     spec=ExternalStageSpec,
@@ -237,6 +248,14 @@ EXTERNAL_STAGE = ObjectKind(
     rules=(
         *IN_SCHEMA_RULES,
         at_most_one("storageIntegration", "storageIntegrationRef", "credentials"),
+        Rule(
+            "!has(self.storageIntegrationRef) || self.storageIntegrationRef.kind == (self.url.startsWith('gcs') ? "
+            "'StorageIntegrationGCS' : self.url.startsWith('azure') ? 'StorageIntegrationAzure' : "
+            "'StorageIntegrationAWS')",
+            "storageIntegrationRef.kind must match the url: StorageIntegrationAWS, StorageIntegrationAzure or "
+            "StorageIntegrationGCS",
+            "storageIntegrationRef",
+        ),
         Rule(
             f"!({_HAS_INTEGRATION}) || !has(self.usePrivatelinkEndpoint)",
             "usePrivatelinkEndpoint cannot be set with a storage integration; set it on the integration",
@@ -284,15 +303,15 @@ EXTERNAL_STAGE = ObjectKind(
             "directory",
         ),
         Rule(
-            "!has(self.directory) || !has(self.directory.notificationIntegration) || self.url.startsWith('gcs') || "
+            f"!has(self.directory) || !({_HAS_NOTIFICATIONS}) || self.url.startsWith('gcs') || "
             "self.url.startsWith('azure')",
             "notificationIntegration requires a Google Cloud or Azure url; for Amazon S3, use awsSnsTopic",
             "directory",
         ),
         Rule(
             "!has(self.directory) || !has(self.directory.autoRefresh) || !self.directory.autoRefresh || "
-            "self.url.startsWith('s3') || has(self.directory.notificationIntegration)",
-            "autoRefresh on Google Cloud or Azure requires notificationIntegration",
+            f"self.url.startsWith('s3') || {_HAS_NOTIFICATIONS}",
+            "autoRefresh on Google Cloud or Azure requires notificationIntegration or notificationIntegrationRef",
             "directory",
         ),
     ),

@@ -68,9 +68,9 @@ class PipeSpec(InSchemaSpec):
     error_integration_name: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "ERROR_INTEGRATION", show="error_integration", codec=Identifier(absent="null")
     )
-    """Notification integration that receives error notifications."""
+    """Outbound queue integration that receives error notifications."""
     error_integration_ref: Reference | None = ref("QueueNotificationIntegration", resolves_to="error_integration_name")
-    """Reference to a notification integration resource. Alternative to errorIntegrationName."""
+    """Reference to a QueueNotificationIntegration resource. Alternative to errorIntegrationName."""
     aws_sns_topic: Text | None = prop(
         "AWS_SNS_TOPIC",
         create_only=True,
@@ -87,9 +87,9 @@ class PipeSpec(InSchemaSpec):
         source="show.integration",
         codec=_IntegrationCodec(absent="null"),
     )
-    """Notification integration for the events of Google Cloud Storage or Azure. Requires autoIngest."""
+    """Inbound queue integration for the events of Google Cloud Storage or Azure. Requires autoIngest."""
     integration_ref: Reference | None = ref("QueueNotificationIntegration", resolves_to="integration_name")
-    """Reference to a notification integration resource. Alternative to integrationName."""
+    """Reference to a QueueNotificationIntegration resource. Alternative to integrationName."""
     execution_paused: bool | None = parameter("PIPE_EXECUTION_PAUSED", create=False)
     """Pauses the pipe. Defaults to the value of the schema or account. A new pipe runs briefly before it is paused. If
     a pipe was paused for more than 14 days, or was transferred while paused, resume it with SYSTEM$PIPE_FORCE_RESUME.
@@ -153,6 +153,7 @@ PIPE = ObjectKind(
     domain=Domain.SCHEMA,
     type=ObjectType("PIPE", Scope.SCHEMA),
     holds_data=True,
+    recreation_cost="its load history and queued notifications are lost, so files may be loaded twice or not at all",
     privileges={"MODIFY LOG EVENT LEVEL": "logEventLevel"},
     queries=(_STATUS,),
     write_only={"awsSnsTopic": (lambda spec: spec.aws_sns_topic, None)},

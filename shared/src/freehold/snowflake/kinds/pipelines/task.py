@@ -140,17 +140,17 @@ class TaskSpec(InSchemaSpec):
     error_integration_name: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "ERROR_INTEGRATION", show="error_integration", codec=Identifier(absent="null")
     )
-    """Notification integration that receives error notifications."""
+    """Outbound queue integration that receives error notifications."""
     error_integration_ref: Reference | None = ref("QueueNotificationIntegration", resolves_to="error_integration_name")
-    """Reference to a notification integration resource. Alternative to errorIntegrationName."""
+    """Reference to a QueueNotificationIntegration resource. Alternative to errorIntegrationName."""
     success_integration_name: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
         "SUCCESS_INTEGRATION", show="success_integration", codec=Identifier(absent="null")
     )
-    """Notification integration that receives success notifications."""
+    """Outbound queue integration that receives success notifications."""
     success_integration_ref: Reference | None = ref(
         "QueueNotificationIntegration", resolves_to="success_integration_name"
     )
-    """Reference to a notification integration resource. Alternative to successIntegrationName."""
+    """Reference to a QueueNotificationIntegration resource. Alternative to successIntegrationName."""
     log_level: LogLevel | None = parameter("LOG_LEVEL")
     """Minimum severity of the log messages to capture."""
     log_event_level: LogLevel | None = parameter("LOG_EVENT_LEVEL")

@@ -34,21 +34,19 @@ NOT_RENAMABLE = {
     **dict.fromkeys(
         (
             "Alert",
-            "ExternalAccessIntegration",
             "NetworkRule",
             "Pipe",
             "ResourceMonitor",
             "SecretWithBasicAuthentication",
             "SecretWithGenericString",
             "Share",
-            "StorageIntegrationAWS",
             "StreamOnTable",
             "Task",
         ),
         "the ALTER statement of the type has no RENAME clause in the Snowflake SQL reference",
     ),
-    **{name: "it has no RENAME clause" for name, kind in KINDS.items() if kind.object_type == "SECURITY INTEGRATION"},
     **dict.fromkeys(("ComputePool", "CortexSearchService", "ImageRepository", "Service"), "it has no RENAME clause"),
+    **{name: "integrations cannot be renamed" for name, kind in KINDS.items() if kind.object_class == "INTEGRATION"},
     **{name: "it has no name" for name, kind in KINDS.items() if "name" not in kind.spec.model_fields},
 }
 RENAMABLE = (

@@ -11,6 +11,7 @@ from tests.harness.fakes.reconciler import new_env
 ORPHANED = """
     ImageRepository Notebook
     OAuthIntegrationForCustomClients OAuthIntegrationForPartnerApplications SAML2Integration SCIMIntegration
+    APIIntegration QueueNotificationIntegration StorageIntegrationAzure StorageIntegrationGCS
     Database ExternalStage InternalStage MaskingPolicyApplication NetworkPolicyAttachment Pipe Schema SecondaryDatabase
     Sequence Share SharedDatabase StorageIntegrationAWS StreamOnTable Streamlit Table Tag TagAssociation User
 """
@@ -21,6 +22,7 @@ DELETED = """
     Alert
     DatabaseRole
     DatabaseRoleAssignment
+    EmailNotificationIntegration
     ExternalAccessIntegration
     ExternalOAuthIntegration
     FileFormat
@@ -49,6 +51,7 @@ DELETED = """
     Task
     View
     Warehouse
+    WebhookNotificationIntegration
 """
 
 

@@ -201,7 +201,13 @@ async def test_deleting_all_samples_finishes_and_keeps_data_and_protection(rig: 
         rig.seconds += 100
     assert not pending, [rig.sync_error(each) for each in pending]
     kept = tuple(f'DROP {each.object_type} "' for each in KINDS.values() if each.default_deletion_policy == "Orphan")
-    assert not [each for each in sent if each.startswith(kept) or " UNSET " in each]
+    # Kinds with different defaults can manage the same type.
+    dropped = {
+        f'DROP {kind.object_type} "{each["spec"].get("name")}"'
+        for each in samples
+        if (kind := KINDS[each["kind"]]).default_deletion_policy == "Delete"
+    }
+    assert not [each for each in sent if (each.startswith(kept) and each not in dropped) or " UNSET " in each]
     assert [each["name"] for each in rig.sql("DESCRIBE TABLE SALES.RAW.ORDERS", role="R") if each["policy name"]] == [
         "CUSTOMER"
     ]

@@ -126,3 +126,7 @@
   spec: {name: S, databaseName: DB, schemaName: SC, url: 's3://b/p/', credentials: {awsKeyId: {name: aws, key: id}, awsSecretKey: {name: aws, key: secret}}, encryption: {type: AWS_SSE_KMS, kmsKeyId: k1}}
   secrets: {aws: {id: AKIA1, secret: s}}
   create: CREATE STAGE "DB"."SC"."S" URL = 's3://b/p/' CREDENTIALS = (AWS_KEY_ID = 'AKIA1' AWS_SECRET_KEY = 's') ENCRYPTION = (TYPE = 'AWS_SSE_KMS' KMS_KEY_ID = 'k1')
+- case: reference to the notification integration can be replaced by its name
+  old: {databaseName: DB, schemaName: SC, name: S, url: 'gcs://b/', directory: {enable: true, notificationIntegrationRef: {name: n}}}
+  spec: {databaseName: DB, schemaName: SC, name: S, url: 'gcs://b/', directory: {enable: true, notificationIntegration: 'N'}}
+  recreate: []

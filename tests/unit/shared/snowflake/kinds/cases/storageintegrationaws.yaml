@@ -1,14 +1,14 @@
 # Expected statements for StorageIntegrationAWS.
 - case: create with two locations
   spec: {name: S3_INT, enabled: true, storageAWSRoleARN: 'arn:aws:iam::001234567890:role/snow', storageAllowedLocations: ['s3://a/', 's3://b/x/']}
-  create: CREATE STORAGE INTEGRATION "S3_INT" TYPE = EXTERNAL_STAGE STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/snow' ENABLED = TRUE STORAGE_ALLOWED_LOCATIONS = ('s3://a/', 's3://b/x/')
+  create: CREATE STORAGE INTEGRATION "S3_INT" TYPE = EXTERNAL_STAGE ENABLED = TRUE STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/snow' STORAGE_ALLOWED_LOCATIONS = ('s3://a/', 's3://b/x/')
   drop: DROP STORAGE INTEGRATION "S3_INT"
 - case: create with every property
   spec: {name: S3_INT, enabled: true, storageAWSRoleARN: 'arn:aws:iam::001234567890:role/snow', storageAWSExternalID: ext-1, storageAWSObjectACL: bucket-owner-full-control, usePrivatelinkEndpoint: true, storageAllowedLocations: ['*'], storageBlockedLocations: ['s3://secret/'], comment: c}
-  create: CREATE STORAGE INTEGRATION "S3_INT" TYPE = EXTERNAL_STAGE STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/snow' STORAGE_AWS_EXTERNAL_ID = 'ext-1' STORAGE_AWS_OBJECT_ACL = 'bucket-owner-full-control' USE_PRIVATELINK_ENDPOINT = TRUE ENABLED = TRUE STORAGE_ALLOWED_LOCATIONS = ('*') STORAGE_BLOCKED_LOCATIONS = ('s3://secret/') COMMENT = 'c'
+  create: CREATE STORAGE INTEGRATION "S3_INT" TYPE = EXTERNAL_STAGE ENABLED = TRUE STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/snow' STORAGE_AWS_EXTERNAL_ID = 'ext-1' STORAGE_AWS_OBJECT_ACL = 'bucket-owner-full-control' USE_PRIVATELINK_ENDPOINT = TRUE STORAGE_ALLOWED_LOCATIONS = ('*') STORAGE_BLOCKED_LOCATIONS = ('s3://secret/') COMMENT = 'c'
 - case: ENABLED is always sent because Snowflake requires it
   spec: {name: S3_INT, storageProvider: S3GOV, storageAWSRoleARN: 'arn:aws:iam::001234567890:role/x', storageAllowedLocations: ['s3gov://a/']}
-  create: CREATE STORAGE INTEGRATION "S3_INT" TYPE = EXTERNAL_STAGE STORAGE_PROVIDER = 'S3GOV' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/x' ENABLED = TRUE STORAGE_ALLOWED_LOCATIONS = ('s3gov://a/')
+  create: CREATE STORAGE INTEGRATION "S3_INT" TYPE = EXTERNAL_STAGE ENABLED = TRUE STORAGE_PROVIDER = 'S3GOV' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/x' STORAGE_ALLOWED_LOCATIONS = ('s3gov://a/')
 - case: integration is disabled and allowed locations change
   spec: {name: S3_INT, enabled: false, storageAWSRoleARN: 'arn:aws:iam::001234567890:role/x', storageAllowedLocations: ['s3://c/']}
   tracked: [storageProvider, storageAWSRoleARN, enabled, storageAllowedLocations]
@@ -59,7 +59,7 @@
   recreate: [storageProvider]
 - case: names and values are escaped
   spec: {name: 'x"; DROP INTEGRATION "Y', storageAWSRoleARN: 'arn:aws-cn:iam::001234567890:role/team/o=k,+.@-_', storageAllowedLocations: ["s3://a/');"]}
-  create: CREATE STORAGE INTEGRATION "x""; DROP INTEGRATION ""Y" TYPE = EXTERNAL_STAGE STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws-cn:iam::001234567890:role/team/o=k,+.@-_' ENABLED = TRUE STORAGE_ALLOWED_LOCATIONS = ('s3://a/'');')
+  create: CREATE STORAGE INTEGRATION "x""; DROP INTEGRATION ""Y" TYPE = EXTERNAL_STAGE ENABLED = TRUE STORAGE_PROVIDER = 'S3' STORAGE_AWS_ROLE_ARN = 'arn:aws-cn:iam::001234567890:role/team/o=k,+.@-_' STORAGE_ALLOWED_LOCATIONS = ('s3://a/'');')
 - case: integration with an unknown provider is not claimed after a CREATE with unknown outcome
   spec: {name: I, storageAWSRoleARN: 'arn:aws:iam::001234567890:role/x', storageAllowedLocations: ['s3://a/']}
   claim: create outcome unknown

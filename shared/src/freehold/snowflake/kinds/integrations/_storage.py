@@ -1,0 +1,95 @@
+"""The parts that the storage integrations of all clouds share.
+
+Sources: CREATE STORAGE INTEGRATION, ALTER STORAGE INTEGRATION and DESCRIBE INTEGRATION in the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any, TypeVar
+
+from freehold.api.resource import Domain, Rule
+from freehold.snowflake.kinds.common.integrations import (
+    INTEGRATION_SHOW,
+    IntegrationSpec,
+    adopts_only,
+    integration_type,
+)
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, StatusOptions
+from freehold.snowflake.model.codecs import Boolean, StringSet
+from freehold.snowflake.model.fields import described
+from freehold.snowflake.model.kind import ObjectKind
+from freehold.snowflake.model.observation import FieldReader, describe_property
+from freehold.snowflake.model.property import KEEP, set_to
+
+S = TypeVar("S", bound=IntegrationSpec)
+
+
+def allowed_locations() -> Any:
+    """Declare storageAllowedLocations. A location must not contain a comma, which DESCRIBE uses as the separator."""
+    return described(
+        "STORAGE_ALLOWED_LOCATIONS", codec=StringSet(), reset=KEEP, required=True, min_length=1, max_length=200
+    )
+
+
+def blocked_locations() -> Any:
+    """Declare storageBlockedLocations."""
+    return described("STORAGE_BLOCKED_LOCATIONS", codec=StringSet(), max_length=200)
+
+
+def private_link() -> Any:
+    """Declare usePrivatelinkEndpoint, for which Snowflake rejects UNSET."""
+    return described("USE_PRIVATELINK_ENDPOINT", codec=Boolean(), reset=set_to(False))
+
+
+_WILDCARD_RULES = (
+    Rule(
+        "!('*' in self.storageAllowedLocations) || size(self.storageAllowedLocations) == 1",
+        "* must be the only allowed location; use storageBlockedLocations for exceptions",
+        "storageAllowedLocations",
+    ),
+    Rule(
+        "!has(self.storageBlockedLocations) || !('*' in self.storageBlockedLocations)",
+        "* cannot be a blocked location; set enabled to false instead",
+        "storageBlockedLocations",
+    ),
+)
+
+
+def storage_integration(
+    spec: type[S],
+    *,
+    provider: str,
+    cloud: str,
+    short_name: str,
+    outputs: Mapping[str, FieldReader],
+    set_together: Mapping[str, tuple[str, ...]] | None = None,
+    rules: tuple[Rule, ...] = (),
+    warnings: Callable[[S], Iterable[str]] = lambda _spec: (),
+) -> ObjectKind[S]:
+    """Declare the kind for one cloud.
+
+    Args:
+        provider: Its STORAGE_PROVIDER. If the spec has that field, the prefix of all its values.
+        cloud: The name of the storage service in messages.
+    """
+    fixed_provider = "" if "storage_provider" in spec.model_fields else f" STORAGE_PROVIDER = '{provider}'"
+    return ObjectKind(
+        spec=spec,
+        domain=Domain.ACCOUNT,
+        type=integration_type("STORAGE"),
+        holds_data=False,
+        orphan_by_default=True,
+        recreation_cost="its stages stop working until their storage integration is set again",
+        short_names=(short_name,),
+        queries=(DESCRIBE,),
+        show=INTEGRATION_SHOW,
+        status=StatusOptions(outputs=outputs),
+        create=CreateOptions(after_name=f"TYPE = EXTERNAL_STAGE{fixed_provider}"),
+        alter=AlterOptions(separator=" ", set_together=set_together or {}),
+        adoption=adopts_only(
+            describe_property("STORAGE_PROVIDER"), lambda each: each.startswith(provider), cloud, queries=(DESCRIBE,)
+        ),
+        rules=(*rules, *_WILDCARD_RULES),
+        warnings=warnings,
+    )

@@ -1,0 +1,267 @@
+"""The APIIntegration kind.
+
+Sources: CREATE API INTEGRATION and ALTER API INTEGRATION in the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+import operator
+from collections.abc import Iterator
+from functools import partial
+from typing import Annotated, Any, Literal, get_args
+
+from pydantic import ConfigDict, Field
+
+from freehold.api.common import SecretKeyReference
+from freehold.api.model import Model
+from freehold.api.resource import Domain, Rule, at_most_one, only_when, required_only_when, with_cel_rules
+from freehold.api.text import Names, Text
+from freehold.base import sql
+from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import arns
+from freehold.snowflake.kinds.common.integrations import (
+    INTEGRATION_SHOW,
+    IntegrationSpec,
+    adopts_only,
+    integration_type,
+)
+from freehold.snowflake.kinds.common.references import SecretReference
+from freehold.snowflake.kinds.integrations import _azure
+from freehold.snowflake.kinds.integrations._described_maps import parse_map
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, StatusOptions
+from freehold.snowflake.model.codecs import Choice, QualifiedNameSet, StringSet
+from freehold.snowflake.model.composite_fields import PropertyGroup
+from freehold.snowflake.model.fields import comment, described, prop, ref
+from freehold.snowflake.model.kind import ObjectKind
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, describe_property
+from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Reset
+from freehold.snowflake.model.secrets import SecretInput, secret
+
+Provider = Literal[
+    "aws_api_gateway",
+    "aws_private_api_gateway",
+    "aws_gov_api_gateway",
+    "aws_gov_private_api_gateway",
+    "azure_api_management",
+    "google_api_gateway",
+    "git_https_api",
+]
+# DESCRIBE separates the values below with commas.
+Url = Annotated[Text, Field(max_length=2048, pattern=r"^https://[^,\s]+$")]
+Word = Annotated[Text, Field(max_length=1024, pattern=r"^[^,]+$")]
+SecretName = Annotated[str, Field(min_length=1, max_length=1024)]
+
+_required_text = partial(described, missing=UNKNOWN, reset=KEEP, min_length=1, max_length=2048)
+
+# --- Allowed secrets ---
+
+_KEYWORDS = ("ALL", "NONE")
+
+
+def _secret_parts(text: str) -> tuple[str, ...]:
+    return () if text in _KEYWORDS else split_in_schema(text)
+
+
+class _AllowedSecretsCodec(QualifiedNameSet):
+    def canonical(self, value: Any) -> frozenset[str]:
+        return frozenset(value) if any(each in _KEYWORDS for each in value) else super().canonical(value)
+
+    def render(self, value: Any) -> Sql:
+        return next((sql.keywords(each) for each in _KEYWORDS if each in value), None) or super().render(value)
+
+
+# --- Authentication of users ---
+
+
+class UserAuthentication(Model):
+    """The way in which each user signs in to the Git service."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            *(
+                required_only_when(field, "self.type == 'OAUTH2'", "type OAUTH2")
+                for field in ("authorizationEndpoint", "tokenEndpoint", "clientId", "clientSecret")
+            ),
+            only_when(
+                ("accessTokenValidity", "refreshTokenValidity", "allowedScopes", "username"),
+                "self.type == 'OAUTH2'",
+                "accessTokenValidity, refreshTokenValidity, allowedScopes and username require type OAUTH2",
+            ),
+        )
+    )
+
+    type: Literal["SNOWFLAKE_GITHUB_APP", "OAUTH2"] = prop("TYPE", codec=Choice(quoted=False), required=True)
+    """Snowflake's GitHub App, or an OAuth application of your own."""
+    authorization_endpoint: Url | None = prop("OAUTH_AUTHORIZATION_ENDPOINT")
+    """URL at which users authorize the application."""
+    token_endpoint: Url | None = prop("OAUTH_TOKEN_ENDPOINT")
+    """URL that issues tokens."""
+    client_id: Word | None = prop("OAUTH_CLIENT_ID")
+    """Client ID of the application."""
+    client_secret: SecretKeyReference | None = secret("OAUTH_CLIENT_SECRET")
+    """Secret key that contains the client secret. It cannot be changed in place: name another key, with force-new."""
+    access_token_validity: int | None = prop("OAUTH_ACCESS_TOKEN_VALIDITY", ge=1, le=2**31 - 1)
+    """Lifetime of an access token, in seconds."""
+    refresh_token_validity: int | None = prop("OAUTH_REFRESH_TOKEN_VALIDITY", ge=1, le=2**31 - 1)
+    """Lifetime of a refresh token, in seconds."""
+    allowed_scopes: list[Literal["read_api", "read_repository", "write_repository"]] | None = prop(
+        "OAUTH_ALLOWED_SCOPES", codec=StringSet(), min_length=1, max_length=3
+    )
+    """Scopes to request."""
+    username: Word | None = prop("OAUTH_USERNAME")
+    """User name that is sent to Git with the token."""
+
+
+def _observe_user_authentication(observation: Observation) -> object:
+    printed = describe_property("API_USER_AUTHENTICATION")(observation)
+    if printed is UNKNOWN or not printed:
+        return printed if printed is UNKNOWN else None
+    shown = parse_map(str(printed))
+    values: dict[str, object] = {key: None if value == "null" else value for key, value in shown.items()}
+    if values.get("OAUTH_ALLOWED_SCOPES"):
+        values["OAUTH_ALLOWED_SCOPES"] = shown["OAUTH_ALLOWED_SCOPES"].strip("[]")
+    return values | {"OAUTH_CLIENT_SECRET": UNKNOWN} if values else None
+
+
+def _client_secret_version(spec: APIIntegrationSpec) -> str | None:
+    value = spec.api_user_authentication and spec.api_user_authentication.client_secret
+    return value.version if isinstance(value, SecretInput) else None
+
+
+# --- The kind ---
+
+
+def _observe_key(observation: Observation) -> object:
+    """Return None if there is no API key. DESCRIBE prints a fixed mask for every key."""
+    return None if describe_property("API_KEY")(observation) == "" else UNKNOWN
+
+
+class APIIntegrationSpec(IntegrationSpec):
+    """A Snowflake API integration. It lets external functions call an API gateway, or Git repositories reach their
+    origin. Give the identity in status.outputs access to the gateway.
+    """
+
+    api_provider: Provider = described(
+        "API_PROVIDER",
+        codec=Choice(quoted=False),
+        change=Change.RECREATE,
+        reset=KEEP,
+        position=ClausePosition.AFTER_NAME,
+        required=True,
+    )
+    """Type of the gateway, or git_https_api for Git."""
+    api_aws_role_arn: Text | None = _required_text("API_AWS_ROLE_ARN", pattern=arns.ROLE)
+    """ARN of the IAM role that can invoke the Amazon API Gateway."""
+    azure_tenant_id: Text | None = _azure.tenant()
+    """ID of the Azure tenant that owns the API Management service."""
+    azure_ad_application_id: Text | None = _required_text("AZURE_AD_APPLICATION_ID")
+    """Application (client) ID of the Azure function app."""
+    google_audience: Text | None = _required_text("GOOGLE_AUDIENCE")
+    """Audience claim of the tokens that are sent to the Google API Gateway."""
+    api_key: SecretKeyReference | None = secret("API_KEY", observe=_observe_key, details=(DESCRIBE_QUERY,))
+    """Secret key that contains the API key or subscription key of a gateway on AWS or Azure."""
+    # DESCRIBE prints an empty value. UNSET would allow all secrets.
+    allowed_authentication_secrets: Annotated[list[SecretName], Names("SECRET", "use", _secret_parts)] | None = prop(
+        "ALLOWED_AUTHENTICATION_SECRETS",
+        codec=_AllowedSecretsCodec(),
+        check=_secret_parts,
+        reset=Reset(from_spec=lambda _spec: ["NONE"]),
+        min_length=1,
+        max_length=100,
+    )
+    """Snowflake secrets that Git repositories can use, each as DATABASE.SCHEMA.NAME, or [ALL] or [NONE]. A new
+    integration allows all. Removing the field allows none. Snowflake does not report it, so drift is not detected.
+    """
+    allowed_authentication_secret_refs: list[SecretReference] | None = ref(
+        SecretReference, resolves_to="allowed_authentication_secrets", qualified=True, min_length=1, max_length=100
+    )
+    """References to secret resources. Alternative to allowedAuthenticationSecrets."""
+    api_user_authentication: UserAuthentication | None = described(
+        "API_USER_AUTHENTICATION",
+        codec=PropertyGroup(UserAuthentication),
+        observe=_observe_user_authentication,
+        recreate_when=operator.ne,
+    )
+    """Lets each user sign in to the Git service, instead of using a secret."""
+    use_privatelink_endpoint: bool | None = described("USE_PRIVATELINK_ENDPOINT")
+    """Reaches the Git server through private connectivity."""
+    tls_trusted_certificates: Annotated[list[SecretName], Names("SECRET", "use", split_exact)] | None = described(
+        "TLS_TRUSTED_CERTIFICATES", codec=QualifiedNameSet(), check=split_in_schema, min_length=1, max_length=100
+    )
+    """Snowflake secrets with the self-signed certificates of the Git server, each as DATABASE.SCHEMA.NAME."""
+    api_allowed_prefixes: list[Url] = described(
+        "API_ALLOWED_PREFIXES", codec=StringSet(), reset=KEEP, required=True, min_length=1, max_length=200
+    )
+    """Prefixes of the URLs that can be used."""
+    api_blocked_prefixes: list[Url] | None = described(
+        "API_BLOCKED_PREFIXES", codec=StringSet(), min_length=1, max_length=200
+    )
+    """Prefixes of URLs that cannot be used, although they are allowed."""
+    comment: Text | None = comment()
+    """Comment on the integration."""
+
+
+def _warnings(spec: APIIntegrationSpec) -> Iterator[str]:
+    chosen = spec.allowed_authentication_secrets or spec.allowed_authentication_secret_refs
+    if spec.api_provider == "git_https_api" and not (chosen or spec.api_user_authentication):
+        yield (
+            "allowedAuthenticationSecrets is not set, so a new integration allows all secrets; list the secrets, or "
+            "set it to [ALL] or [NONE]"
+        )
+
+
+_AWS = "self.apiProvider.startsWith('aws_')"
+_AZURE = "self.apiProvider == 'azure_api_management'"
+_GIT = "self.apiProvider == 'git_https_api'"
+_SECRET_FIELDS = ("allowedAuthenticationSecrets", "allowedAuthenticationSecretRefs")
+
+API_INTEGRATION = ObjectKind(
+    spec=APIIntegrationSpec,
+    domain=Domain.ACCOUNT,
+    type=integration_type("API"),
+    holds_data=False,
+    orphan_by_default=True,
+    recreation_cost="its external functions and Git repositories stop working, and it gets a new AWS external ID",
+    short_names=("apii",),
+    queries=(DESCRIBE,),
+    write_only={"apiUserAuthentication.clientSecret": (_client_secret_version, None)},
+    show=INTEGRATION_SHOW,
+    status=StatusOptions(
+        outputs={
+            "apiAwsIamUserArn": describe_property("API_AWS_IAM_USER_ARN"),
+            "apiAwsExternalId": describe_property("API_AWS_EXTERNAL_ID"),
+            "apiGcpServiceAccount": describe_property("API_GCP_SERVICE_ACCOUNT"),
+            **_azure.consent_outputs("azureConsentUrl"),
+        }
+    ),
+    alter=AlterOptions(separator=" "),
+    adoption=adopts_only(
+        describe_property("API_PROVIDER"),
+        lambda each: each.lower() in get_args(Provider),
+        "a value of apiProvider",
+        queries=(DESCRIBE,),
+    ),
+    rules=(
+        required_only_when("apiAwsRoleArn", _AWS, "the AWS providers"),
+        required_only_when("azureTenantId", _AZURE, "azure_api_management"),
+        required_only_when("azureAdApplicationId", _AZURE, "azure_api_management"),
+        required_only_when("googleAudience", "self.apiProvider == 'google_api_gateway'", "google_api_gateway"),
+        only_when(("apiKey",), f"{_AWS} || {_AZURE}", "apiKey requires an AWS provider or azure_api_management"),
+        only_when(("apiUserAuthentication",), _GIT, "apiUserAuthentication requires git_https_api"),
+        only_when(
+            (*_SECRET_FIELDS, "usePrivatelinkEndpoint", "tlsTrustedCertificates"),
+            f"{_GIT} && !has(self.apiUserAuthentication)",
+            "allowed secrets, usePrivatelinkEndpoint and tlsTrustedCertificates require git_https_api without "
+            "apiUserAuthentication",
+        ),
+        at_most_one(*_SECRET_FIELDS),
+        Rule(
+            "!has(self.allowedAuthenticationSecrets) || size(self.allowedAuthenticationSecrets) == 1 || "
+            "!self.allowedAuthenticationSecrets.exists(each, each in ['ALL', 'NONE'])",
+            "ALL or NONE must be the only item",
+            "allowedAuthenticationSecrets",
+        ),
+    ),
+    warnings=_warnings,
+)

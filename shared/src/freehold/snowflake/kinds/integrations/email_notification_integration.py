@@ -1,0 +1,76 @@
+"""The EmailNotificationIntegration kind.
+
+Sources: CREATE NOTIFICATION INTEGRATION (email) and ALTER NOTIFICATION INTEGRATION (email) in the Snowflake SQL
+reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Annotated
+
+from pydantic import Field
+
+from freehold.api.resource import Domain, Rule
+from freehold.api.text import Text
+from freehold.snowflake.kinds.common.integrations import (
+    INTEGRATION_SHOW,
+    IntegrationSpec,
+    adopts_only,
+    integration_type,
+)
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions
+from freehold.snowflake.model.codecs import OptionalString, StringSet
+from freehold.snowflake.model.fields import comment, described
+from freehold.snowflake.model.kind import ObjectKind
+from freehold.snowflake.model.observation import column
+
+Address = Annotated[Text, Field(max_length=254, pattern=r"^[^@,\s]+@[^@,\s]+$")]
+
+
+class EmailNotificationIntegrationSpec(IntegrationSpec):
+    """A Snowflake notification integration for email. Every address must be the verified address of a user in the
+    account.
+    """
+
+    allowed_recipients: list[Address] | None = described(
+        "ALLOWED_RECIPIENTS", codec=StringSet(), min_length=1, max_length=50
+    )
+    """Addresses that can receive email. Without this field, every verified address of the account can."""
+    default_recipients: list[Address] | None = described(
+        "DEFAULT_RECIPIENTS", codec=StringSet(), min_length=1, max_length=50
+    )
+    """Recipients of a message that names none."""
+    default_subject: Text | None = described("DEFAULT_SUBJECT", codec=OptionalString(), min_length=1, max_length=256)
+    """Subject of a message that has none."""
+    comment: Text | None = comment()
+    """Comment on the integration."""
+
+
+def _warnings(spec: EmailNotificationIntegrationSpec) -> Iterator[str]:
+    if spec.allowed_recipients is None:
+        yield "allowedRecipients is not set, so every verified address can receive email; list the recipients"
+
+
+EMAIL_NOTIFICATION_INTEGRATION = ObjectKind(
+    spec=EmailNotificationIntegrationSpec,
+    domain=Domain.ACCOUNT,
+    type=integration_type("NOTIFICATION"),
+    holds_data=False,
+    short_names=("eni",),
+    queries=(DESCRIBE,),
+    show=INTEGRATION_SHOW,
+    create=CreateOptions(after_name="TYPE = EMAIL"),
+    # UNSET goes first, so that a removed list of recipients does not conflict with the other list.
+    alter=AlterOptions(separator=" ", rewrite=lambda _target, _observation, _diffs, steps: steps[::-1]),
+    adoption=adopts_only(column("type"), "EMAIL".__eq__, "EMAIL"),
+    rules=(
+        Rule(
+            "!has(self.allowedRecipients) || !has(self.defaultRecipients) || "
+            "self.defaultRecipients.all(each, each in self.allowedRecipients)",
+            "every default recipient must be in allowedRecipients",
+            "defaultRecipients",
+        ),
+    ),
+    warnings=_warnings,
+)

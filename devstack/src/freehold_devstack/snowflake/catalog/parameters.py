@@ -21,6 +21,8 @@ _LOG_LEVELS = choice("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF")
 _GEO_FORMATS = choice("GeoJSON", "WKT", "WKB", "EWKT", "EWKB")
 TASK_SIZE = Choice({word: word for word in ("XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE", "X2LARGE")})
 """Warehouse sizes available to serverless tasks."""
+SNOWFLAKE_STORAGE = "SNOWFLAKE_MANAGED"
+"""The value of EXTERNAL_VOLUME that selects Snowflake's own storage."""
 _TIMESTAMP_FORMAT = "YYYY-MM-DD HH24:MI:SS.FF3 TZHTZM"
 
 
@@ -57,13 +59,27 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
             "MAX_DATA_EXTENSION_TIME_IN_DAYS", Integer(0, 90), 14, "maximum number of days to extend retention"
         ),
         ParameterDefinition(
-            "EXTERNAL_VOLUME", ObjectReference("EXTERNAL VOLUME"), "", "default external volume of Iceberg tables"
+            "EXTERNAL_VOLUME",
+            ObjectReference("EXTERNAL VOLUME", frozenset({SNOWFLAKE_STORAGE})),
+            "",
+            "default external volume of Iceberg tables",
         ),
         ParameterDefinition(
-            "CATALOG", ObjectReference("INTEGRATION", frozenset({"SNOWFLAKE"})), "", "default catalog of Iceberg tables"
+            "CATALOG",
+            ObjectReference("CATALOG INTEGRATION", frozenset({"SNOWFLAKE"})),
+            "",
+            "default catalog of Iceberg tables",
         ),
         ParameterDefinition(
             "REPLACE_INVALID_CHARACTERS", Boolean(), False, "replace invalid UTF-8 characters in Iceberg tables"
+        ),
+        ParameterDefinition(
+            "TARGET_FILE_SIZE", choice("AUTO", "16MB", "32MB", "64MB", "128MB"), "AUTO", "size of the Parquet files"
+        ),
+        ParameterDefinition("ENABLE_DATA_COMPACTION", Boolean(), True, "compact the files of Iceberg tables"),
+        ParameterDefinition("ENABLE_ICEBERG_MERGE_ON_READ", Boolean(), True, "write delete files for Iceberg tables"),
+        ParameterDefinition(
+            "ICEBERG_MERGE_ON_READ_BEHAVIOR", choice("AUTO", "ENABLED", "DISABLED"), "AUTO", "use of delete files"
         ),
         ParameterDefinition("DEFAULT_DDL_COLLATION", Text(), "", "collation used for all new columns"),
         ParameterDefinition(
@@ -371,6 +387,21 @@ USER_PARAMETERS = (
     "SIMULATED_DATA_SHARING_CONSUMER",
 )
 """Parameters that can be set on users."""
+
+ICEBERG_PARAMETERS = (
+    "CATALOG",
+    "DATA_RETENTION_TIME_IN_DAYS",
+    "ENABLE_DATA_COMPACTION",
+    "ENABLE_ICEBERG_MERGE_ON_READ",
+    "EXTERNAL_VOLUME",
+    "ICEBERG_MERGE_ON_READ_BEHAVIOR",
+    "LOG_EVENT_LEVEL",
+    "MAX_DATA_EXTENSION_TIME_IN_DAYS",
+    "REPLACE_INVALID_CHARACTERS",
+    "STORAGE_SERIALIZATION_POLICY",
+    "TARGET_FILE_SIZE",
+)
+"""Parameters of an Iceberg table."""
 
 STORAGE_PARAMETERS = (
     "DATA_RETENTION_TIME_IN_DAYS",

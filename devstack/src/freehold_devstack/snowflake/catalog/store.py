@@ -16,6 +16,8 @@ from freehold_devstack.snowflake.sql.values import Scalar, Value
 
 ACCOUNT_ID = 0
 PUBLIC = "PUBLIC"
+OWNED_SINCE = "OWNED SINCE"
+"""Property with the time of the last transfer of ownership, for the types that record it."""
 ROLE_KINDS = frozenset({"ROLE", "DATABASE ROLE"})
 """Kinds that can be grantees, in addition to users and shares."""
 

@@ -133,6 +133,16 @@ def _build_type_names() -> Mapping[str, _TypeName]:
 
 
 _TYPE_NAMES = _build_type_names()
+_MICROSECONDS = (_ArgumentRange("time precision", 0, 9, 6),)
+_LONGEST_STRING = (_ArgumentRange("character length", 1, 134_217_728, 134_217_728),)
+_ICEBERG_TYPE_NAMES = {
+    **_TYPE_NAMES,
+    **{word: _TypeName(each.base, _MICROSECONDS) for word, each in _TYPE_NAMES.items() if each.base.startswith("TIME")},
+    **{word: _TypeName(each.base, _LONGEST_STRING) for word, each in _TYPE_NAMES.items() if _CHARACTERS in each.ranges},
+    **dict.fromkeys(("INT", "INTEGER"), _TypeName("NUMBER", fixed=(10, 0))),
+    **dict.fromkeys(("LONG", "BIGINT"), _TypeName("NUMBER", fixed=(19, 0))),
+}
+"""https://docs.snowflake.com/en/user-guide/tables-iceberg-data-types"""
 _SECOND_WORDS = {"CHAR": "VARYING", "DOUBLE": "PRECISION", "NCHAR": "VARYING"}
 _TIME_ZONES = {
     "WITHOUT TIME ZONE": "TIMESTAMP_NTZ",
@@ -181,9 +191,10 @@ def _parse_plain(parser: Parser) -> DataType:
     words = parser.word()
     if words in _SECOND_WORDS and parser.accept(_SECOND_WORDS[words]):
         words = f"{words} {_SECOND_WORDS[words]}"
-    if words not in _TYPE_NAMES:
+    type_names = _ICEBERG_TYPE_NAMES if parser.iceberg else _TYPE_NAMES
+    if words not in type_names:
         raise errors.unsupported_data_type(words)
-    type_name = _TYPE_NAMES[words]
+    type_name = type_names[words]
     explicit = bool(type_name.ranges) and parser.accept("(")
     arguments = _parse_numbers(parser, type_name.ranges) if explicit else _default_arguments(type_name)
     base = type_name.base

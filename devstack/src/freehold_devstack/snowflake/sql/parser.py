@@ -113,6 +113,8 @@ class Parser:
         self._source = source
         self._next = 0
         self._fold_quoted = fold_quoted
+        self.iceberg = False
+        """Whether the columns of the statement belong to an Iceberg table, which has other data types."""
 
     @property
     def token(self) -> Token:

@@ -9,6 +9,7 @@ SECRET_PROPERTIES = frozenset(
         "AWS_SECRET_KEY",
         "AWS_TOKEN",
         "AZURE_SAS_TOKEN",
+        "BEARER_TOKEN",
         "CREDENTIALS",
         "KEY",
         "MASTER_KEY",

@@ -94,7 +94,7 @@ class AlterStatement:
             with suppress(errors.SqlError):
                 relation = context.resolve_relation(self.target.name, "ALTER")
                 actual = context.types[relation.kind]
-                if kind == "TABLE" and words in {"ALTER", "MODIFY"}:
+                if kind == "TABLE" and words in {"ALTER", "MODIFY"} and relation.kind != "ICEBERG TABLE":
                     return relation
                 if actual.subtype_of == kind and words.startswith(actual.supertype_alters):
                     return relation

@@ -27,7 +27,7 @@ from freehold_devstack.snowflake.sql.values import (
 )
 
 UNSUPPORTED_KINDS = phrases("""
-    APPLICATION, CATALOG INTEGRATION, EXTERNAL FUNCTION, INTEGRATION, MANAGED ACCOUNT
+    APPLICATION, EXTERNAL FUNCTION, INTEGRATION, MANAGED ACCOUNT
 """)
 """Snowflake object types that the emulator does not implement. They fail as unsupported, not as syntax errors."""
 

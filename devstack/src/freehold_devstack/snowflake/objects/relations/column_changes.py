@@ -231,7 +231,7 @@ def _for_tables_only(handler: AlterHandler) -> AlterHandler:
     """Return an action that rejects a view. ALTER TABLE can change only the policies and tags of its columns."""
 
     def act(context: Context, relation: CatalogObject) -> ResultSet | None:
-        if relation.kind != "TABLE":
+        if relation.kind not in {"TABLE", "ICEBERG TABLE"}:
             raise errors.wrong_kind(relation.kind, "TABLE")
         return handler(context, relation)
 
@@ -254,7 +254,12 @@ def alter_columns(changes: Sequence[tuple[str, ColumnChange]], *, owner_only: bo
 
 
 def _parse_column_change(parser: Parser, count_rows: RowCounter) -> ColumnChange:
-    if parser.accept("DROP", "DEFAULT"):
+    if parser.iceberg and (parser.at("SET", "WRITE", "DEFAULT") or parser.at("DROP", "WRITE", "DEFAULT")):
+        is_set = parser.expect_one_of("SET", "DROP") == "SET"
+        parser.expect("WRITE", "DEFAULT")
+        default = parser.expression() if is_set else None
+        return lambda _context, _table, column: replace(column, default=default)
+    if not parser.iceberg and parser.accept("DROP", "DEFAULT"):
         return _drop_default
     if parser.accept("SET", "DEFAULT"):
         name = parser.name(parts=4)

@@ -213,7 +213,7 @@ def _resolve_referenced_table(context: Context, table: CatalogObject, name: Name
     container = context.container(object_type, name, "CREATE")
     if container.id == table.parent and name[-1] == table.name:
         return table
-    target = context.resolve(object_type, name, "CREATE")
+    target = context.resolve_relation(name, "CREATE", "TABLE")
     context.require("REFERENCES", target)
     return target
 
@@ -272,7 +272,12 @@ def referencing_keys(context: Context, *targets: CatalogObject) -> list[ForeignK
     target_ids = {target.id for target in targets if any(constraint.is_key for constraint in constraints_of(target))}
     if not target_ids:
         return []
-    tables = (table for table in context.catalog.of_kind("TABLE") if table.properties.get(CONSTRAINTS))
+    tables = (
+        table
+        for kind in ("TABLE", "ICEBERG TABLE")
+        for table in context.catalog.of_kind(kind)
+        if table.properties.get(CONSTRAINTS)
+    )
     return [
         foreign_key
         for table in tables

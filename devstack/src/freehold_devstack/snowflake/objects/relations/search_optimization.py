@@ -147,7 +147,7 @@ class DescribeSearchOptimization:
         return StatementForm("DESCRIBE", SEARCH_OPTIMIZATION, self.table)
 
     def execute(self, context: Context) -> ResultSet:
-        table = context.resolve(context.types["TABLE"], self.table, "DESCRIBE")
+        table = context.resolve_relation(self.table, "DESCRIBE", "TABLE")
         active = "true" if progress(context, table) == 100 else "false"
         rows = [
             (expression_id, method, column.name, str(column.type), active)

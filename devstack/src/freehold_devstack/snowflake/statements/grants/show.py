@@ -10,7 +10,7 @@ from itertools import filterfalse
 
 from freehold_devstack.snowflake.catalog.access import INHERITED, OWNERSHIP, is_system_database
 from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm, TypeRegistry
-from freehold_devstack.snowflake.catalog.store import ROLE_KINDS, CatalogObject, Grant
+from freehold_devstack.snowflake.catalog.store import OWNED_SINCE, ROLE_KINDS, CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, format_name
 from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, text, timestamp
@@ -133,7 +133,9 @@ class _GrantRow:
 def _ownership_grants(obj: CatalogObject) -> list[Grant]:
     if obj.owner is None:
         return []
-    return [Grant(OWNERSHIP, obj.id, obj.owner, obj.owner, obj.created_on, grant_option=True)]
+    transferred = obj.properties.get(OWNED_SINCE)
+    since = transferred if isinstance(transferred, int) else obj.created_on
+    return [Grant(OWNERSHIP, obj.id, obj.owner, obj.owner, since, grant_option=True)]
 
 
 def _sorted_rows(

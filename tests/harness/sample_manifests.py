@@ -32,6 +32,9 @@ _SECRET_VALUE = "Correct-Horse-3"
 FOREIGN_DATABASE = "OTHERS"
 """Name of a foreign database and of the schema in it."""
 
+QUERIED_KINDS = {"DynamicTable": ("Table",), "MaterializedView": ("ExternalTable",)}
+"""The kinds whose samples the query of a sample reads. No reference shows this dependency."""
+
 
 @cache
 def load_sample(kind: str) -> Mapping[str, Any]:
@@ -75,10 +78,11 @@ def referenced_kinds(kinds: Iterable[Kind]) -> tuple[Kind, ...]:
     pending = list(kinds)
     while pending:
         kind = pending.pop()
-        for each in find_references(kind.spec.model_validate(load_sample(kind.name)["spec"]), ""):
-            if each.kind not in referenced:
-                referenced[each.kind] = KINDS[each.kind]
-                pending.append(KINDS[each.kind])
+        references = find_references(kind.spec.model_validate(load_sample(kind.name)["spec"]), "")
+        for name in (*QUERIED_KINDS.get(kind.name, ()), *(each.kind for each in references)):
+            if name not in referenced:
+                referenced[name] = KINDS[name]
+                pending.append(KINDS[name])
     return tuple(referenced.values())
 
 

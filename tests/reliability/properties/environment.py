@@ -44,6 +44,7 @@ from tests.harness.fakes.reconciler import (
     FrozenReflector,
     build_dependencies,
 )
+from tests.harness.sample_manifests import QUERIED_KINDS
 from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree
 
@@ -129,6 +130,8 @@ class PropertyEnvironment:
         tree = prerequisites.declared_resources(key.kind)[key.name]
         for each in find_references(KINDS[key.kind].spec.model_validate(tree), NAMESPACE):
             await self._ensure(Key(each.kind, NAMESPACE, each.name))
+        for kind in QUERIED_KINDS.get(key.kind, ()):
+            await self._ensure(Key(kind, NAMESPACE, next(iter(prerequisites.declared_resources(kind)))))
         problem = await self.apply(key, tree)
         assert not problem, f"{key}: {problem}"
 

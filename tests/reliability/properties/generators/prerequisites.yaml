@@ -63,6 +63,7 @@ twins:
 
 # Initial specs, as patches of the sample, for kinds in which one edit of the sample cannot reach every field.
 baseSpecs:
+  DynamicTable: [{}, {targetLag: null, scheduler: DISABLE}]
   ExternalOAuthIntegration:
     - {}
     - {allowedRoleRefs: null}
@@ -87,6 +88,10 @@ baseSpecs:
     - {storageIntegrationRef: null, url: "s3compat://bucket/", endpoint: storage.example.com}
     - {storageIntegrationRef: null, url: "gcs://bucket/", directory: {enable: true, autoRefresh: true, notificationIntegration: OTHER}}
     - {storageIntegrationRef: {kind: StorageIntegrationGCS, name: gcs-lake}, url: "gcs://bucket/", directory: {enable: true, notificationIntegrationRef: {name: twin}}}
+  ExternalTable:
+    - {}
+    - {stageRef: null, stagePath: null, location: "@SALES.RAW.LAKE", fileFormat: null, fileFormatRef: {name: twin}}
+    - {columns: [{name: ID, type: VARCHAR, as: METADATA$FILENAME}], partitionBy: [ID], refreshOnCreate: false}
   GrantOwnership:
     - {}
     - {objectType: TABLE, objectName: null, objectRef: {kind: Table, name: twin}}
@@ -163,6 +168,19 @@ values:
   specificationReference: &specification_files ["@SALES.RAW.UPLOADS/b.yaml", "@SALES.RAW.UPLOADS/it's/c.yaml", b.yaml]
   specificationTemplateFile: *specification_files
   specificationStage: [SALES.RAW.UPLOADS]
+  # Tables that a query or files define.
+  DynamicTable.query:
+    - SELECT ID, CUSTOMER, PLACED_AT FROM SALES.RAW.ORDERS;
+    - "select id, customer, placed_at from sales.raw.orders where customer <> 'it''s; AS' -- '"
+  DynamicTable.frozenWhere: [ID < 10, "CUSTOMER = 'it''s; )' -- )"]
+  DynamicTable.targetLag: [DOWNSTREAM, downstream, 60 seconds, 1 Hours, 2 day]
+  ExternalTable.columns.as: ["VALUE:a::VARCHAR", "value:\"it's\" -- )", METADATA$FILENAME]
+  ExternalTable.fileFormat: [TYPE = JSON, "type = 'csv' SKIP_HEADER = 1 -- )", "FORMAT_NAME = 'SALES.RAW.EXPORTS'"]
+  ExternalTable.location: ["@SALES.RAW.LAKE", "@SALES.RAW.LAKE/y=2026/a-b", "@SALES.RAW.LAKE/it's; --/"]
+  ExternalTable.partitionBy: [ID]
+  ExternalTable.rowAccessPolicy.columns: [VALUE]
+  ExternalTable.stageName: [SALES.RAW.LAKE]
+  MaterializedView.statement: ["SELECT CUSTOMER, ID FROM SALES.RAW.ARCHIVED_ORDERS WHERE CUSTOMER <> 'it''s; AS';"]
 
   # Objects that the account provides.
   aggregationPolicy.policy: *in_schema
@@ -304,6 +322,7 @@ unobserved:
   - Service.specification
   - APIIntegration.allowedAuthenticationSecrets
   - APIIntegration.apiKey
+  - ExternalTable.autoRefresh
   - ExternalStage.credentials
   - FileFormat.snappyCompression
   - FunctionSQL.nullInputBehavior
@@ -384,11 +403,11 @@ rejections:
     - ^Grant\w+ ResourceAlreadyExists. grant USAGE ON (DATABASE|SCHEMA) .* TO (DATABASE ROLE|SHARE)
     - ^NetworkPolicyAttachment .* cannot be activated
     - ^Table\w* .* does not match column .* that it refers to
-    - ^StreamOnTable .* (Time travel data is not available|Change tracking is not enabled)
+    - ^StreamOn\w+ .* (Time travel data is not available|Change tracking is not enabled)
   the installation allows no privileged roles:
     - ^GrantPrivilegesToAccountRole PrivilegedRoleNotAllowed. (IMPERSONATE|MODIFY PROGRAMMATIC [A-Z ]+) ON USER,
   the referenced object is in the other schema:
-    - ^StreamOnTable .* Table 'SALES."RAW it's
+    - ^StreamOn\w+ .* (Table|View|Stage|\w+ table) 'SALES."RAW it's
     - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to an object in the same schema)
   conflict with an unmanaged value:
     - To change it in place, also set (volatility|nullInputBehavior|isAggregate|memoizable)

@@ -96,16 +96,19 @@ class Prerequisite(Part, Generic[S_contra]):
     Attributes:
         kind: Name of that object's kind.
         name: Returns that object's exact name parts, given the new object and its spec.
-        rejected_flags: SHOW columns of that object that prevent the CREATE if they are `Y`. Each has a description for
-            the message, such as "an event table".
+        rejected_flags: SHOW columns of that object that prevent the CREATE if they are true. Each has a description
+            for the message, such as "an event table".
+        unready: Returns the reason that the CREATE must wait for a change to that object, given its SHOW row, or None.
+            The reason follows the object's name in the message.
     """
 
     kind: str
     name: Callable[[Target, S_contra], tuple[str, ...]]
-    rejected_flags: Mapping[str, str]
+    rejected_flags: Mapping[str, str] = field(default_factory=dict)
+    unready: Callable[[Row], str | None] | None = None
 
     def errors(self, _declared: Declared) -> Iterator[str]:
-        if not self.rejected_flags:
+        if not self.rejected_flags and not self.unready:
             yield "rejected_flags: it is empty, so nothing is checked. Add a flag or remove the prerequisite"
 
 

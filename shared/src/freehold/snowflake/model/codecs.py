@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from freehold.base import schedules, sql
-from freehold.base.identifiers import qualified, split, split_exact, split_name_list, unquote
+from freehold.base.identifiers import needs_quotes, qualified, split, split_exact, split_name_list, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.sql import datatypes
@@ -165,6 +165,13 @@ class QualifiedNameSet(Codec):
     def read(self, raw: object) -> frozenset[str]:
         names = split_name_list(str(raw or "").removeprefix("[").removesuffix("]"))
         return frozenset(qualified(split(name)) for name in names)
+
+
+class IntegrationLiteral(IdentifierLiteral):
+    """Codec for INTEGRATION, which takes the plain uppercase name. Other names are quoted, to keep their case."""
+
+    def render(self, value: Any) -> Sql:
+        return super().render(value) if needs_quotes(str(value)) else sql.literal(str(value))
 
 
 class Number(Codec):

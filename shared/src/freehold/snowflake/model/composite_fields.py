@@ -273,6 +273,7 @@ def sql_fragment(
     required: bool = False,
     secret: bool = False,
     quotable: bool = True,
+    cost: Callable[[Any, Any], str | None] | None = None,
     max_length: int = MAX_SQL_LENGTH,
 ) -> Any:
     """Declare a field that holds a SQL fragment. See `Property` for the other arguments.
@@ -303,6 +304,7 @@ def sql_fragment(
         position=position,
         details=details,
         change=change,
+        cost=cost,
         check=check,
         secret=secret,
     )

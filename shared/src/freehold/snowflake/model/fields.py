@@ -292,3 +292,14 @@ def secure(alter: AlterBuilder = alter_secure) -> Any:
         codec=Boolean(),
         position=ClausePosition.BEFORE_TYPE,
     )
+
+
+def suspended(observe: FieldReader, source: str) -> Any:
+    """Declare a flag that is applied with SUSPEND and RESUME. Removing it resumes the object."""
+
+    def alter(target: Target, desired: object, observed: object) -> Sequence[Sql]:
+        return (
+            (target.alter(sql.keywords("SUSPEND" if desired else "RESUME")),) if observed is not bool(desired) else ()
+        )
+
+    return custom(alter=alter, observe=observe, source=source, codec=Boolean())

@@ -84,8 +84,12 @@ async def _check_prerequisite(observer: Observer, spec: SnowflakeSpec) -> Blocke
     observed = await _observe_if_permitted(
         Observer(observer.snowflake, observer.settings, observer.role, kind, target, observer.tag)
     )
+    if not isinstance(observed, Observation):
+        return None
+    if reason := prerequisite.unready and prerequisite.unready(observed.row):
+        return Blocked(Reason.DEPENDENCY_NOT_READY, f"Cannot create {observer.target}: {target} {reason}.")
     for flag, description in prerequisite.rejected_flags.items():
-        if isinstance(observed, Observation) and observed.row.get(flag) == "Y":
+        if observed.row.get(flag) in ("Y", "true"):
             message = (
                 f"{target} is {description}, but a {observer.kind.name} requires a standard one. Use another "
                 f"{kind.object_type.lower()}."

@@ -34,7 +34,7 @@ _USED_BY_NAME = frozenset({"warehouse", "integration"})
 _PRIVILEGE_TO_USE = {
     **dict.fromkeys(("DATABASE", "SCHEMA", "WAREHOUSE", "COMPUTE POOL", "INTEGRATION", "EXTERNAL VOLUME"), "USAGE"),
     **dict.fromkeys(("FILE FORMAT", "SEQUENCE", "NETWORK POLICY", "NETWORK RULE"), "USAGE"),
-    **dict.fromkeys(("TABLE", "VIEW", "EXTERNAL TABLE", "STREAM"), "SELECT"),
+    **dict.fromkeys(("TABLE", "VIEW", "DYNAMIC TABLE", "EXTERNAL TABLE", "STREAM"), "SELECT"),
     **dict.fromkeys(("STAGE", "SECRET"), "READ"),
     **dict.fromkeys(("TAG", "MASKING POLICY", "ROW ACCESS POLICY"), "APPLY"),
     **dict.fromkeys(("AGGREGATION POLICY", "PROJECTION POLICY", "JOIN POLICY"), "APPLY"),

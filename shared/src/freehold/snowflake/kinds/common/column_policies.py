@@ -38,7 +38,8 @@ def references_query(target: Target, function: str = "POLICY_REFERENCES") -> Sql
         database=sql.identifier(target.parts[0]),
         function=sql.keywords(function),
         name=sql.literal(target.name.text),
-        domain=sql.literal(target.object_type),
+        # The domain of a special table is TABLE, and that of a materialized view is VIEW.
+        domain=sql.literal(target.object_type.rpartition(" ")[2]),
     )
 
 
@@ -254,10 +255,10 @@ class PolicyType(PolicyCodec):
     dropped_by_name: bool = False
     columns_optional: bool = False
 
-    def field(self) -> Any:
-        """Declare the spec field for this policy type."""
+    def field(self, *, altered_as: str = "") -> Any:
+        """Declare the spec field for this policy type. `altered_as` replaces the object type in ALTER."""
         return custom(
-            alter=self.alter,
+            alter=lambda target, *values: self.alter(Target(altered_as or target.object_type, target.parts), *values),
             observe=self.observe,
             source=f"policies.{self.sql_type}",
             clause=lambda use: self._clause(self.canonical(use)) if use.policy else None,

@@ -80,10 +80,10 @@ class MaskingPolicyApplicationSpec(SnowflakeSpec):
     """
     policy_ref: Reference | None = ref("MaskingPolicy", resolves_to="policy_name", qualified=True)
     """Reference to a MaskingPolicy resource. Alternative to policyName."""
-    object_type: Literal["TABLE", "VIEW", "ICEBERG TABLE", "EXTERNAL TABLE"] = identifying(default="TABLE")
-    """Type of the object that contains the column. Policies on a materialized view must be set when the view is
-    created.
-    """
+    object_type: Literal["TABLE", "VIEW", "ICEBERG TABLE", "EXTERNAL TABLE", "DYNAMIC TABLE", "MATERIALIZED VIEW"] = (
+        identifying(default="TABLE")
+    )
+    """Type of the object that contains the column."""
     table_name: Annotated[str, Names(attrgetter("object_type"), "attachTo", split_exact)] | None = qualified_name(
         split_in_schema
     )
@@ -117,7 +117,7 @@ def _relation(binding: Binding) -> tuple[str, Target]:
     holder = bindings.parse_attachment_target(binding)
     if holder.name is None:
         raise TypeError(f"{binding} is not a column binding")
-    keyword = "TABLE" if holder.type == "EXTERNAL TABLE" else holder.type
+    keyword = {"EXTERNAL TABLE": "TABLE", "MATERIALIZED VIEW": "VIEW"}.get(holder.type, holder.type)
     return keyword, Target(keyword, holder.name.parts)
 
 

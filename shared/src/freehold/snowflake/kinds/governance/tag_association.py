@@ -27,8 +27,9 @@ from freehold.snowflake.sql.bindings import BindingPart
 
 TaggableType = Literal[
     "ACCOUNT", "ALERT", "COLUMN", "DATABASE", "DATABASE ROLE", "DYNAMIC TABLE", "EVENT TABLE", "EXTERNAL TABLE",
-    "FUNCTION", "ICEBERG TABLE", "INTEGRATION", "MASKING POLICY", "NETWORK POLICY", "PIPE", "PROCEDURE", "ROLE",
-    "ROW ACCESS POLICY", "SCHEMA", "STAGE", "STREAM", "TABLE", "TASK", "USER", "VIEW", "WAREHOUSE",
+    "FUNCTION", "ICEBERG TABLE", "INTEGRATION", "MASKING POLICY", "MATERIALIZED VIEW", "NETWORK POLICY",
+    "PIPE", "PROCEDURE", "ROLE", "ROW ACCESS POLICY", "SCHEMA", "STAGE", "STREAM", "TABLE",
+    "TASK", "USER", "VIEW", "WAREHOUSE",
 ]  # fmt: skip
 """Object types that can be tagged."""
 
@@ -38,7 +39,9 @@ _NAME_PART_COUNTS: Mapping[str, int] = {
 }
 """Number of name parts for the object types that do not have three."""
 
-_TABLE_TYPES = frozenset({"DYNAMIC TABLE", "EVENT TABLE", "EXTERNAL TABLE", "ICEBERG TABLE", "TABLE", "VIEW"})
+_TABLE_TYPES = frozenset(
+    {"DYNAMIC TABLE", "EVENT TABLE", "EXTERNAL TABLE", "ICEBERG TABLE", "MATERIALIZED VIEW", "TABLE", "VIEW"}
+)
 """Object types that TAG_REFERENCES treats as TABLE."""
 _ALTER_KEYWORDS: Mapping[str, str] = {"EVENT TABLE": "TABLE", "EXTERNAL TABLE": "TABLE"}
 """Object types that ALTER ... SET TAG addresses with a different keyword."""

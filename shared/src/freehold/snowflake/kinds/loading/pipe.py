@@ -6,7 +6,7 @@ Sources: CREATE PIPE, ALTER PIPE, SYSTEM$PIPE_STATUS and SYSTEM$PIPE_FORCE_RESUM
 from __future__ import annotations
 
 import operator
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 import orjson
 
@@ -14,7 +14,6 @@ from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, at_most_one, only_when
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import needs_quotes
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.kinds.loading._copy_statement import CopyStatementCodec, check_copy_statement
@@ -27,7 +26,7 @@ from freehold.snowflake.model.capabilities import (
     ShowOptions,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Identifier, IdentifierLiteral
+from freehold.snowflake.model.codecs import Identifier, IntegrationLiteral
 from freehold.snowflake.model.fields import clause, comment, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, column
@@ -35,13 +34,6 @@ from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Targ
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.snowflake.model.suspension import Command, Suspension
-
-
-class _IntegrationCodec(IdentifierLiteral):
-    """Codec for INTEGRATION, which takes the plain uppercase name. Other names are quoted, to keep their case."""
-
-    def render(self, value: Any) -> Sql:
-        return super().render(value) if needs_quotes(str(value)) else sql.literal(str(value))
 
 
 def _observe_auto_ingest(observation: Observation) -> object:
@@ -85,7 +77,7 @@ class PipeSpec(InSchemaSpec):
         change=Change.RECREATE,
         observe=column("integration"),
         source="show.integration",
-        codec=_IntegrationCodec(absent="null"),
+        codec=IntegrationLiteral(absent="null"),
     )
     """Inbound queue integration for the events of Google Cloud Storage or Azure. Requires autoIngest."""
     integration_ref: Reference | None = ref("QueueNotificationIntegration", resolves_to="integration_name")

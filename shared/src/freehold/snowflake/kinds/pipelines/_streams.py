@@ -1,26 +1,35 @@
-"""Fields and checks shared by all stream kinds: source object, start point, mode and staleness."""
+"""The declaration that all stream kinds share: source object, start point, mode and staleness."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Annotated, Any, Literal
+from collections.abc import Callable, Sequence
+from typing import Annotated, Any, Literal, TypeVar, Unpack
 
 from pydantic import AwareDatetime, ConfigDict, Field
 
+from freehold.api.common import PartName, ReferenceWithKind
 from freehold.api.model import Model
-from freehold.api.resource import exactly_one, with_cel_rules
+from freehold.api.resource import Domain, Rule, exactly_one, only_when, with_cel_rules
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, split, split_exact, split_in_schema
+from freehold.base.identifiers import InvalidName, split, split_exact, split_in_schema, validate_name
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import Broken
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    Broken,
+    Health,
+    ObjectType,
+    Prerequisite,
+    StatusOptions,
+    manifest_names,
+)
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import checked, clause, prop
+from freehold.snowflake.model.fields import Options, checked, clause, comment, prop, ref
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
-from freehold.snowflake.model.property import KEEP, Change, ClausePosition, any_change, toggled
-
-VOLATILE = frozenset({"stale_after"})
-"""SHOW columns that change whenever the stream is consumed."""
+from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Target, any_change, toggled
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
 
 class TimeTravelPoint(Model):
@@ -103,7 +112,17 @@ def source(object_type: str, name: Callable[[Any], str | None]) -> Any:
     )
 
 
-def point() -> Any:
+def source_ref(kind: str | type[ReferenceWithKind], name_attribute: str) -> Any:
+    """Declare the reference to the resource of a stream's source."""
+    return ref(kind, resolves_to=name_attribute, container_fields=("source_database_name", "source_schema_name"))
+
+
+def source_parts(stream: Target, spec: StreamSpec, name: str | None) -> tuple[str, ...]:
+    """Return the exact name parts of a stream's source, whose unqualified name is `name`."""
+    return spec.source_database_name or stream.parts[0], spec.source_schema_name or stream.parts[1], name or ""
+
+
+def _point() -> Any:
     """Declare the field for a stream's start point."""
     return prop(
         "AT",
@@ -115,14 +134,14 @@ def point() -> Any:
     )
 
 
-def mode(keyword: str) -> Any:
+def mode(keyword: str, **options: Unpack[Options]) -> Any:
     """Declare a boolean field for a stream mode. SHOW prints the property's `keyword` in the `mode` column."""
 
     def observe(observation: Observation) -> object:
         mode = observation.row.get("mode")
         return mode == keyword if mode else UNKNOWN
 
-    return clause(keyword, change=Change.RECREATE, observe=observe, source="show.mode", server_default=False)
+    return clause(keyword, change=Change.RECREATE, observe=observe, source="show.mode", server_default=False, **options)
 
 
 def initial_rows() -> Any:
@@ -130,20 +149,89 @@ def initial_rows() -> Any:
     return prop("SHOW_INITIAL_ROWS", create_only=True, reset=KEEP, recreate_when=toggled)
 
 
-def adoption_check(source_type: str) -> Callable[[Observation], str | None]:
-    """Return an adoption check that accepts only streams with the given `source_type` in SHOW STREAMS."""
-
-    def check(observation: Observation) -> str | None:
-        actual = observation.row.get("source_type")
-        return None if actual == source_type else f"its source type is {actual}, not {source_type}"
-
-    return check
-
-
-def check_health(observation: Observation) -> Broken | None:
+def _check_health(observation: Observation) -> Broken | None:
     """Return the reason a stream is permanently unusable, or None."""
     row = observation.row
     if str(row.get("stale")).lower() == "true":
         return Broken("the stream is stale because it was not consumed in time or its source was replaced")
     reason = row.get("invalid_reason")
     return Broken(str(reason)) if reason not in (None, "", "N/A") else None
+
+
+class StreamSpec(InSchemaSpec):
+    """Base spec of a stream."""
+
+    source_database_name: PartName | None = checked(validate_name, default=None)
+    """Database of the source. Case-sensitive. Defaults to the stream's database."""
+    source_schema_name: PartName | None = checked(validate_name, default=None)
+    """Schema of the source. Case-sensitive. Defaults to the stream's schema."""
+    comment: Text | None = comment(position=ClausePosition.AFTER_PROPERTIES)
+    """Comment on the stream."""
+
+
+class TimeTravelStreamSpec(StreamSpec):
+    """Base spec of a stream whose source has a history."""
+
+    at: TimeTravelPoint | None = _point()
+    """Point in the Time Travel retention period at which the stream starts. Applies only at creation. Defaults to the
+    current time.
+    """
+
+
+S = TypeVar("S", bound=StreamSpec)
+
+_WRITE_ONLY: dict[str, tuple[Callable[[Any], object], object]] = {
+    "at": (lambda spec: spec.at, None),
+    "showInitialRows": (lambda spec: spec.show_initial_rows, False),
+}
+
+
+def stream_kind(
+    spec: type[S],
+    *,
+    source_field: str,
+    source_types: Sequence[str],
+    prerequisite: Prerequisite[S] | None = None,
+    rules: tuple[Rule, ...] = (),
+    short_names: tuple[str, ...] = (),
+) -> ObjectKind[S]:
+    """Declare a stream kind. See `ObjectKind` for the other arguments.
+
+    Args:
+        source_field: The manifest name of the source's fields, without `Name` and `Ref`.
+        source_types: The values of `source_type` in SHOW STREAMS with which a stream can be adopted.
+    """
+    name, reference = f"{source_field}Name", f"{source_field}Ref"
+
+    def check_adoption(observation: Observation) -> str | None:
+        actual = observation.row.get("source_type")
+        accepted = str(actual).upper() in map(str.upper, source_types)
+        return None if accepted else f"its source type is {actual}, not {source_types[0]}"
+
+    return ObjectKind(
+        spec=spec,
+        domain=Domain.SCHEMA,
+        type=ObjectType("STREAM", Scope.SCHEMA),
+        holds_data=True,
+        recreation_cost="its offset is lost, and with it the changes that were not consumed",
+        short_names=short_names,
+        write_only={path: each for path, each in _WRITE_ONLY.items() if path in manifest_names(spec)},
+        prerequisite=prerequisite,
+        # The time changes whenever the stream is consumed.
+        status=StatusOptions(volatile={"stale_after"}),
+        adoption=Adoption(check=check_adoption),
+        health=Health(check=_check_health),
+        rules=(
+            *IN_SCHEMA_RULES,
+            exactly_one(reference, name),
+            only_when(
+                ("sourceDatabaseName", "sourceSchemaName"),
+                f"has(self.{name})",
+                f"sourceDatabaseName and sourceSchemaName cannot be set with {reference}",
+            ),
+            only_when(
+                ("sourceDatabaseName",), "has(self.sourceSchemaName)", "sourceDatabaseName requires sourceSchemaName"
+            ),
+            *rules,
+        ),
+    )

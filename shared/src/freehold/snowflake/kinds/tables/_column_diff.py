@@ -8,8 +8,10 @@ Source: "ALTER TABLE" and "ALTER TABLE ... ALTER COLUMN" in the Snowflake SQL re
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Generic, Protocol, TypeVar
 
 from freehold.base import sql
@@ -34,6 +36,7 @@ from freehold.snowflake.model.property import (
     Change,
     ItemDiff,
     Phase,
+    Target,
     tracked_item_name,
 )
 from freehold.snowflake.sql import datatypes, lexer
@@ -49,6 +52,9 @@ class DeclaredColumn(Protocol):
 
     @property
     def previous_name(self) -> str | None: ...
+
+    @property
+    def comment(self) -> str | None: ...
 
     @property
     def masking(self) -> AttachedPolicy | None: ...
@@ -152,6 +158,16 @@ def unmask_actions(column: ObservedColumn, tracked: Collection[str], phase: Phas
     return (AlterAction(ALTER, unset, separate_statement=True, phase=phase, undo=undo),)
 
 
+def altered_as(object_type: str, item: ItemDiff) -> ItemDiff:
+    """Return the diff with actions that address the object by another type, as ALTER VIEW does a materialized view."""
+
+    def build(action: AlterAction, target: Target) -> Sql:
+        return Target(object_type, target.parts).alter(sql.join((sql.keywords(action.verb), action.clause)))
+
+    actions = (replace(each, statement=each.statement or partial(build, each)) for each in item.actions)
+    return replace(item, actions=tuple(actions))
+
+
 ADD, DROP, RENAME = "ADD COLUMN", "DROP COLUMN", "RENAME COLUMN"
 
 
@@ -252,6 +268,21 @@ def _replace_diff(column: TableColumn, old: str) -> ItemDiff:
     return ItemDiff(f"[{column.name}]", column.type, None, actions=actions, message="has another expression")
 
 
+class RenamableColumn(Protocol):
+    """A declared column that can have a previous name."""
+
+    name: str
+    previous_name: str | None
+
+
+def previous_name_errors(columns: Sequence[RenamableColumn]) -> Iterator[str]:
+    """Yield a validation error for each previousName that is also a name or another previousName."""
+    uses = Counter(name for each in columns for name in (each.name, each.previous_name))
+    for index, each in enumerate(columns):
+        if each.previous_name and uses[each.previous_name] > 1:
+            yield f"spec.columns[{index}].previousName: {each.previous_name} is already used as a name or previousName"
+
+
 def renamed_from(column: TableColumn, live: Collection[str]) -> str | None:
     """Return the name of the existing column to rename to `column`, or None if there is nothing to rename."""
     old = column.previous_name
@@ -343,7 +374,8 @@ def _diff_type(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
         )
 
 
-def _diff_comment(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
+def diff_comment(pair: ColumnPair[DeclaredColumn]) -> Iterator[ItemDiff]:
+    """Compare comments, for a type that has ALTER COLUMN ... COMMENT."""
     desired, observed = pair.column.comment, pair.observed.comment
     if (desired or "") == observed or (desired is None and not pair.was_applied("comment")):
         return
@@ -428,6 +460,6 @@ def _diff_nullable(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
 
 
 _COLUMN_COMPARISONS: tuple[Callable[[ColumnPair[TableColumn]], Iterator[ItemDiff]], ...] = (
-    _diff_type, _diff_comment, _diff_default, _diff_identity, _diff_expression, _diff_collation,
+    _diff_type, diff_comment, _diff_default, _diff_identity, _diff_expression, _diff_collation,
     column_policy_diff, _diff_nullable,
 )  # fmt: skip

@@ -81,7 +81,7 @@ def expression_hash(expression: str) -> str:
     return digest(" ".join(lexer.canonical_tokens(expression)))[:8]
 
 
-class _ExpressionCodec(Codec):
+class ExpressionCodec(Codec):
     """Tracks the hash of each applied expression, because Snowflake reports it in another spelling."""
 
     def parts(self, value: str, /) -> Iterator[tuple[str, str]]:
@@ -129,7 +129,7 @@ class TableColumn(ColumnWithPolicies):
     identity: ColumnIdentity | None = attribute(recreate_when=_is_set)
     """Makes the column auto-incrementing. Requires an integer type. It can be removed in place."""
     expression: SqlText | None = attribute(
-        codec=_ExpressionCodec(), recreate_when=_is_added, check=lexer.check_expression, max_length=65_536
+        codec=ExpressionCodec(), recreate_when=_is_added, check=lexer.check_expression, max_length=65_536
     )
     """Expression that computes the value, which makes this a virtual column. Changing or removing it drops the column
     and adds it again at the end. It cannot be set on a column that stores data.

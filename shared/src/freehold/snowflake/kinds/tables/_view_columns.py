@@ -5,10 +5,10 @@ Source: "ALTER VIEW" and "DATA_METRIC_FUNCTION_REFERENCES" in the Snowflake SQL 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import Annotated, Any, Protocol
+from typing import Annotated, Any, Protocol, Unpack
 
 import orjson
 from pydantic import Field
@@ -29,12 +29,19 @@ from freehold.snowflake.kinds.common.column_policies import (
     references_query,
 )
 from freehold.snowflake.kinds.tables._column_diff import ColumnPair, column_policy_diff, unmask_actions
-from freehold.snowflake.kinds.tables._columns import DETAIL, MASKING, PROJECTION, ObservedColumn, policy_clause
+from freehold.snowflake.kinds.tables._columns import (
+    DETAIL,
+    MASKING,
+    PROJECTION,
+    ObservedColumn,
+    observe_columns,
+    policy_clause,
+)
 from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.codecs import Codec, ScheduleCodec
-from freehold.snowflake.model.fields import attribute, checked, custom, diffed
+from freehold.snowflake.model.fields import Options, attribute, checked, custom, diffed, items
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
-from freehold.snowflake.model.property import AlterAction, Change, ItemDiff, Phase, Target
+from freehold.snowflake.model.property import AlterAction, Change, DiffFunction, ItemDiff, Phase, Target
 from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.sql.datatypes import DataType
 
@@ -58,6 +65,11 @@ class ViewColumn(ColumnWithPolicies):
     def previous_name(self) -> None:
         """Always None, because view columns cannot be renamed."""
 
+    @property
+    def head(self) -> Sql:
+        """The start of the column's definition in CREATE."""
+        return sql.identifier(self.name)
+
 
 class ViewColumnsCodec(Codec):
     """Codec for view columns. If a spec has none, CREATE OR ALTER would only remove their comments."""
@@ -79,13 +91,19 @@ class HasViewColumns(Protocol):
     """A spec with view columns."""
 
     @property
-    def columns(self) -> list[ViewColumn] | None: ...
+    def columns(self) -> Sequence[ViewColumn] | None: ...
 
 
 def diff_view_columns(
-    spec: HasViewColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
+    spec: HasViewColumns,
+    observed_columns: Sequence[ObservedColumn],
+    tracked: Collection[str],
+    diff_comment: Callable[[ColumnPair[ViewColumn]], Iterator[ItemDiff]] | None = None,
 ) -> Iterator[ItemDiff]:
-    """Yield the differences in a view's columns. For `tracked`, see `ColumnPair`."""
+    """Yield the differences in a view's columns. For `tracked`, see `ColumnPair`.
+
+    The diff of the column names has an empty path. By default, comments are set with COMMENT ON COLUMN.
+    """
     declared = {each.name: each for each in spec.columns or ()}
     names = tuple(each.name for each in observed_columns)
     if declared and tuple(declared) != names:
@@ -96,7 +114,7 @@ def diff_view_columns(
     compared = observed_columns if not declared else [each for each in observed_columns if each.name in declared]
     for column in compared:
         pair = ColumnPair(declared.get(column.name, ViewColumn(name=column.name)), column, tracked)
-        yield from _diff_comment(pair)
+        yield from (diff_comment or _diff_comment)(pair)
         for item in column_policy_diff(pair):
             if _drops_argument(item, column.masking, declared, names):
                 yield replace(item, actions=tuple(replace(each, phase=Phase.FIRST) for each in item.actions))
@@ -159,8 +177,24 @@ def definitions(columns: Sequence[ViewColumn], *, with_policies: bool = True) ->
     return sql.join((_definition(each, with_policies=with_policies) for each in columns), ", ")
 
 
+def columns_field(model: type[ViewColumn], diff: DiffFunction, **options: Unpack[Options]) -> Any:
+    """Declare the optional column list of an object that a query defines."""
+    options.setdefault("codec", ViewColumnsCodec())
+    options |= Options(
+        observe=observe_columns,
+        source="describe",
+        details=(DETAIL,),
+        clause=definitions,
+        server_default=(),
+        default=None,
+        min_length=1,
+        max_length=2000,
+    )
+    return items(model, diff=diff, create_or_alter_clause=partial(definitions, with_policies=False), **options)
+
+
 def _definition(column: ViewColumn, *, with_policies: bool) -> Sql:
-    clauses = [sql.identifier(column.name)]
+    clauses = [column.head]
     for sql_type, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
         # An unresolved reference has no name yet.
         if with_policies and policy is not None and policy.parts:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
@@ -69,7 +68,8 @@ def _uncluster_before_rename(
     return tuple(dict.fromkeys((*map(Step, alter_clustering(target, None, key)), *steps)))
 
 
-def _observe_transient(observation: Observation) -> object:
+def observe_transient(observation: Observation) -> object:
+    """Observe TRANSIENT in a row of SHOW TABLES."""
     kind = observation.row.get("kind")
     return kind == "TRANSIENT" if kind in ("TABLE", "TRANSIENT", "TEMPORARY") else UNKNOWN
 
@@ -90,7 +90,7 @@ class TableSpec(RenamableSpec, InSchemaSpec):
     """A Snowflake table. A column is dropped only if it is listed in droppedColumns."""
 
     transient: bool | None = keyword(
-        "TRANSIENT", position=ClausePosition.BEFORE_TYPE, observe=_observe_transient, source="show.kind"
+        "TRANSIENT", position=ClausePosition.BEFORE_TYPE, observe=observe_transient, source="show.kind"
     )
     """Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel."""
     columns: list[TableColumn] = _column_items(
@@ -165,18 +165,12 @@ class TableSpec(RenamableSpec, InSchemaSpec):
 
 
 def _validate(spec: TableSpec) -> tuple[str, ...]:
-    return (*_column_errors(spec), *_type_errors(spec), *_constraint_errors(spec))
-
-
-def _column_errors(spec: TableSpec) -> Iterator[str]:
-    names = {each.name for each in spec.columns}
-    previous = Counter(each.previous_name for each in spec.columns if each.previous_name)
-    for index, each in enumerate(spec.columns):
-        path = f"spec.columns[{index}]"
-        if each.previous_name and (each.previous_name in names or previous[each.previous_name] > 1):
-            yield f"{path}.previousName: {each.previous_name} is already used as a name or previousName"
-
-    yield from column_policies.masking_errors(spec.columns)
+    return (
+        *_column_diff.previous_name_errors(spec.columns),
+        *column_policies.masking_errors(spec.columns),
+        *_type_errors(spec),
+        *_constraint_errors(spec),
+    )
 
 
 def _type_errors(spec: TableSpec) -> Iterator[str]:

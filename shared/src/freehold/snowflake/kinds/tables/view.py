@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from functools import partial
 from itertools import pairwise
 
 from freehold.api.resource import Domain, only_when
@@ -13,7 +12,7 @@ from freehold.base.identifiers import unquote
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AggregationPolicyUse, JoinPolicyUse, RowAccessPolicyUse
 from freehold.snowflake.kinds.tables import _view_columns
-from freehold.snowflake.kinds.tables._columns import DETAIL, observe_columns
+from freehold.snowflake.kinds.tables._columns import DETAIL
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
@@ -28,7 +27,6 @@ from freehold.snowflake.model.capabilities import (
 from freehold.snowflake.model.fields import (
     clause,
     comment,
-    items,
     keyword_clause,
     prop,
     secure,
@@ -69,20 +67,7 @@ class ViewSpec(RenamableSpec, InSchemaSpec):
         position=ClausePosition.BEFORE_TYPE,
     )
     """Creates a recursive view, whose query can refer to the view itself. Requires columns."""
-    columns: list[ViewColumn] | None = items(
-        ViewColumn,
-        diff=_view_columns.diff_view_columns,
-        codec=_view_columns.ViewColumnsCodec(),
-        observe=observe_columns,
-        source="describe",
-        details=(DETAIL,),
-        clause=_view_columns.definitions,
-        create_or_alter_clause=partial(_view_columns.definitions, with_policies=False),
-        server_default=(),
-        default=None,
-        min_length=1,
-        max_length=2000,
-    )
+    columns: list[ViewColumn] | None = _view_columns.columns_field(ViewColumn, _view_columns.diff_view_columns)
     """Columns of the view, one for each column of the query. By default, the query's column names are used."""
     change_tracking: bool | None = prop(
         "CHANGE_TRACKING", show="change_tracking", reset=set_to(False), separate_statement=True

@@ -31,6 +31,8 @@ from tests.harness.sample_manifests import load_sample
 from tests.harness.tenants.seed import SEED
 
 NOT_RENAMABLE = {
+    "ExternalTable": "ALTER EXTERNAL TABLE has no RENAME clause",
+    **{name: "ALTER STREAM has no RENAME clause" for name, kind in KINDS.items() if kind.object_type == "STREAM"},
     **dict.fromkeys(
         (
             "Alert",
@@ -56,6 +58,7 @@ RENAMABLE = (
     "FunctionSQL", "InternalStage", "MaskingPolicy", "NetworkPolicy", "ProcedureSQL", "RowAccessPolicy", "Schema",
     "SecondaryDatabase", "Sequence", "SharedDatabase", "Streamlit", "Table", "TableConstraint", "Tag", "User", "View",
     "Warehouse",
+    "DynamicTable", "MaterializedView",
 )  # fmt: skip
 
 
@@ -137,8 +140,8 @@ def renamed_specs(estate: Estate, name: str) -> dict[Key, dict[str, Any]]:
 
 
 def without_text_updates(sent: Sequence[str]) -> list[str]:
-    """Omit the updates of names that are stored as text: the warehouse of a task or alert, and a stage's format."""
-    update = r"ALTER (ALERT|TASK) .* (SUSPEND|RESUME|SET WAREHOUSE = .*)|ALTER STAGE .* SET FILE_FORMAT = .*"
+    """Omit the updates of names that are stored as text: warehouses, and a stage's format."""
+    update = r"ALTER (ALERT|TASK|DYNAMIC TABLE) .* (SUSPEND|RESUME|SET WAREHOUSE = .*)|ALTER STAGE .* SET FILE_FORMAT = .*"
     return [each for each in sent if not re.fullmatch(update, each)]
 
 
@@ -207,10 +210,8 @@ async def test_lifecycle_with_names_that_need_quotes(estate: Estate, quoted: boo
         if kind in ("ComputePool", "ImageRepository", "Service"):  # They support only names that need no quotes.
             continue
         spec = sample | ({"name": special(sample["name"])} if "name" in sample else {})
-        if kind == "Pipe":
-            spec["copyStatement"] = re.sub(
-                r"SALES[.\w]+", lambda found: qualified(map(special, split(found[0]))), spec["copyStatement"]
-            )
+        for field in spec.keys() & {"copyStatement", "query", "statement"}:
+            spec[field] = re.sub(r"SALES[.\w]+", lambda found: qualified(map(special, split(found[0]))), spec[field])
         estate.apply(kind, name, spec)
     await estate.settle()
     assert (estate.errors, await estate.settle()) == ({}, [])

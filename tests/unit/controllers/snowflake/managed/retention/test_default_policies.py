@@ -14,6 +14,8 @@ ORPHANED = """
     APIIntegration QueueNotificationIntegration StorageIntegrationAzure StorageIntegrationGCS
     Database ExternalStage InternalStage MaskingPolicyApplication NetworkPolicyAttachment Pipe Schema SecondaryDatabase
     Sequence Share SharedDatabase StorageIntegrationAWS StreamOnTable Streamlit Table Tag TagAssociation User
+    DynamicTable ExternalTable MaterializedView
+    StreamOnDirectoryTable StreamOnDynamicTable StreamOnExternalTable StreamOnView
 """
 DELETED = """
     ComputePool CortexSearchService Service

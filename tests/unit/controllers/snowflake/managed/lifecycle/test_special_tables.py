@@ -1,0 +1,154 @@
+"""Dynamic tables, materialized views, external tables and their streams, against the emulator."""
+
+from __future__ import annotations
+
+from itertools import permutations
+from typing import Any
+
+import pytest
+
+from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
+from freehold.kube.objects import Key
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner import hashes
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+LOCATION = {"databaseName": "D", "schemaName": "S", "name": "X"}
+QUERY = "SELECT A FROM D.PUBLIC.T"
+SPECS: dict[str, dict[str, Any]] = {
+    "Table": {"columns": [{"name": "A", "type": "VARCHAR"}]},
+    "View": {"statement": QUERY},
+    "DynamicTable": {"query": QUERY, "targetLag": "DOWNSTREAM", "warehouseName": "W"},
+    "MaterializedView": {"statement": QUERY},
+    "ExternalTable": {
+        "location": "@D.PUBLIC.LAKE",
+        "fileFormat": "TYPE = JSON",
+        "columns": [{"name": "A", "type": "VARCHAR", "as": "VALUE:a::VARCHAR"}],
+    },
+}
+SPECIAL = ("DynamicTable", "MaterializedView", "ExternalTable")
+
+
+@pytest.fixture
+def rig() -> ReconcilerRig:
+    rig = ReconcilerRig(["CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R"])
+    objects = ("WAREHOUSE W", "DATABASE D", "SCHEMA D.S", "TABLE D.PUBLIC.T (A VARCHAR, B INT)")
+    for each in (*objects, "STAGE D.PUBLIC.LAKE URL = 's3://bucket/'"):
+        rig.sql(f"CREATE {each}", "R")
+    rig.warehouse = "W"
+    return rig
+
+
+async def create(rig: ReconcilerRig, kind: str, **fields: Any) -> Key:
+    key = rig.apply(kind, "x", LOCATION | SPECS[kind] | fields)
+    await rig.reconcile(key)
+    assert not rig.sync_error(key)
+    return key
+
+
+def create_unmanaged(rig: ReconcilerRig, kind: str) -> None:
+    spec = KINDS[kind].spec.model_validate(LOCATION | SPECS[kind])
+    rig.sql(KINDS[kind].build_create(KINDS[kind].target(("D", "S", "X")), spec).text, "R")
+
+
+def annotate(rig: ReconcilerRig, key: Key, annotation: str) -> None:
+    kind, stored = KINDS[key.kind], rig.stored(key)
+    stored["metadata"]["annotations"] = {annotation: hashes.spec_hash(kind, kind.spec.model_validate(stored["spec"]))}
+
+
+@pytest.mark.parametrize(("kind", "other"), list(permutations(SPECS, 2)))
+async def test_object_of_another_type_is_not_adopted_or_dropped(rig: ReconcilerRig, kind: str, other: str) -> None:
+    create_unmanaged(rig, other)
+    policies = {"managementPolicies": {"adoptionPolicy": "adopt"}, "deletionPolicy": "Delete"}
+    key = rig.apply(kind, "x", LOCATION | SPECS[kind] | policies)
+    assert await rig.reconcile(key, key) == []
+    assert rig.sync_error(key)
+    assert await rig.reconcile(rig.delete(key)) == []
+
+
+@pytest.mark.parametrize("kind", SPECIAL)
+async def test_it_blocks_the_deletion_of_its_schema(rig: ReconcilerRig, kind: str) -> None:
+    rig.sql("DROP SCHEMA D.S", "R")
+    schema = rig.apply("Schema", "s", {"databaseName": "D", "name": "S"})
+    await rig.reconcile(schema)
+    create_unmanaged(rig, kind)
+    assert await rig.reconcile(rig.delete(schema)) == []
+    assert '"X"' in rig.sync_error(schema)
+
+
+@pytest.mark.parametrize("kind", SPECIAL)
+async def test_grants_tags_and_masking_policies_can_name_it(rig: ReconcilerRig, kind: str) -> None:
+    await create(rig, kind)
+    for each in ("ROLE READER", "TAG D.S.G", "MASKING POLICY D.S.M AS (V VARCHAR) RETURNS VARCHAR -> V"):
+        rig.sql(f"CREATE {each}", "R")
+    object_type = {"objectType": KINDS[kind].object_type}
+    named = object_type | {"objectRef": {"kind": kind, "name": "x"}}
+    tag = {"tagName": "D.S.G", "tagValue": "v"}
+    masked = {"policyName": "D.S.M", "tableName": "D.S.X", "columnName": "A"}
+    grant = {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": named}
+    keys = (
+        rig.apply("GrantPrivilegesToAccountRole", "grant", grant),
+        rig.apply("TagAssociation", "tag", tag | named),
+        rig.apply("TagAssociation", "column", tag | named | {"objectType": "COLUMN", "columnName": "A"}),
+        rig.apply("MaskingPolicyApplication", "mask", masked | object_type),
+    )
+    sent = await rig.reconcile(*keys, *keys)
+    assert (len(sent), [rig.sync_error(each) for each in keys]) == (len(keys), [""] * len(keys))
+    assert len(await rig.reconcile(*map(rig.delete, keys))) == len(keys)
+
+
+@pytest.mark.parametrize("change", [{"query": "SELECT A, B FROM D.PUBLIC.T"}, {"refreshMode": "FULL"}], ids=str)
+async def test_reinitialization_needs_confirmation(rig: ReconcilerRig, change: dict[str, str]) -> None:
+    key = await create(rig, "DynamicTable", logLevel="WARN", suspended=True)
+    rig.stored(key)["spec"] |= change
+    assert await rig.reconcile(key) == []
+    assert rig.sync_error(key).startswith("ConfirmationRequired")
+    annotate(rig, key, CONFIRM_CHANGE)
+    assert [each.split('"')[0] for each in await rig.reconcile(key, key)] == ["CREATE OR ALTER DYNAMIC TABLE "]
+    assert not rig.sync_error(key)
+
+
+async def test_drift_correction_does_not_reinitialize(rig: ReconcilerRig) -> None:
+    key = await create(rig, "DynamicTable", managementPolicies={"createOrAlter": True})
+    rig.sql(f"CREATE OR ALTER DYNAMIC TABLE D.S.X TARGET_LAG = '1 day' WAREHOUSE = W AS {QUERY} WHERE B > 0", "R")
+    assert await rig.reconcile(key, key) == ['ALTER DYNAMIC TABLE "D"."S"."X" SET TARGET_LAG = DOWNSTREAM']
+
+
+@pytest.mark.parametrize(
+    ("kind", "damage", "cost"),
+    [
+        ("MaterializedView", "CREATE OR REPLACE TABLE D.PUBLIC.T (A VARCHAR)", "uses credits"),
+        ("ExternalTable", "ALTER STAGE D.PUBLIC.LAKE SET URL = 's3://other/'", "partitions"),
+    ],
+)
+async def test_invalid_object_is_recreated_only_on_request(
+    rig: ReconcilerRig, kind: str, damage: str, cost: str
+) -> None:
+    key = await create(rig, kind)
+    rig.sql(damage, "R")
+    assert await rig.reconcile(key) == []
+    assert cost in rig.sync_error(key)
+    annotate(rig, key, FORCE_NEW_ANNOTATION)
+    assert [each.split()[0] for each in await rig.reconcile(key, key)] == ["DROP", "CREATE"]
+
+
+async def test_changed_expression_of_an_external_column_is_applied_once(rig: ReconcilerRig) -> None:
+    key = await create(rig, "ExternalTable")
+    rig.stored(key)["spec"]["columns"] = [{"name": "A", "type": "VARCHAR", "as": "VALUE:b::VARCHAR"}]
+    assert [each.split()[3] for each in await rig.reconcile(key, key)] == ["DROP", "ADD"]
+    assert not rig.sync_error(key)
+
+
+async def test_stream_waits_for_the_directory_table(rig: ReconcilerRig) -> None:
+    key = rig.apply("StreamOnDirectoryTable", "s", LOCATION | {"stageName": "LAKE", "sourceSchemaName": "PUBLIC"})
+    assert await rig.reconcile(key) == []
+    assert "has no directory table" in rig.sync_error(key)
+    rig.sql("ALTER STAGE D.PUBLIC.LAKE SET DIRECTORY = (ENABLE = TRUE)", "R")
+    assert len(await rig.reconcile(key)) == 1
+
+
+async def test_stream_waits_for_an_incremental_refresh_mode(rig: ReconcilerRig) -> None:
+    await create(rig, "DynamicTable", refreshMode="FULL")
+    key = rig.apply("StreamOnDynamicTable", "s", LOCATION | {"dynamicTableName": "X"})
+    assert await rig.reconcile(key) == []
+    assert "has the refresh mode FULL" in rig.sync_error(key)

@@ -1,0 +1,54 @@
+# Expected statements for StreamOnDynamicTable. References are already resolved.
+- case: source in the same schema
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T, comment: c}
+  create: CREATE STREAM "DB"."SC"."X" ON DYNAMIC TABLE "DB"."SC"."T" COMMENT = 'c'
+  drop: DROP STREAM "DB"."SC"."X"
+- case: source in another schema
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T, sourceSchemaName: raw}
+  create: CREATE STREAM "DB"."SC"."X" ON DYNAMIC TABLE "DB"."raw"."T"
+- case: source in another database
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T, sourceDatabaseName: a.b, sourceSchemaName: S}
+  create: CREATE STREAM "DB"."SC"."X" ON DYNAMIC TABLE "a.b"."S"."T"
+- case: no difference
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T}
+  tracked: []
+  show: {table_name: DB.SC.T, mode: DEFAULT}
+  update: []
+- case: comment is set
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T, comment: c}
+  tracked: []
+  show: {table_name: DB.SC.T, mode: DEFAULT, comment: null}
+  update: [ALTER STREAM "DB"."SC"."X" SET COMMENT = 'c']
+- case: comment is removed
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T}
+  tracked: [comment]
+  show: {table_name: DB.SC.T, mode: DEFAULT, comment: c}
+  update: [ALTER STREAM "DB"."SC"."X" UNSET COMMENT]
+- case: an invisible source is no difference
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T}
+  tracked: []
+  show: {table_name: No privilege or table dropped, mode: DEFAULT}
+  update: []
+- case: the stream has another source
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T}
+  tracked: []
+  show: {table_name: DB.RAW.T, mode: DEFAULT}
+  recreate: [dynamicTableName]
+- case: the source is changed
+  old: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T}
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: U}
+  recreate: [dynamicTableName]
+- case: adoption
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T}
+  adopt: {source_type: Dynamic Table}
+  adoption_error: null
+- case: a stream of another kind cannot be adopted
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T}
+  adopt: {source_type: View}
+  adoption_error: its source type is View, not Dynamic Table
+- case: time offset
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T, at: {offset: -60}}
+  create: CREATE STREAM "DB"."SC"."X" ON DYNAMIC TABLE "DB"."SC"."T" AT (OFFSET => -60)
+- case: appendOnly is never sent
+  spec: {name: X, databaseName: DB, schemaName: SC, dynamicTableName: T, appendOnly: false, showInitialRows: true}
+  create: CREATE STREAM "DB"."SC"."X" ON DYNAMIC TABLE "DB"."SC"."T" SHOW_INITIAL_ROWS = TRUE

@@ -403,6 +403,7 @@ def _verified_fields(before: ProviderConfigStatus, info: SessionInfo, version: s
         "account": before.account or account,
         "user": info.user,
         "role": info.role,
+        "oauth_issuer": info.oauth_issuer or None,
         "version": info.version,
         "secret_resource_version": version,
     }

@@ -29,6 +29,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.common.claim_index import ClaimIndex
@@ -224,8 +225,14 @@ class Dependencies(CommonDependencies):
             user=role_login.user,
             privileges=managed.kind.needed_privileges(None if managed.object.deleting else managed.spec),
             touched=lambda: () if managed.object.deleting else touched_objects(managed.spec, {}),
+            issuers=self._oauth_issuers(login.account.key) if managed.kind.token_issuer else (),
             max_duration=self.in_flight.max_duration(managed.kind.statement_timeout),
         )
+
+    def _oauth_issuers(self, account_key: str) -> frozenset[str]:
+        statuses = (each.status for each in self.reflectors[PROVIDER_CONFIG.kind].store.values())
+        in_account = (each for each in statuses if (each.get("account") or {}).get("key") == account_key)
+        return frozenset(filter(None, (each.get("oauthIssuer") for each in in_account)))
 
 
 class StaleCache(Exception):

@@ -73,6 +73,8 @@ async def find_drop_blocker(
     """Return the reason the object cannot be dropped now, or None."""
     if blocked := _lockout_blocker(deps, client, inputs):
         return blocked
+    if blocked := await preflight.find_issuer_lockout(client, client.issuers):
+        return blocked
     # Check the cap before any query, because a resource that waits for it is retried often.
     if blocked := _drop_cap_blocker(deps, managed):
         return blocked

@@ -7,7 +7,7 @@ import logging
 import math
 import re
 import time
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -63,6 +63,7 @@ class ExternalClient(Observer):
         user: Exact name of the Snowflake user.
         privileges: Account privileges that the spec needs, for the remedy of a permission error.
         touched: Returns the other objects that the spec names, for the same purpose.
+        issuers: Issuers of the OAuth tokens of the account's ProviderConfigs, if the kind has `token_issuer`.
         max_duration: Time after which a statement with a lost response can no longer take effect.
     """
 
@@ -70,6 +71,7 @@ class ExternalClient(Observer):
     user: str = field(default="", kw_only=True)
     privileges: frozenset[str] = field(default=frozenset(), kw_only=True)
     touched: Callable[[], tuple[TouchedObject, ...]] = field(default=tuple, kw_only=True)
+    issuers: Collection[str] = field(default=(), kw_only=True)
     max_duration: timedelta = field(default=timedelta(0), kw_only=True)
 
     @property

@@ -36,12 +36,14 @@ class PlanLogin:
         role: Role that would own created objects.
         user: Exact name of the ProviderConfig's user. Empty before its first login.
         fingerprint: Fingerprint of that user's key. None without a key pair, and empty if unknown.
+        issuers: Issuer of the ProviderConfig's OAuth token, if it logs in with one.
     """
 
     settings: ConnectionSettings
     role: str
     user: str
     fingerprint: str | None
+    issuers: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,6 +76,7 @@ class LoginResolver:
             owner_role,
             str(status.get("user") or ""),
             "" if USER_VARIABLE in self.environment else fingerprint,
+            issuers=(status["oauthIssuer"],) if status.get("oauthIssuer") else (),
         )
 
     async def read_secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:

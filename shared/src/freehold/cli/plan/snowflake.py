@@ -573,6 +573,7 @@ async def _plan_reconcile(
         await scope_grants.with_overlaps(store, observer, subject, observed),
         observed,
         login=CurrentLogin(login.user, login.fingerprint),
+        issuers=login.issuers,
         check_recreate=check_recreate,
         force=force,
         parent_planned=parent_planned,
@@ -677,6 +678,7 @@ async def _check_droppable(
     observer: Observer, subject: ReconcileInput, login: PlanLogin, store: ClaimStore, *, force: bool
 ) -> Blocked | None:
     blocked = check_drop_lockout(subject.kind, subject.target, {login.user})
+    blocked = blocked or await preflight.find_issuer_lockout(observer, login.issuers)
     if blocked is None and force and subject.claim:
         blocked = check_foreign_claims(subject, await retained.foreign_claims_inside(store, subject.claim))
     return blocked or await preflight.find_drop_blocker(observer, subject, subject.tracked, force=force)

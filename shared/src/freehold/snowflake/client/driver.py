@@ -242,7 +242,12 @@ class _ResultStorage:
 
 
 class Connection:
-    """A logged-in connection that tasks may use concurrently. `lost` is True once the session has ended."""
+    """A logged-in connection that tasks may use concurrently.
+
+    Attributes:
+        lost: True once the session has ended.
+        oauth_issuer: Issuer of the External OAuth token of the login. Empty for other logins.
+    """
 
     def __init__(
         self, connection: aio.Connection, client_timeout: float, secrets: frozenset[str], storage: _ResultStorage
@@ -252,6 +257,7 @@ class Connection:
         self._secrets = secrets
         self._storage = storage
         self.lost = False
+        self.oauth_issuer = ""
 
     @classmethod
     async def open(cls, settings: ConnectionSettings, query_tag: str, statement_timeout: timedelta) -> Self:
@@ -293,7 +299,10 @@ class Connection:
                 raise _login_error(error, settings, secrets) from None
         # The driver would check telemetry with its core on every call, a third of our cost per statement.
         connection.telemetry_enabled = False
-        return cls(connection, statement_seconds + TIMEOUT_GRACE_SECONDS, secrets, storage)
+        opened = cls(connection, statement_seconds + TIMEOUT_GRACE_SECONDS, secrets, storage)
+        if auth_options["authenticator"] == "OAUTH":
+            opened.oauth_issuer = oauth.token_issuer(str(auth_options["token"]))
+        return opened
 
     async def execute(
         self, statement: Sql, query_tag: str | None = None, timeout: timedelta | None = None

@@ -1,7 +1,8 @@
-"""Fetch OAuth access tokens with client credentials."""
+"""Fetch OAuth access tokens with client credentials, and read their issuer."""
 
 from __future__ import annotations
 
+import base64
 import re
 import ssl
 from collections.abc import Mapping
@@ -64,6 +65,15 @@ async def fetch_token(credential: ClientCredentials, settings: ConnectionSetting
             "and network access from this cluster",
             error_class=ErrorClass.TRANSIENT,
         ) from None
+
+
+def token_issuer(token: str) -> str:
+    """Return the `iss` claim of a JSON Web Token without verifying it, or an empty string for any other token."""
+    try:
+        issuer = orjson.loads(base64.urlsafe_b64decode(f"{token.split('.')[1]}=="))["iss"]
+    except (ValueError, LookupError, TypeError):
+        return ""
+    return issuer if isinstance(issuer, str) else ""
 
 
 def _describe_http_error(error: Exception, settings: ConnectionSettings) -> str:

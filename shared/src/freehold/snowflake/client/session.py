@@ -34,7 +34,10 @@ _ROLE_DENIED_NUMBERS = frozenset({2003, 2043, 3013})
 
 @dataclass(frozen=True, slots=True)
 class SessionInfo:
-    """The account, user and roles of a session, from `SESSION_INFO_QUERY`. `secondary_roles` is a JSON string."""
+    """The account, user and roles of a session, from `SESSION_INFO_QUERY`. `secondary_roles` is a JSON string.
+
+    `oauth_issuer` is that of the connection.
+    """
 
     region: str
     locator: str
@@ -44,6 +47,7 @@ class SessionInfo:
     role: str
     secondary_roles: str
     version: str
+    oauth_issuer: str = ""
 
     @property
     def key(self) -> str:
@@ -86,7 +90,8 @@ class Session:
         """
         connection = await Connection.open(settings, query_tag, statement_timeout)
         try:
-            return cls(connection, await _set_up_session(connection, settings, fence))
+            info = await _set_up_session(connection, settings, fence)
+            return cls(connection, replace(info, oauth_issuer=connection.oauth_issuer))
         except BaseException:
             await connection.close()
             raise

@@ -142,6 +142,38 @@ class Lockout:
 # --- Parts of an object kind ---
 
 
+@dataclass(frozen=True, kw_only=True)
+class TokenIssuer(Part):
+    """Protection of an object that accepts the OAuth tokens of one issuer, while Freehold logs in with such a token.
+
+    Attributes:
+        read: Reads the issuer from the result of `query`.
+        is_harmless: Returns True if correcting the diff cannot make a login fail.
+    """
+
+    read: FieldReader
+    query: Query
+    is_harmless: Callable[[FieldDiff], bool]
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        yield from declared.check_queries("query", [self.query])
+
+
+@dataclass(frozen=True, kw_only=True)
+class SecretOutput:
+    """A secret that Snowflake generates for an object. Only a FieldExport reads it, and only into a Secret.
+
+    Attributes:
+        function: The system function that returns it. Its argument is the object's name.
+        key: The key of the secret in the function's result, if that is a JSON object.
+        renew_after: Set if each call generates another secret. The function is then called again only after this time.
+    """
+
+    function: str
+    key: str = ""
+    renew_after: timedelta | None = None
+
+
 @dataclass(frozen=True)
 class ObjectType:
     """A type of Snowflake object. Several kinds can manage the same type.
@@ -220,11 +252,13 @@ class StatusOptions(Part):
         sensitive: SHOW columns and spec fields whose values a FieldExport must not copy to a ConfigMap.
         outputs: Readers for values that Snowflake generates and users need, by their key in `status.outputs`. They can
             read the SHOW row and the queries that fields require.
+        secret_outputs: Generated secrets, by their name in a FieldExport. They never appear in the status.
     """
 
     volatile: AbstractSet[str] = frozenset()
     sensitive: AbstractSet[str] = frozenset()
     outputs: Mapping[str, FieldReader] = field(default_factory=dict)
+    secret_outputs: Mapping[str, SecretOutput] = field(default_factory=dict)
 
     def errors(self, declared: Declared) -> Iterator[str]:
         # A lowercase name may be a column, and columns are not declared anywhere.

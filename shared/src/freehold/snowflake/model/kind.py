@@ -52,6 +52,7 @@ from freehold.snowflake.model.capabilities import (
     Query,
     ShowOptions,
     StatusOptions,
+    TokenIssuer,
     Transfer,
     manifest_names,
     query_names,
@@ -153,6 +154,7 @@ class Kind(ABC):
     adoption: Adoption = field(default_factory=Adoption, init=False)
     health: Health | None = field(default=None, init=False)
     suspension: Suspension | None = field(default=None, init=False)
+    token_issuer: TokenIssuer | None = field(default=None, init=False)
     transfer: Transfer[Any] | None = field(default=None, init=False)
 
     def __post_init__(self) -> None:
@@ -494,7 +496,7 @@ class ObjectKind(_TypedKind[S]):
         signature: Returns the argument types of a function or procedure, which are part of its name.
         statement_timeout: Timeout for write statements if 60 seconds is too short. It must be at most a few minutes,
             because a reconcile ends after ten.
-        show, status, create, alter, drop, adoption, health, suspension: See their classes.
+        show, status, create, alter, drop, adoption, health, suspension, token_issuer: See their classes.
     """
 
     type: ObjectType
@@ -510,6 +512,7 @@ class ObjectKind(_TypedKind[S]):
     adoption: Adoption = field(default_factory=Adoption)
     health: Health | None = None
     suspension: Suspension | None = None
+    token_issuer: TokenIssuer | None = None
 
     def _errors(self, declared: Declared) -> Iterator[str]:
         yield from super()._errors(declared)

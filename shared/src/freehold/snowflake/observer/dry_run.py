@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 
 from freehold.api.reasons import Blocked
@@ -59,6 +59,7 @@ async def dry_run(
     check_recreate: Callable[[ReconcileInput], Awaitable[Blocked | None]],
     force: bool,
     parent_planned: bool = False,
+    issuers: Collection[str] = (),
 ) -> Plan:
     """Decide, run the checks that precede the first statement, and build the statements.
 
@@ -69,6 +70,7 @@ async def dry_run(
         check_recreate: Returns the reason a DROP is blocked. This depends on the caller's view of the cluster.
         force: If the object is recreated, drop it with all its contents.
         parent_planned: The object's container will be created first, so its absence does not block.
+        issuers: Issuers of the OAuth tokens that the controllers log in with.
     """
     subject = after_binding(subject, observed)
     if subject.claim is None:
@@ -96,6 +98,7 @@ async def dry_run(
             )
         case Update():
             blocker = check_update_lockout(subject.kind, subject.target, decision.diffs, login)
+            blocker = blocker or await preflight.find_issuer_lockout(observer, issuers, decision.diffs)
     if blocker:
         return replace(plan, blocker=blocker)
     drops: Sequence[Sql] = ()

@@ -218,6 +218,8 @@ class ProviderConfigStatus(Status):
     """User of the session, from CURRENT_USER()."""
     role: str | None = None
     """Role of the session, from CURRENT_ROLE()."""
+    oauth_issuer: str | None = None
+    """Issuer of the login's OAuth token. The ExternalOAuthIntegration of this issuer is not changed or dropped."""
     version: str | None = None
     """Snowflake version, from CURRENT_VERSION()."""
     secret_resource_version: str | None = None

@@ -24,11 +24,11 @@ from freehold.snowflake.kinds.common.security_integrations import (
 )
 from freehold.snowflake.kinds.sso import _fields
 from freehold.snowflake.kinds.sso._fields import BlockedRole, GrantedRole, NetworkPolicyName, OptionalPem
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, TokenIssuer
 from freehold.snowflake.model.codecs import Choice, IdentifierLiteral, OptionalString
 from freehold.snowflake.model.fields import comment, described, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.observation import column, describe_property
 from freehold.snowflake.model.property import set_to
 
 KeysUrl = Annotated[Text, Field(max_length=2048, pattern=r"^https://\S+$")]
@@ -39,7 +39,9 @@ def _public_key(keyword: str) -> Any:
 
 
 class ExternalOAuthIntegrationSpec(IntegrationSpec):
-    """A Snowflake security integration that accepts the access tokens of an external OAuth authorization server."""
+    """A Snowflake security integration that accepts the access tokens of an external OAuth authorization server.
+    While a ProviderConfig logs in with such a token, only the comment can be changed.
+    """
 
     external_oauth_type: Literal["CUSTOM", "AZURE", "OKTA", "PING_FEDERATE"] = _fields.subtype(
         "EXTERNAL_OAUTH_TYPE", "EXTERNAL_OAUTH", alias="externalOAuthType"
@@ -121,6 +123,11 @@ EXTERNAL_OAUTH_INTEGRATION = ObjectKind(
     create=CreateOptions(after_name="TYPE = EXTERNAL_OAUTH", unique_fields=("issuer",)),
     alter=AlterOptions(discriminator="externalOAuthType"),
     adoption=adopts_only(column("type"), lambda type_: type_.startswith("EXTERNAL_OAUTH - "), "EXTERNAL_OAUTH"),
+    token_issuer=TokenIssuer(
+        read=describe_property("EXTERNAL_OAUTH_ISSUER"),
+        query=DESCRIBE,
+        is_harmless=lambda diff: diff.name == "comment" or (diff.name == "enabled" and diff.desired is True),
+    ),
     rules=(
         exactly_one("jwsKeysURL", "rsaPublicKey"),
         Rule(

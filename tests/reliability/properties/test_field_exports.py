@@ -5,18 +5,16 @@ from __future__ import annotations
 import base64
 import json
 import random
-from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any
 
 import pytest
 
-from freehold.api.resource import ResourceType
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import Key
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, TARGETS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
 from tests.harness.fakes.reconciler import START_TIME, CrashingKube, CrashPoint, MemorySnowflake, build_dependencies
+from tests.harness.fakes.server_side_apply import ServerSideApplyApi
 from tests.reliability.properties.generators import hostile_strings
 
 EXPORTS, SOURCES = FIELD_EXPORT.resource.path, KINDS["Warehouse"].resource.path
@@ -24,25 +22,6 @@ READY = {
     "type": "Ready", "status": "True", "reason": "Available", "message": "", "observedGeneration": 1,
     "lastTransitionTime": START_TIME.isoformat(),
 }  # fmt: skip
-
-
-class ServerSideApplyApi(CrashingKube):
-    """Server-side apply for `data`. It reports no conflicts, so only the reconciler protects the keys of other
-    managers.
-    """
-
-    async def apply(
-        self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **options: Any
-    ) -> Object:
-        if path.kind not in TARGETS:
-            return await super().apply(path, name, namespace, body)
-        stored, manager = self._find(path, namespace, name), options["field_manager"]
-        owned = {each["manager"]: each["fieldsV1"]["f:data"] for each in stored["metadata"].get("managedFields", ())}
-        kept = {key: value for key, value in stored.get("data", {}).items() if f"f:{key}" not in owned.get(manager, ())}
-        owned[manager] = {f"f:{key}": {} for key in body["data"]}
-        fields = [{"manager": owner, "fieldsV1": {"f:data": keys}} for owner, keys in owned.items() if keys]
-        metadata = {**stored["metadata"], "managedFields": fields}
-        return self._store(path, {**stored, "metadata": metadata, "data": kept | body["data"]})
 
 
 def _set_source_value(kube: CrashingKube, name: str, rng: random.Random) -> str:

@@ -1,4 +1,4 @@
-"""FieldExport reconciler, which copies a status value to one key of a ConfigMap or Secret.
+"""FieldExport reconciler, which copies a status value or a secret output to one key of a ConfigMap or Secret.
 
 Each FieldExport writes by server-side apply with its own field manager and never forces. The API server tracks the
 owner of each key, so keys set by others are never overwritten or removed.
@@ -8,20 +8,33 @@ from __future__ import annotations
 
 import base64
 import hashlib
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from datetime import timedelta
+
+from pydantic import ValidationError
 
 from freehold.api.reasons import Reason
 from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, Invalid, NotFound
 from freehold.kube.objects import SECRETS, Key, Object
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.custom import field_export
-from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, TARGETS, ExportTarget, FieldExportSpec
+from freehold.snowflake.kinds.custom.field_export import (
+    FIELD_EXPORT,
+    TARGETS,
+    ExportTarget,
+    FieldExportSpec,
+    FieldExportStatus,
+    GenerationRecord,
+)
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import parse_duration
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.status import parse_status
 from freehold_controllers.runtime.worker import Result
 from freehold_controllers.snowflake.custom.base import CustomReconciler, ReconcileContext
+from freehold_controllers.snowflake.custom.secret_outputs import OwnedSecret, find_owned_secret
 from freehold_controllers.snowflake.managed import prepare
 
 EXPORTS_ROLE_BINDING = "freehold-exports"
@@ -32,6 +45,12 @@ MANAGED_BY_LABEL = {"app.kubernetes.io/managed-by": "freehold-fieldexport"}
 
 ANNOTATION_PREFIX = "export.freehold.dev/"
 """Prefix of the informational annotations that record the source of each key."""
+
+GENERATION_PREFIX = "generated.export.freehold.dev/"
+"""Prefix of the annotations that record how a generated secret was obtained. They are written together with the key."""
+
+MIN_GENERATION_INTERVAL = timedelta(hours=1)
+"""Minimum time between two generated secrets for one object and export. Snowflake cannot revoke a single one."""
 
 
 class FieldExportReconciler(CustomReconciler):
@@ -47,12 +66,21 @@ class FieldExportReconciler(CustomReconciler):
         ctx.check_spec(spec)
         # Acquire the claim first. A key has one writer, and other resources must not read the value.
         await ctx.acquire_claims(FIELD_EXPORT.claims(spec, ctx.resource.key, KUBERNETES_ACCOUNT_KEY), "Kubernetes")
-        text = await self._read_value(ctx, spec)
-        await _ExportTarget(ctx, spec.to).write(text, f"{spec.from_.path} of {_source_key(ctx, spec)}")
-        to = spec.to
+        source, to, value_hash = await self._get_ready_source(ctx, spec), spec.to, None
+        target = _ExportTarget(ctx, to, f"{spec.from_.path} of {source.key}")
+        if (name := spec.from_.secret_output) is None:
+            text = _status_value(source, spec.from_.path)
+            await target.write(text)
+            value_hash = hashlib.sha256(text.encode()).hexdigest()
+        else:
+            secret = await find_owned_secret(self._deps, ctx.key, source, name)
+            if secret.output.renew_after is None:
+                await target.write(await secret.fetch())
+            else:
+                await self._keep_generated(ctx, target, secret, secret.output.renew_after)
         await ctx.status.report_ready(
             f"{spec.from_.path} is exported to key {to.key} of {to.kind} {to.name}",
-            last_exported_value_hash=hashlib.sha256(text.encode()).hexdigest(),
+            last_exported_value_hash=value_hash,
             target=_format_target(to),
         )
         return Result(interval=parse_duration(spec.refresh_interval))
@@ -64,8 +92,8 @@ class FieldExportReconciler(CustomReconciler):
         if not ctx.abandoned and ctx.resource.status.get("target"):
             await _ExportTarget(ctx, ctx.parse_spec(FieldExportSpec).to).clear()
 
-    async def _read_value(self, ctx: ReconcileContext, spec: FieldExportSpec) -> str:
-        """Return the source value as a string. While it is unavailable, raise and keep the last exported value."""
+    async def _get_ready_source(self, ctx: ReconcileContext, spec: FieldExportSpec) -> Object:
+        """Return the source resource. While it is not ready, raise and keep the last exported value."""
         source = _source_key(ctx, spec)
         self._deps.tracker.track(ctx.key, source, any_status_change=True)
         path = KINDS[source.kind].resource.path
@@ -77,18 +105,48 @@ class FieldExportReconciler(CustomReconciler):
             raise _not_ready_error(
                 f"{source} is not ready{f': {ready.reason}' if ready else ''}. Any previously exported value is kept."
             )
-        value = field_export.value_at(obj.status, field_export.parse_status_path(spec.from_.path))
-        if value is None:
-            raise _not_ready_error(
-                f"{source} has no {spec.from_.path} yet. Wait until it is set, or correct spec.from.path."
+        return obj
+
+    async def _keep_generated(
+        self, ctx: ReconcileContext, target: _ExportTarget, secret: OwnedSecret, renew_after: timedelta
+    ) -> None:
+        """Generate a secret only if the key is missing, is due for renewal, or belongs to another object instance."""
+        now, current = self._deps.now, await target.read_generation()
+        if current and current.origin == secret.origin and now < current.time + renew_after:
+            return
+        await target.prepare()
+        last = parse_status(FieldExportStatus, ctx.resource).last_generation
+        if last and last.origin == secret.origin and now < (allowed := last.time + MIN_GENERATION_INTERVAL):
+            raise ReconcileError(
+                Reason.DEPENDENCY_NOT_READY,
+                f"{target} lacks the secret that was last generated. Another one is generated after "
+                f"{allowed:%Y-%m-%d %H:%M} UTC. Make sure that no other tool removes the key.",
+                retryable=True,
             )
-        return field_export.serialize_value(value)
+        # Record the call first, so that a crash or a rejected write does not generate a secret in every retry.
+        generation = GenerationRecord(origin=secret.origin, time=now)
+        await ctx.status.write_fields(last_generation=generation)
+        try:
+            text = await secret.fetch()
+        except SnowflakeError as error:
+            if error.outcome_known:
+                await ctx.status.write_fields(last_generation=last)
+            raise
+        await target.write(text, generation)
+
+
+def _status_value(source: Object, path: str) -> str:
+    value = field_export.value_at(source.status, field_export.parse_status_path(path))
+    if value is None:
+        raise _not_ready_error(f"{source.key} has no {path} yet. Wait until it is set, or correct spec.from.path.")
+    return field_export.serialize_value(value)
 
 
 class _ExportTarget:
-    """The ConfigMap or Secret key that a FieldExport writes."""
+    """The ConfigMap or Secret key that a FieldExport writes. `origin` describes the source in an annotation."""
 
-    def __init__(self, ctx: ReconcileContext, to: ExportTarget) -> None:
+    def __init__(self, ctx: ReconcileContext, to: ExportTarget, origin: str = "") -> None:
+        self._origin = origin
         self._ctx = ctx
         self._deps = ctx.deps
         self._kube = ctx.deps.kube
@@ -103,29 +161,63 @@ class _ExportTarget:
     def __str__(self) -> str:
         return f"{self._to.kind} {self._namespace}/{self._to.name}"
 
-    async def write(self, text: str, origin: str) -> None:
+    async def write(self, text: str, generation: GenerationRecord | None = None) -> None:
         """Set the key to `text`. Raise if it belongs to another field manager or cannot be written."""
         value = base64.b64encode(text.encode()).decode() if self._path == SECRETS else text
-        try:
-            obj = await self._get()
-            data = _data(obj)
-            if obj and self._to.key in data:
-                self._check_key_owner(obj)
-                if data[self._to.key] == value:
-                    return
-            if self._deps.read_only:
-                raise ReconcileError(Reason.READ_ONLY, f"ReadOnly mode: key {self._to.key} of {self} would be written")
-            await self._ctx.status.write_fields(target=_format_target(self._to))
-            obj = obj or await self._create()
-            annotation = {f"{ANNOTATION_PREFIX}{self._label}": f"{self._to.key}: {origin}, by {self._owner}"}
+        with self._explain_errors():
+            obj = await self._get_writable()
+            if _data(obj).get(self._to.key) == value:
+                return
+            obj = await self._prepare(obj)
+            annotations = {f"{ANNOTATION_PREFIX}{self._label}": f"{self._to.key}: {self._origin}, by {self._owner}"}
+            if generation:
+                annotations[f"{GENERATION_PREFIX}{self._label}"] = generation.model_dump_json()
             # The apply is not forced, so it does not overwrite a key that was set since the read.
-            await self._apply(obj, {self._to.key: value}, annotation)
+            await self._apply(obj, {self._to.key: value}, annotations)
+
+    async def read_generation(self) -> GenerationRecord | None:
+        """Return the record of the generated secret in the key, or None. Raises like `write`."""
+        with self._explain_errors():
+            obj = await self._get_writable()
+        if obj and self._to.key in _data(obj):
+            with suppress(ValidationError):
+                return GenerationRecord.model_validate_json(
+                    obj.annotations.get(f"{GENERATION_PREFIX}{self._label}", "")
+                )
+        return None
+
+    async def prepare(self) -> None:
+        """Create the object if it is missing. Raise if a later `write` is known to fail."""
+        with self._explain_errors():
+            obj = await self._prepare(await self._get_writable())
+        if obj.raw.get("immutable"):
+            raise self._rejected_error()
+
+    async def _get_writable(self) -> Object | None:
+        obj = await self._get()
+        if obj and self._to.key in _data(obj):
+            self._check_key_owner(obj)
+        return obj
+
+    async def _prepare(self, obj: Object | None) -> Object:
+        if self._deps.read_only:
+            raise ReconcileError(Reason.READ_ONLY, f"ReadOnly mode: key {self._to.key} of {self} would be written")
+        await self._ctx.status.write_fields(target=_format_target(self._to))
+        return obj or await self._create()
+
+    @contextmanager
+    def _explain_errors(self) -> Iterator[None]:
+        try:
+            yield
         except Forbidden as error:
             raise self._forbidden_error(error) from error
         except Invalid as error:
-            # Omit the API server's message, which may contain the value.
-            message = f"{self} rejected the value. It is immutable, is full, or does not allow this key."
-            raise ReconcileError(Reason.TERMINAL_ERROR, message) from error
+            raise self._rejected_error() from error
+
+    def _rejected_error(self) -> ReconcileError:
+        # Omit the API server's message, which may contain the value.
+        message = f"{self} rejected the value. It is immutable, is full, or does not allow this key."
+        return ReconcileError(Reason.TERMINAL_ERROR, message)
 
     async def clear(self) -> None:
         """Remove the key if this export owns it. Delete the object if it was created for exports and is now empty."""

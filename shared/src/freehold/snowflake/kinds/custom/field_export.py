@@ -1,13 +1,15 @@
 """The FieldExport kind, which copies one status value to a key in a ConfigMap or Secret.
 
 Sensitive values can only be exported to a Secret. They are derived from the kind declarations: SHOW columns that are
-marked sensitive or contain secrets or code, outputs, and hashes of secret values.
+marked sensitive or contain secrets or code, outputs, and hashes of secret values. Secret outputs are not in the
+status. They are read from Snowflake, and can also be exported only to a Secret.
 """
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
+from datetime import datetime
 from typing import Annotated, Literal
 
 from pydantic import Field, StringConstraints, WithJsonSchema
@@ -40,6 +42,7 @@ from freehold.snowflake.sql import lexer
 StatusPath = tuple[str, ...]
 
 STATUS_PREFIX = ".status."
+_SECRET_OUTPUT_PREFIX = ".secretOutputs."  # noqa: S105 - a path
 
 _SHOW_PREFIX = "show."
 _CODE_CHECKS = frozenset({lexer.check_expression, lexer.check_query, lexer.check_statement})
@@ -118,10 +121,16 @@ class ExportSource(Model):
 
     resource: ExportResource
     """Resource to read the value from. It must be in the same namespace."""
-    path: Annotated[Text, StringConstraints(max_length=255, pattern=r"^\.status\.[^.\[]+(\.[^.\[]+)*$")]
+    path: Annotated[Text, StringConstraints(max_length=255, pattern=r"^\.(status|secretOutputs)(\.[^.\[]+)+$")]
     """Dot-separated path of the status field, such as `.status.showOutput.name`. Values other than strings are exported
-    as JSON. List indexes are not supported.
+    as JSON. List indexes are not supported. A path such as `.secretOutputs.oauthClientSecret` names a secret that
+    Snowflake generates.
     """
+
+    @property
+    def secret_output(self) -> str | None:
+        """The name of the secret output, or None for a status path."""
+        return self.path.removeprefix(_SECRET_OUTPUT_PREFIX) if self.path.startswith(_SECRET_OUTPUT_PREFIX) else None
 
 
 class ExportTarget(Model):
@@ -150,11 +159,22 @@ class FieldExportSpec(Model):
     """
 
 
+class GenerationRecord(Model):
+    """A call of a Snowflake function that generates a secret."""
+
+    origin: str
+    """The secret output, and the instance of the object that it belongs to."""
+    time: datetime
+    """Time of the call."""
+
+
 class FieldExportStatus(Status):
     """State of the last export."""
 
     last_exported_value_hash: str | None = None
-    """Hex-encoded SHA-256 hash of the last exported value."""
+    """Hex-encoded SHA-256 hash of the last exported value. Not set for a secret output."""
+    last_generation: GenerationRecord | None = None
+    """The last request for a new secret, such as a SCIM token. It limits the rate of such requests."""
     target: str | None = None
     """Kind, name and key of the target. Set once there is a value to write."""
 
@@ -172,6 +192,13 @@ def _validate(spec: FieldExportSpec) -> tuple[str, ...]:
     source = spec.from_.resource
     if source.kind not in KINDS:
         return (f"spec.from.resource.kind: cannot export from kind {source.kind}",)
+    if (name := spec.from_.secret_output) is not None:
+        if name not in (outputs := KINDS[source.kind].status.secret_outputs):
+            remedy = f"use one of {', '.join(outputs)}" if outputs else "use a status path"
+            return (f"spec.from.path: {source.kind} has no secret output {name}; {remedy}",)
+        if spec.to.kind != SECRETS.kind:
+            return (f"spec.from.path: {spec.from_.path} is a secret; set spec.to.kind to Secret",)
+        return ()
     try:
         path = parse_status_path(spec.from_.path)
     except ValueError as error:

@@ -13,7 +13,7 @@ from freehold.api.text import Text
 from freehold.snowflake.kinds.common.integrations import IntegrationSpec
 from freehold.snowflake.kinds.sso import _fields
 from freehold.snowflake.kinds.sso._fields import BlockedRole, GrantedRole
-from freehold.snowflake.model.capabilities import StatusOptions
+from freehold.snowflake.model.capabilities import SecretOutput, StatusOptions
 from freehold.snowflake.model.codecs import Choice
 from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.observation import describe_property
@@ -77,7 +77,11 @@ STATUS = StatusOptions(
         "oauthClientID": describe_property("OAUTH_CLIENT_ID"),
         "oauthAuthorizationEndpoint": describe_property("OAUTH_AUTHORIZATION_ENDPOINT"),
         "oauthTokenEndpoint": describe_property("OAUTH_TOKEN_ENDPOINT"),
-    }
+    },
+    secret_outputs={
+        "oauthClientSecret": SecretOutput(function="SYSTEM$SHOW_OAUTH_CLIENT_SECRETS", key="OAUTH_CLIENT_SECRET"),
+        "oauthClientSecret2": SecretOutput(function="SYSTEM$SHOW_OAUTH_CLIENT_SECRETS", key="OAUTH_CLIENT_SECRET_2"),
+    },
 )
 
 

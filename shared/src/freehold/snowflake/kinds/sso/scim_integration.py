@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import operator
+from datetime import timedelta
 from typing import Literal
 
 from freehold.api.common import Reference
@@ -11,7 +12,7 @@ from freehold.api.text import Text
 from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, adopts_only
 from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEGRATION, mandatory
 from freehold.snowflake.kinds.sso._fields import DISABLE_IF_KEPT, GrantedRole, NetworkPolicyName, subtype
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, SecretOutput, StatusOptions
 from freehold.snowflake.model.codecs import IdentifierLiteral
 from freehold.snowflake.model.fields import comment, described, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -20,7 +21,9 @@ from freehold.snowflake.model.property import set_to
 
 
 class SCIMIntegrationSpec(IntegrationSpec):
-    """A Snowflake security integration through which an identity provider manages users and roles with SCIM."""
+    """A Snowflake security integration through which an identity provider manages users and roles with SCIM. A
+    FieldExport can write an access token to a Secret.
+    """
 
     scim_client: Literal["OKTA", "AZURE", "GENERIC"] = subtype(
         "SCIM_CLIENT", "SCIM", quoted=True, recreate_when=operator.ne
@@ -51,6 +54,12 @@ SCIM_INTEGRATION = ObjectKind(
     recreation_cost="its access tokens become invalid, so the identity provider needs a new one",
     queries=(DESCRIBE,),
     show=INTEGRATION_SHOW,
+    status=StatusOptions(
+        secret_outputs={
+            # A token is valid for six months, also after another one has been generated.
+            "accessToken": SecretOutput(function="SYSTEM$GENERATE_SCIM_ACCESS_TOKEN", renew_after=timedelta(days=150))
+        }
+    ),
     create=CreateOptions(after_name="TYPE = SCIM"),
     alter=AlterOptions(inapplicable=lambda spec: ("syncPassword",) if spec.scim_client == "AZURE" else ()),
     drop=DISABLE_IF_KEPT,

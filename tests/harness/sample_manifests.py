@@ -27,7 +27,6 @@ from tests.harness.paths import SAMPLES
 PLATFORM_NAMESPACE = "platform"
 """Namespace of the ProviderConfigs and of the referenced samples."""
 
-_SECRET_VALUE = "Correct-Horse-3"
 
 FOREIGN_DATABASE = "OTHERS"
 """Name of a foreign database and of the schema in it."""
@@ -43,13 +42,18 @@ def load_sample(kind: str) -> Mapping[str, Any]:
     return manifest
 
 
+def _secret_value(key: str) -> str:
+    """Return a password, or the start of a private key, which is all that the emulator checks."""
+    return "MIIEvQIBADANBgkq" if key.endswith(".pem") else "Correct-Horse-3"
+
+
 @cache
 def sample_secrets() -> Mapping[str, Mapping[str, str]]:
     """Return the Kubernetes Secrets that the samples of the Snowflake kinds reference: values by name and key."""
     secrets: dict[str, dict[str, str]] = {}
     for kind in KINDS.values():
         for each in find_secret_references(kind.spec.model_validate(load_sample(kind.name)["spec"])):
-            secrets.setdefault(each.name, {})[each.key] = _SECRET_VALUE
+            secrets.setdefault(each.name, {})[each.key] = _secret_value(each.key)
     return secrets
 
 
@@ -162,7 +166,7 @@ def create_statement(kind: Kind, parts: tuple[str, ...]) -> str:
     """Return the CREATE statement for the sample with another name. It references the objects of other samples."""
     model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
     names = {each.field: _parts(KINDS[each.kind]) for each in find_references(model, "")}
-    secrets = {each: build_secret_input(each, _SECRET_VALUE, "uid") for each in find_secret_references(model)}
+    secrets = {each: build_secret_input(each, _secret_value(each.key), "uid") for each in find_secret_references(model)}
     resolved = with_secret_values(with_resolved_names(model, names), secrets)
     return kind.build_create(sample_target(kind, parts), resolved).text
 

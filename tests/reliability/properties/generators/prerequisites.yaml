@@ -49,6 +49,9 @@ statements:
 
 # Fields in which a twin differs from its sample, besides the name. Null removes a field.
 twins:
+  ExternalOAuthIntegration: {issuer: twin}
+  OAuthIntegrationForPartnerApplications: {oauthClient: TABLEAU_DESKTOP}
+  SAML2Integration: {issuer: twin}
   ComputePool: {name: TWIN}
   Schema: {managedAccess: null}
   Table: {constraints: null}
@@ -299,6 +302,7 @@ values:
       -----END PUBLIC KEY-----
     - MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEUlHJig7ivGWTbmdGRtKIasIfD2p8V7FLZ9AkU+G0zhuA4dop8lR+rj3vDdlg3QBnniqyKr7F8xOnIVZmSSc5cw==
   rsaPublicKey2Value: *public
+  APIAuthenticationIntegrationWithJWTBearer.oauthClientSecretRef: *keys
   ExternalOAuthIntegration.rsaPublicKey: *public
   ExternalOAuthIntegration.rsaPublicKey2: *public
   oauthClientRSAPublicKey: *public
@@ -317,6 +321,9 @@ onlySet: [FunctionPython.body, MaskingPolicyApplication.policyName, StorageInteg
 
 # Fields whose values Snowflake does not return.
 unobserved:
+  - APIAuthenticationIntegrationWithAuthorizationCodeGrant.oauthClientSecretRef
+  - APIAuthenticationIntegrationWithClientCredentials.oauthClientSecretRef
+  - APIAuthenticationIntegrationWithJWTBearer.oauthClientSecretRef
   - CortexSearchService.autoSuspend
   - CortexSearchService.requestLogging
   - Service.specification

@@ -22,6 +22,21 @@ REASONS: Sequence[tuple[str, str, str]] = (
     ("Notebook", "from title defaultVersion", _NO_CLAUSE),
     ("Service", "computePoolName", _NO_CLAUSE),
     ("APIIntegration", "apiProvider apiUserAuthentication apiUserAuthentication.clientSecret", _NO_CLAUSE),
+    (
+        "APIAuthenticationIntegrationWithAuthorizationCodeGrant",
+        "oauthAllowedScopes oauthAuthorizationEndpoint oauthTokenEndpoint",
+        "it cannot be unset",
+    ),
+    (
+        "APIAuthenticationIntegrationWithClientCredentials",
+        "oauthAllowedScopes oauthTokenEndpoint",
+        "it cannot be unset",
+    ),
+    (
+        "APIAuthenticationIntegrationWithJWTBearer",
+        "oauthAuthorizationEndpoint oauthTokenEndpoint",
+        "it cannot be unset",
+    ),
     ("Database Schema SecondaryDatabase Table", "transient", _NO_CLAUSE),
     ("ExternalOAuthIntegration", "jwsKeysURL networkPolicy rsaPublicKey rsaPublicKey2", "it cannot be unset"),
     ("DynamicTable", "transient", _NO_CLAUSE),

@@ -18,6 +18,8 @@ ORPHANED = """
     StreamOnDirectoryTable StreamOnDynamicTable StreamOnExternalTable StreamOnView
 """
 DELETED = """
+    APIAuthenticationIntegrationWithAuthorizationCodeGrant APIAuthenticationIntegrationWithClientCredentials
+    APIAuthenticationIntegrationWithJWTBearer
     ComputePool CortexSearchService Service
     AccountRole
     AccountRoleAssignment

@@ -122,7 +122,6 @@ INVALID = [
     ("ExternalStage", _directory(notificationIntegrationRef={"name": "n"}), "requires a Google Cloud or Azure url"),
     ("QueueNotificationIntegration", {"direction": "INBOUND"}, "gcpPubSubSubscriptionName is required for INBOUND"),
     ("QueueNotificationIntegration", {"awsSNSTopicARN": TOPIC}, "required for AWS_SNS, and otherwise forbidden"),
-    ("APIIntegration", {"allowedAuthenticationSecrets": ["ALL", "D.S.A"]}, "must be the only item"),
     ("APIIntegration", {"apiUserAuthentication": {"type": "OAUTH2"}}, "clientId is required for type OAUTH2"),
 ]
 

@@ -203,7 +203,7 @@ values:
   tlsTrustedCertificates: *in_schema
   Warehouse.tables: *in_schema
   webhookSecret: *in_schema
-  APIIntegration.allowedAuthenticationSecrets: [ALL, NONE, SALES.RAW.OTHER, 'SALES.RAW."it''s ""a.b"", $$; -- \ é"']
+  APIIntegration.allowedAuthenticationSecrets: [ALL, SALES.RAW.OTHER, 'SALES.RAW."it''s ""a.b"", $$; -- \ é"']
 
   # Names of existing objects.
   ExternalAccessIntegration.allowedNetworkRuleRefs: [{name: rates-api}]

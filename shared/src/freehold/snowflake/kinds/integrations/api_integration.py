@@ -8,18 +8,22 @@ from __future__ import annotations
 import operator
 from collections.abc import Iterator
 from functools import partial
-from typing import Annotated, Any, Literal, get_args
+from typing import Annotated, Literal, get_args
 
 from pydantic import ConfigDict, Field
 
 from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
-from freehold.api.resource import Domain, Rule, at_most_one, only_when, required_only_when, with_cel_rules
+from freehold.api.resource import Domain, at_most_one, only_when, required_only_when, with_cel_rules
 from freehold.api.text import Names, Text
-from freehold.base import sql
 from freehold.base.identifiers import split_exact, split_in_schema
-from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import arns
+from freehold.snowflake.kinds.common.allowed_secrets import (
+    AllowedSecretsCodec,
+    SecretName,
+    parse_secret,
+    validate_allowed_secrets,
+)
 from freehold.snowflake.kinds.common.integrations import (
     INTEGRATION_SHOW,
     IntegrationSpec,
@@ -35,7 +39,7 @@ from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, described, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, describe_property
-from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Reset
+from freehold.snowflake.model.property import KEEP, Change, ClausePosition, set_to
 from freehold.snowflake.model.secrets import SecretInput, secret
 
 Provider = Literal[
@@ -50,26 +54,11 @@ Provider = Literal[
 # DESCRIBE separates the values below with commas.
 Url = Annotated[Text, Field(max_length=2048, pattern=r"^https://[^,\s]+$")]
 Word = Annotated[Text, Field(max_length=1024, pattern=r"^[^,]+$")]
-SecretName = Annotated[str, Field(min_length=1, max_length=1024)]
+Certificate = Annotated[
+    str, Field(min_length=1, max_length=1024), Names("SECRET", "use", split_exact, privilege="USAGE")
+]
 
 _required_text = partial(described, missing=UNKNOWN, reset=KEEP, min_length=1, max_length=2048)
-
-# --- Allowed secrets ---
-
-_KEYWORDS = ("ALL", "NONE")
-
-
-def _secret_parts(text: str) -> tuple[str, ...]:
-    return () if text in _KEYWORDS else split_in_schema(text)
-
-
-class _AllowedSecretsCodec(QualifiedNameSet):
-    def canonical(self, value: Any) -> frozenset[str]:
-        return frozenset(value) if any(each in _KEYWORDS for each in value) else super().canonical(value)
-
-    def render(self, value: Any) -> Sql:
-        return next((sql.keywords(each) for each in _KEYWORDS if each in value), None) or super().render(value)
-
 
 # --- Authentication of users ---
 
@@ -162,15 +151,14 @@ class APIIntegrationSpec(IntegrationSpec):
     api_key: SecretKeyReference | None = secret("API_KEY", observe=_observe_key, details=(DESCRIBE_QUERY,))
     """Secret key that contains the API key or subscription key of a gateway on AWS or Azure."""
     # DESCRIBE prints an empty value. UNSET would allow all secrets.
-    allowed_authentication_secrets: Annotated[list[SecretName], Names("SECRET", "use", _secret_parts)] | None = prop(
+    allowed_authentication_secrets: list[SecretName] | None = prop(
         "ALLOWED_AUTHENTICATION_SECRETS",
-        codec=_AllowedSecretsCodec(),
-        check=_secret_parts,
-        reset=Reset(from_spec=lambda _spec: ["NONE"]),
-        min_length=1,
+        codec=AllowedSecretsCodec(),
+        check=parse_secret,
+        reset=set_to(()),
         max_length=100,
     )
-    """Snowflake secrets that Git repositories can use, each as DATABASE.SCHEMA.NAME, or [ALL] or [NONE]. A new
+    """Snowflake secrets that Git repositories can use, each as DATABASE.SCHEMA.NAME, [ALL], or [] for none. A new
     integration allows all. Removing the field allows none. Snowflake does not report it, so drift is not detected.
     """
     allowed_authentication_secret_refs: list[SecretReference] | None = ref(
@@ -186,7 +174,7 @@ class APIIntegrationSpec(IntegrationSpec):
     """Lets each user sign in to the Git service, instead of using a secret."""
     use_privatelink_endpoint: bool | None = described("USE_PRIVATELINK_ENDPOINT")
     """Reaches the Git server through private connectivity."""
-    tls_trusted_certificates: Annotated[list[SecretName], Names("SECRET", "use", split_exact)] | None = described(
+    tls_trusted_certificates: list[Certificate] | None = described(
         "TLS_TRUSTED_CERTIFICATES", codec=QualifiedNameSet(), check=split_in_schema, min_length=1, max_length=100
     )
     """Snowflake secrets with the self-signed certificates of the Git server, each as DATABASE.SCHEMA.NAME."""
@@ -203,11 +191,11 @@ class APIIntegrationSpec(IntegrationSpec):
 
 
 def _warnings(spec: APIIntegrationSpec) -> Iterator[str]:
-    chosen = spec.allowed_authentication_secrets or spec.allowed_authentication_secret_refs
+    chosen = spec.allowed_authentication_secrets is not None or spec.allowed_authentication_secret_refs
     if spec.api_provider == "git_https_api" and not (chosen or spec.api_user_authentication):
         yield (
             "allowedAuthenticationSecrets is not set, so a new integration allows all secrets; list the secrets, or "
-            "set it to [ALL] or [NONE]"
+            "set it to [ALL] or []"
         )
 
 
@@ -256,12 +244,7 @@ API_INTEGRATION = ObjectKind(
             "apiUserAuthentication",
         ),
         at_most_one(*_SECRET_FIELDS),
-        Rule(
-            "!has(self.allowedAuthenticationSecrets) || size(self.allowedAuthenticationSecrets) == 1 || "
-            "!self.allowedAuthenticationSecrets.exists(each, each in ['ALL', 'NONE'])",
-            "ALL or NONE must be the only item",
-            "allowedAuthenticationSecrets",
-        ),
     ),
+    validate=validate_allowed_secrets,
     warnings=_warnings,
 )

@@ -69,7 +69,7 @@ class WebhookNotificationIntegrationSpec(IntegrationSpec):
         pattern="^https://",
     )
     """URL of the webhook. Write SNOWFLAKE_WEBHOOK_SECRET in place of its secret part."""
-    webhook_secret: Annotated[str, Names("SECRET", "use", split_exact)] | None = described(
+    webhook_secret: Annotated[str, Names("SECRET", "use", split_exact, privilege="USAGE")] | None = described(
         "WEBHOOK_SECRET", codec=QualifiedName(), check=split_in_schema, min_length=1, max_length=1024
     )
     """Snowflake secret of type GENERIC_STRING, as DATABASE.SCHEMA.NAME. Its value replaces SNOWFLAKE_WEBHOOK_SECRET in

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import Annotated, Any
 
 from pydantic import StringConstraints
@@ -11,43 +10,27 @@ from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, at_most_one, exactly_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import qualified, split, split_in_schema, split_name_list, unquote
+from freehold.base.identifiers import split_in_schema, split_name_list, unquote
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.allowed_secrets import (
+    AllowedSecretsCodec,
+    SecretName,
+    parse_secret,
+    validate_allowed_secrets,
+)
 from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, integration_type
 from freehold.snowflake.kinds.common.references import APIAuthenticationReference, SecretReference
 from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import Codec, QualifiedNameSet
 from freehold.snowflake.model.fields import comment, described, ref
 from freehold.snowflake.model.kind import ObjectKind
 
 _MAX_ITEMS = 100
-_ALL = "ALL"
 
 
 def _printed_names(raw: object) -> list[str]:
     """Return the items of a list that DESCRIBE prints as `[A, B]`."""
     return split_name_list(str(raw or "").removeprefix("[").removesuffix("]"))
-
-
-def _parse_secret(text: str) -> tuple[str, ...]:
-    return () if text == _ALL else split_in_schema(text)
-
-
-class _SchemaObjectsCodec(Codec):
-    """A set of qualified names, or ALL."""
-
-    def render(self, value: Any) -> Sql:
-        if _ALL in value:
-            return sql.keywords(_ALL)
-        names = (sql.identifier(*split_in_schema(each)) for each in self.canonical(value))
-        return sql.sql("({all})", all=sql.join(names, ", ")) if value else sql.keywords("NONE")
-
-    def canonical(self, value: Any) -> tuple[str, ...]:
-        return tuple(sorted({qualified(_parse_secret(each)) or _ALL for each in value}))
-
-    def read(self, raw: object) -> tuple[str, ...]:
-        names = _printed_names(raw)
-        return self.canonical(_ALL if each.upper() == _ALL else qualified(split(each)) for each in names)
 
 
 class _IntegrationsCodec(Codec):
@@ -66,7 +49,6 @@ class _IntegrationsCodec(Codec):
 
 _Qualified = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 RuleName = Annotated[_Qualified, Names("NETWORK RULE", "use", split_in_schema)]
-SecretName = Annotated[_Qualified, Names("SECRET", "use", _parse_secret, privilege="USAGE")]
 
 
 class ExternalAccessIntegrationSpec(IntegrationSpec):
@@ -75,7 +57,7 @@ class ExternalAccessIntegrationSpec(IntegrationSpec):
     """
 
     allowed_network_rules: list[RuleName] | None = described(
-        "ALLOWED_NETWORK_RULES", codec=_SchemaObjectsCodec(), check=split_in_schema, min_length=1, max_length=_MAX_ITEMS
+        "ALLOWED_NETWORK_RULES", codec=QualifiedNameSet(), check=split_in_schema, min_length=1, max_length=_MAX_ITEMS
     )
     """Network rules with the mode EGRESS, as DATABASE.SCHEMA.NAME."""
     allowed_network_rule_refs: list[Reference] | None = ref(
@@ -97,7 +79,7 @@ class ExternalAccessIntegrationSpec(IntegrationSpec):
     )
     """References to security integrations. Alternative to allowedAPIAuthenticationIntegrations."""
     allowed_authentication_secrets: list[SecretName] | None = described(
-        "ALLOWED_AUTHENTICATION_SECRETS", codec=_SchemaObjectsCodec(), check=_parse_secret, max_length=_MAX_ITEMS
+        "ALLOWED_AUTHENTICATION_SECRETS", codec=AllowedSecretsCodec(), check=parse_secret, max_length=_MAX_ITEMS
     )
     """Secrets that the code can use, as DATABASE.SCHEMA.NAME. [ALL] allows every secret, and [] none."""
     allowed_authentication_secret_refs: list[SecretReference] | None = ref(
@@ -106,12 +88,6 @@ class ExternalAccessIntegrationSpec(IntegrationSpec):
     """References to secrets. Alternative to allowedAuthenticationSecrets."""
     comment: Text | None = comment()
     """Comment on the integration."""
-
-
-def _validate(spec: ExternalAccessIntegrationSpec) -> Iterator[str]:
-    secrets = spec.allowed_authentication_secrets or ()
-    if _ALL in secrets and len(secrets) > 1:
-        yield "spec.allowedAuthenticationSecrets: ALL includes every secret; remove it or the other entries"
 
 
 EXTERNAL_ACCESS_INTEGRATION = ObjectKind(
@@ -128,5 +104,5 @@ EXTERNAL_ACCESS_INTEGRATION = ObjectKind(
         at_most_one("allowedAPIAuthenticationIntegrations", "allowedAPIAuthenticationIntegrationRefs"),
         at_most_one("allowedAuthenticationSecrets", "allowedAuthenticationSecretRefs"),
     ),
-    validate=_validate,
+    validate=validate_allowed_secrets,
 )

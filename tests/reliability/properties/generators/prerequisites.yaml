@@ -66,7 +66,9 @@ twins:
 
 # Initial specs, as patches of the sample, for kinds in which one edit of the sample cannot reach every field.
 baseSpecs:
-  DynamicTable: [{}, {targetLag: null, scheduler: DISABLE}]
+  DynamicTable:
+    - {}
+    - {targetLag: null, scheduler: DISABLE, columns: [{name: ID}, {name: CUSTOMER, type: VARCHAR(200), comment: c}, {name: PLACED_AT}]}
   ExternalOAuthIntegration:
     - {}
     - {allowedRoleRefs: null}
@@ -114,6 +116,7 @@ baseSpecs:
     - {<<: *in_share, privileges: [SELECT], onAllTablesInSchema: SALES.RAW}
     - {<<: *in_share, onFunction: SALES.RAW.ONE(NUMBER)}
     - {<<: *in_share, privileges: [READ], onTagRef: {name: twin}}
+  MaterializedView: [{}, {columns: [{name: CUSTOMER, comment: c}, {name: ID}]}]
   MaskingPolicyApplication:
     - {}
     - {objectType: TABLE, tableRef: null, tableName: SALES.RAW.ORDERS}
@@ -387,6 +390,9 @@ rejections:
   user code does not match its types or columns:
     - ^(Function\w+|\w+Policy|Table|View) .* Snowflake error (000904|001482|002023|002057|002263|011201|011202|090207|100357)
     - ^Table .* Virtual column \w+ can't be in a clustering key
+    - ^(DynamicTable|ExternalTable|MaterializedView) .* Snowflake error (000904|002057)
+    - ^(DynamicTable|MaterializedView) ImmutableField.* columns(\[.*\].type)? is
+    - ^(DynamicTable|MaterializedView) .* is already an argument of a (masking|row access) policy
     - does not match with (masking|row access) policy data type
     - ^(Table|View) .* duplicate column name
   conflict with another object:
@@ -428,6 +434,7 @@ rejections:
   only Snowflake validates it:
     - ^QueueNotificationIntegration .* invalid value ('OUTBOUND'|\[QUEUE - AZURE_EVENT_GRID\])
     - ^StorageIntegrationAzure .* Privatelink endpoints are not supported with
+    - ^ExternalTable .* INTEGRATION is not supported for this storage provider
     - ^InternalStage .* REFRESH_ON_CREATE doesn't fit
     - ^Database .* Unsupported feature 'FAILOVER'
     - ^Warehouse .* invalid value '(ADAPTIVE|SNOWPARK-OPTIMIZED)' for property 'WAREHOUSE_TYPE'

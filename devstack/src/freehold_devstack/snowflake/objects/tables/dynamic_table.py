@@ -100,10 +100,7 @@ def _parse_columns(parser: Parser) -> PropertyValues:
 
 
 def _parse_frozen(parser: Parser) -> PropertyValues:
-    condition = parser.parenthesized()
-    if not parse_expression(condition).is_scalar:
-        raise errors.unnumbered(f"{_FROZEN} can't contain a subquery or an aggregate function.")
-    return {_FROZEN: condition}
+    return {_FROZEN: parse_expression(parser.parenthesized()).text}
 
 
 # --- CREATE and ALTER ... SET ---
@@ -204,7 +201,10 @@ def supports_streams(table: CatalogObject) -> bool:
 
 def _check_frozen(table: CatalogObject) -> None:
     if condition := table.properties[_FROZEN]:
-        for name in parse_expression(str(condition)).identifiers:
+        expression = parse_expression(str(condition))
+        if not expression.is_scalar:
+            raise errors.unnumbered(f"{_FROZEN} can't contain a subquery or an aggregate function.")
+        for name in expression.identifiers:
             find_column(columns_of(table), name[-1])
 
 

@@ -102,7 +102,7 @@ def stage_path_sql(location: str | StagePath) -> str:
 def format_stage_path(stage_path: StagePath, format_name: Callable[[Iterable[str]], str] = qualified) -> str:
     """Format a stage location as `@stage/path`."""
     stage, path = stage_path
-    name = stage[0] if stage[0][:1] in ("~", "%") else format_name(stage)
+    name = stage[0] if len(stage) == 1 and stage[0][:1] in ("~", "%") else format_name(stage)
     return f"@{name}/{path}" if path else f"@{name}"
 
 

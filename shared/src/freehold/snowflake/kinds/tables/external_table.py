@@ -8,6 +8,7 @@ from __future__ import annotations
 import operator
 import re
 from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from typing import Annotated, Any, Literal, Unpack
@@ -160,8 +161,11 @@ def _parse_location(text: str) -> StagePath:
 
 def _location(spec: Any) -> str | None:
     """Return the location that either form in a spec gives, or None while the reference is unresolved."""
-    stage = spec.stage_name and f"@{spec.stage_name}/{spec.stage_path or ''}"
-    return spec.location or stage or None
+    if spec.stage_name:
+        # The field's own check reports an invalid name.
+        with suppress(InvalidName):
+            return format_stage_path((split_in_schema(spec.stage_name), spec.stage_path or ""))
+    return spec.location or None
 
 
 def _path(spec: Any) -> str:
@@ -391,7 +395,8 @@ EXTERNAL_TABLE = ObjectKind(
         "location": (_path, ""),
         "fileFormat": (lambda spec: spec.file_format and " ".join(lexer.canonical_tokens(spec.file_format)), None),
         "integration": (lambda spec: spec.integration, None),
-        "partitionBy": (lambda spec: spec.partition_by, None),
+        # Removing it is a change too, because a partition column cannot be dropped.
+        "partitionBy": (lambda spec: spec.partition_by or [], []),
         "partitionType": (lambda spec: spec.partition_type, None),
         "pattern": (lambda spec: spec.pattern, None),
         "awsSnsTopic": (lambda spec: spec.aws_sns_topic, None),

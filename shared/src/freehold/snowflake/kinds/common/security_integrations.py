@@ -60,5 +60,5 @@ class PrintedList(StringSet):
 
     def pieces(self, items: Iterable[str]) -> set[str]:
         """Return the parts between the commas of the items."""
-        parts = (part.strip() for item in items for part in item.split(","))
-        return {part.strip("' ") if self.quoted else part for part in parts} - {""}
+        unquoted = (item.replace("'", "") if self.quoted else item for item in items)
+        return {part.strip() for item in unquoted for part in item.split(",")} - {""}

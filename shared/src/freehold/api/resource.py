@@ -69,8 +69,8 @@ class Rule:
 
 def plural(word: str) -> str:
     """Return the plural of a kind name or SQL keyword, such as `tables` or `MASKING POLICIES`."""
-    if word.lower().endswith("s") and not word.lower().endswith("ss"):
-        return word
+    if word.endswith("s") and not word.endswith("ss"):
+        return word  # already plural, unlike an acronym such as AWS
     stem, ending = (word[:-1], "ies") if word[-1] in "yY" else (word, "es" if word[-1] in "sS" else "s")
     return stem + (ending.upper() if word.isupper() else ending)
 

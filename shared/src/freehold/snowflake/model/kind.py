@@ -258,7 +258,7 @@ class Kind(ABC):
             PrinterColumn("SCHEMA", ".status.showOutput.schema_name"),
         )[: self.scope.value - 1 if database_column else 0]
         return Resource(
-            path=ResourceType(SNOWFLAKE_GROUP, VERSION, plural(self.name.lower()), self.name),
+            path=ResourceType(SNOWFLAKE_GROUP, VERSION, plural(self.name).lower(), self.name),
             spec=self.spec,
             status=SnowflakeStatus,
             short_names=self.short_names,

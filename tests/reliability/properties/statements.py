@@ -41,7 +41,9 @@ def update_statements(kind: Kind, target: Target, old: SnowflakeSpec, new: Snowf
     )
     # The owner of future objects is revoked by the name in its row.
     owner = {"granted_to": "ROLE", "grantee_name": "PREVIOUS"} if kind.transfer else {}
-    observation = Observation({"name": target.parts[-1] if target.parts else "", **owner})
+    # So is a row access policy dropped.
+    policy = {"policy_kind": "ROW_ACCESS_POLICY", "policy_db": "D", "policy_schema": "S", "policy_name": "PREVIOUS"}
+    observation = Observation({"name": target.parts[-1] if target.parts else "", **owner, **policy})
     return tuple(step.statement for step in statements.build_alter(kind, target, new, observation, diffs))
 
 

@@ -29,6 +29,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
+from freehold.snowflake.observer.lockout import account_logins
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
@@ -223,6 +224,7 @@ class Dependencies(CommonDependencies):
             managed.spec if details else None,
             require_active=self.require_active,
             user=role_login.user,
+            logins=lambda: account_logins(self.reflectors[PROVIDER_CONFIG.kind].store.values(), login.account.key),
             privileges=managed.kind.needed_privileges(None if managed.object.deleting else managed.spec),
             touched=lambda: () if managed.object.deleting else touched_objects(managed.spec, {}),
             issuers=self._oauth_issuers(login.account.key) if managed.kind.token_issuer else (),

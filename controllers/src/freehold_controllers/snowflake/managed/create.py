@@ -33,6 +33,7 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
+from freehold.snowflake.observer.lockout import review_change
 from freehold.snowflake.observer.preflight import find_create_blocker
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.decide_deletion import check_create_lockout
@@ -119,6 +120,7 @@ async def _attempt_create(
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
     statement = client.kind.build_create(client.target, spec)
     raise_if_blocked(check_create_lockout(client.kind, client.target, spec, client.login))
+    raise_if_blocked(await review_change(client, spec))
     if handle.spec.ownership is None:
         raise_if_blocked(await find_create_blocker(client, spec))
     # Without a recorded attempt, an object created just before a crash would look foreign.

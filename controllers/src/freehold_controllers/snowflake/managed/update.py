@@ -25,6 +25,7 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import grants, preflight
+from freehold.snowflake.observer.lockout import review_change
 from freehold.snowflake.observer.observer import with_owner
 from freehold.snowflake.planner import decide_deletion, hashes, statements
 from freehold.snowflake.planner.simulate import create_or_alter_statement
@@ -86,6 +87,7 @@ async def _send_update(
     kind, spec = managed.kind, managed.spec
     raise_if_blocked(decide_deletion.check_update_lockout(kind, client.target, decision.diffs, client.login))
     raise_if_blocked(await preflight.find_issuer_lockout(client, client.issuers, decision.diffs))
+    raise_if_blocked(await review_change(client, spec, decision.diffs))
     account = handle.spec.identity.account.key
     steps = statements.build_alter(kind, client.target, spec, observed, decision.diffs)
     statement = create_or_alter_statement(kind, client.target, spec, observed, decision)

@@ -14,6 +14,8 @@ from freehold.kube.objects import SECRETS
 from freehold.snowflake.client.credentials import KeyPair
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
+from freehold.snowflake.model.capabilities import CurrentLogin
+from freehold.snowflake.observer.lockout import account_logins
 from freehold.snowflake.provider.authentication import Credentials, secret_name
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
 from freehold.snowflake.provider.login_policy import LoginPolicy
@@ -37,6 +39,7 @@ class PlanLogin:
         user: Exact name of the ProviderConfig's user. Empty before its first login.
         fingerprint: Fingerprint of that user's key. None without a key pair, and empty if unknown.
         issuers: Issuer of the ProviderConfig's OAuth token, if it logs in with one.
+        logins: The ProviderConfig's login, if it was verified.
     """
 
     settings: ConnectionSettings
@@ -44,6 +47,7 @@ class PlanLogin:
     user: str
     fingerprint: str | None
     issuers: tuple[str, ...] = ()
+    logins: tuple[CurrentLogin, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +81,7 @@ class LoginResolver:
             str(status.get("user") or ""),
             "" if USER_VARIABLE in self.environment else fingerprint,
             issuers=(status["oauthIssuer"],) if status.get("oauthIssuer") else (),
+            logins=account_logins([config], provider.account.key) if config and provider.account else (),
         )
 
     async def read_secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:

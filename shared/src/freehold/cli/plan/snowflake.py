@@ -569,7 +569,7 @@ async def _plan_reconcile(
         return await _check_droppable(observer, simulated, login, store, force=force)
 
     plan = await dry_run(
-        observer,
+        replace(observer, logins=lambda: login.logins),
         await scope_grants.with_overlaps(store, observer, subject, observed),
         observed,
         login=CurrentLogin(login.user, login.fingerprint),
@@ -596,6 +596,7 @@ async def _plan_reconcile(
         tuple(each.redacted for each in plan.statements),
         "drift is reported but not corrected" if isinstance(plan.decision, ReportDrift) else "",
         (
+            *plan.notes,
             *_cost_notes(subject, plan.decision, plan.diffs),
             *(await _future_owner_warnings(observer) if creates else ()),
         ),
@@ -681,6 +682,7 @@ async def _check_droppable(
     blocked = blocked or await preflight.find_issuer_lockout(observer, login.issuers)
     if blocked is None and force and subject.claim:
         blocked = check_foreign_claims(subject, await retained.foreign_claims_inside(store, subject.claim))
+    observer = replace(observer, logins=lambda: login.logins)
     return blocked or await preflight.find_drop_blocker(observer, subject, subject.tracked, force=force)
 
 

@@ -28,7 +28,7 @@ from urllib.request import getproxies, proxy_bypass
 # The connector reads this variable at import. Without it, the connector queries cloud metadata services.
 os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
 
-from snowflake.connector import aio, errors
+from snowflake.connector import __version__, aio, errors
 
 from freehold.base import redaction, sql
 from freehold.base.sql import Sql
@@ -170,6 +170,8 @@ def _read_token_file(file: Path) -> str:
 # raised as exceptions anyway.
 logging.getLogger("snowflake.connector").setLevel(logging.CRITICAL)
 
+DRIVER_VERSION: str = __version__
+"""Version of the connector, for which an authentication policy can set a minimum."""
 STATEMENT_TIMEOUT = timedelta(seconds=60)
 """Default server-side time limit of a statement."""
 TIMEOUT_GRACE_SECONDS = 10

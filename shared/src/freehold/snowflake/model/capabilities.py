@@ -7,7 +7,7 @@ the kind is declared, so a mistake fails at import.
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Generator, Iterable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -114,10 +114,28 @@ class Prerequisite(Part, Generic[S_contra]):
 
 @dataclass(frozen=True, slots=True)
 class CurrentLogin:
-    """The login that Freehold is using: the exact user name, and the public key's fingerprint if there is a key."""
+    """A login that Freehold is using.
+
+    Attributes:
+        user: The exact user name.
+        fingerprint: Of the public key, if there is a key.
+        method, provider: The authentication method and the workload identity provider, as an authentication policy
+            names them. Like `driver_version`, they are set only for `Lockout.review`.
+    """
 
     user: str
-    fingerprint: str | None
+    fingerprint: str | None = None
+    method: str = ""
+    provider: str = ""
+    driver_version: str = ""
+
+
+class Unverifiable(Exception):
+    """The state that a login depends on cannot be read. The message is the cause."""
+
+
+LoginReview = Generator[Sql, Sequence[Row], str | None]
+"""Yields queries and receives their rows, or `Unverifiable` at the yield. Returns why a login would break, or None."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -129,13 +147,16 @@ class Lockout:
         create_breaks_login: Returns True if creating or binding the target with this spec would make the login fail.
         drop_breaks_login: Returns True if dropping or unbinding the target would lock out the user with this exact
             name. It is called for each user that a ProviderConfig of the account logs in as.
+        review: Checks a change against the state of the account, for the login of each of its ProviderConfigs. It
+            receives the target, the spec (None for a DROP), the diffs (empty unless it is an update) and the login.
         is_user: The objects are users. Only the current user's updates are checked, and no user that a ProviderConfig
             logs in as is dropped.
     """
 
-    breaks_login: Callable[[Target, FieldDiff, CurrentLogin], bool]
+    breaks_login: Callable[[Target, FieldDiff, CurrentLogin], bool] = lambda _target, _diff, _login: False
     create_breaks_login: Callable[[Target, Any, CurrentLogin], bool] = lambda _target, _spec, _login: False
     drop_breaks_login: Callable[[Target, str], bool] = lambda _target, _user: False
+    review: Callable[[Target, Any, tuple[FieldDiff, ...], CurrentLogin], LoginReview] | None = None
     is_user: bool = False
 
 
@@ -611,7 +632,8 @@ class BindingStatements(Part, Generic[S_contra]):
         names_columns: The value consists of column names. A change unbinds and binds again. Snowflake also changes the
             value when a column is renamed, so the binding stays ours if its value becomes the declared one.
         merge_rows: Combines several rows of one binding.
-        unbind_target: Returns the binding as `unbind` must name it, given its row.
+        unbind_target: Returns the binding as `unbind` must name it, given its row. `rebind` receives it too, unless
+            the binding transfers ownership.
         permission_hint: Returns the remedy for a permission error of `bind`. Empty means the general remedy.
         is_built_in: Returns True for the row of a binding that Snowflake itself makes and that cannot be removed.
         skips_unsupported: Returns True for a spec whose bindings are skipped if the account does not support them.

@@ -395,7 +395,7 @@ class Kind(ABC):
         """
         return target.alter(sql.sql("RENAME TO {name}", name=sql.identifier(*target.parts[:-1], name)))
 
-    def build_rebind(self, _target: Target, _spec: SnowflakeSpec, /) -> Sql | None:
+    def build_rebind(self, _target: Target, _spec: SnowflakeSpec, _row: Row, /) -> Sql | None:
         """Build the one statement that corrects all diffs. Return None if the fields' own statements are used."""
         return None
 
@@ -713,8 +713,11 @@ class BindingKind(_TypedKind[S]):
             raise TypeError(f"{target} cannot be renamed")
         return self.statements.rename(_binding(target), name)
 
-    def build_rebind(self, target: Target, spec: Any, /) -> Sql | None:
-        return self.statements.rebind(_binding(target), spec) if self.statements.rebind else None
+    def build_rebind(self, target: Target, spec: Any, row: Row, /) -> Sql | None:
+        if self.statements.rebind is None:
+            return None
+        binding = _binding(target) if self.transfer else self.statements.unbind_target(_binding(target), row)
+        return self.statements.rebind(binding, spec)
 
     def build_drop(self, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
         binding = self.statements.unbind_target(_binding(target), row) if row else _binding(target)

@@ -11,7 +11,7 @@ from freehold.claims.model import OwnershipProof
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.observer import grants, preflight
+from freehold.snowflake.observer import grants, lockout, preflight
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.decide import after_binding, decide
 from freehold.snowflake.planner.decide_deletion import check_create_lockout, check_update_lockout
@@ -37,12 +37,14 @@ class Plan:
     Attributes:
         new_proof: Proof of ownership that the reconcile would record for an existing object, if any.
         blocker: The reason that nothing would be sent. It is the decision itself or a failed check.
+        notes: Checks that were inconclusive, and that the reconcile repeats.
     """
 
     decision: FinalDecision
     new_proof: OwnershipProof | None = None
     statements: Sequence[Sql] = ()
     blocker: Blocked | None = None
+    notes: tuple[str, ...] = ()
 
     @property
     def diffs(self) -> tuple[FieldDiff, ...]:
@@ -99,6 +101,12 @@ async def dry_run(
         case Update():
             blocker = check_update_lockout(subject.kind, subject.target, decision.diffs, login)
             blocker = blocker or await preflight.find_issuer_lockout(observer, issuers, decision.diffs)
+    if blocker is None and isinstance(decision, Create | Update):
+        blocker = await lockout.review_change(observer, subject.spec, plan.diffs)
+        if blocker and blocker.needs_grant:
+            # The same plan may create the objects that the review reads, or its role may be read-only.
+            note = "the controller first checks that this does not lock Freehold out"
+            blocker, plan = None, replace(plan, notes=(note,))
     if blocker:
         return replace(plan, blocker=blocker)
     drops: Sequence[Sql] = ()

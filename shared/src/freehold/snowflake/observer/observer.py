@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from freehold.base import sql
@@ -23,6 +23,7 @@ from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.common.grant_rows import matches_future_type, normalize_type, show_grants_to
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Depth, Observation, Row, UnrecognizedRow
 from freehold.snowflake.model.property import Target
@@ -99,6 +100,7 @@ class Observer:
         role: The role that owns and changes the object.
         details: Detail queries to run in a deep observation.
         spec: The object's spec, used to redact error messages. None if there is nothing to redact.
+        logins: Returns the logins of the account's ProviderConfigs, which a change must not break.
     """
 
     snowflake: SnowflakeClient
@@ -109,6 +111,7 @@ class Observer:
     tag: QueryTag
     details: frozenset[str] = frozenset()
     spec: SnowflakeSpec | None = None
+    logins: Callable[[], Sequence[CurrentLogin]] = field(default=tuple, kw_only=True)
 
     async def observe(self, depth: Depth, not_before: float | None = None) -> Observation | None:
         """Observe the object, accepting cached rows read after `not_before`. Return None if it is not visible."""

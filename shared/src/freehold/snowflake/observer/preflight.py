@@ -17,7 +17,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, Row
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Listing, Step
-from freehold.snowflake.observer import grants
+from freehold.snowflake.observer import grants, lockout
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.decide_deletion import (
     blocked_by_failed_listing,
@@ -213,7 +213,9 @@ def build_delete_statement(observer: Observer, spec: SnowflakeSpec, observed: Ob
 async def find_drop_blocker(
     observer: Observer, subject: ReconcileInput, tracked: Collection[str], *, force: bool
 ) -> Blocked | None:
-    """Return the reason a foreign attachment, a blocked transfer or the contents prevent the DROP, or None."""
+    """Return the reason a lockout, an attachment, a blocked transfer or the contents prevent the DROP, or None."""
+    if locking := await lockout.review_change(observer, None):
+        return locking
     if foreign := (await plan_detach(observer, tracked)).foreign:
         return blocked_by_foreign_attachments(subject, foreign)
     if isinstance(blocked := await _plan_revert(observer, subject.spec), Blocked):

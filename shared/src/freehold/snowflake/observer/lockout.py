@@ -1,0 +1,91 @@
+"""The lockout checks that depend on the state of the account. They run right before the statement is sent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from freehold.api.reasons import Blocked, Reason
+from freehold.base.identifiers import quote
+from freehold.kube.objects import Object
+from freehold.snowflake.client.driver import DRIVER_VERSION
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
+from freehold.snowflake.model.capabilities import CurrentLogin, LoginReview, Unverifiable
+from freehold.snowflake.model.observation import PARSE_ERRORS
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.observer.observer import Observer
+
+_METHODS = {
+    "KeyPair": "KEYPAIR",
+    "OAuthClientCredentials": "OAUTH",
+    "OAuthToken": "OAUTH",
+    "ProgrammaticAccessToken": "PROGRAMMATIC_ACCESS_TOKEN",
+    "UsernamePassword": "PASSWORD",
+    "WorkloadIdentity": "WORKLOAD_IDENTITY",
+}
+"""The name in an authentication policy of each authentication type of a ProviderConfig."""
+
+
+def account_logins(configs: Iterable[Object], account: str) -> tuple[CurrentLogin, ...]:
+    """Return the distinct logins of the ProviderConfigs that were verified for the account with this key."""
+    logins = (
+        CurrentLogin(
+            each.status["user"],
+            method=_METHODS[each.spec["authenticationType"]],
+            provider=(each.spec.get("workloadIdentity") or {}).get("provider", "OIDC").upper(),
+            driver_version=DRIVER_VERSION,
+        )
+        for each in configs
+        if each.status.get("user") and (each.status.get("account") or {}).get("key") == account
+    )
+    return tuple(dict.fromkeys(logins))
+
+
+async def review_change(
+    observer: Observer, spec: SnowflakeSpec | None, diffs: tuple[FieldDiff, ...] = ()
+) -> Blocked | None:
+    """Block a change that would break one of the observer's logins, or whose effect on them cannot be verified.
+
+    See `Lockout.review` for the arguments. If the effect cannot be verified, the result has `needs_grant`.
+    """
+    lockout = observer.kind.lockout
+    if lockout is None or lockout.review is None:
+        return None
+    reason, action = (Reason.DELETE_BLOCKED, "remove") if spec is None else (Reason.DESTRUCTIVE_CHANGE, "apply")
+    for login in observer.logins():
+        start = f"Cannot {action} {observer.target}: Freehold logs in as user {quote(login.user)} and"
+        try:
+            problem = await _run(observer, lockout.review(observer.target, spec, diffs, login))
+        except Unverifiable as error:
+            message = (
+                f"{start} cannot verify that it still could: {str(error).removesuffix('.')}. Check that the objects "
+                f"exist and that role {observer.role} may read them."
+            )
+            return Blocked(reason, message, retryable=True, needs_grant=True)
+        if problem:
+            message = f"{start} would lock itself out: {problem}."
+            return Blocked(reason, message, retryable=True, caused_by_others=True)
+    return None
+
+
+async def _run(observer: Observer, review: LoginReview) -> str | None:
+    try:
+        query = next(review)
+        while True:
+            try:
+                rows = await observer.query(query)
+            except SnowflakeError as error:
+                if isinstance(error, LoginFailed) or error.error_class not in _UNREADABLE:
+                    raise
+                query = review.throw(Unverifiable(f"{query} failed: {error.message}"))
+            else:
+                query = review.send(rows)
+    except StopIteration as finished:
+        problem: str | None = finished.value
+        return problem
+    except PARSE_ERRORS as error:
+        raise Unverifiable("Snowflake returned a row that is not recognized") from error
+
+
+_UNREADABLE = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})

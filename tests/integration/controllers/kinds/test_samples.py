@@ -84,7 +84,9 @@ def _statement_prefixes(kind: str, name: str) -> list[tuple[str, str | None]]:
         binding = Identity.parse("A", declared.object_class, fqn).name
         assert isinstance(binding, Binding)
         end = declared.statements.unbind(binding, False)
-        prefixes.append((_bind_prefix(end.text), end.text) if end else (f"GRANT {fqn} ", None))
+        # Without its row, a row access policy cannot be dropped by name.
+        text = end.text.replace("ALL ROW ACCESS POLICIES", "ROW ACCESS POLICY") if end else ""
+        prefixes.append((_bind_prefix(text), text) if text else (f"GRANT {fqn} ", None))
     return prefixes
 
 

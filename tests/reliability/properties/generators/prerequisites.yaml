@@ -129,6 +129,12 @@ baseSpecs:
     - *subscription
     - {<<: *subscription, notificationProvider: AZURE_STORAGE_QUEUE, gcpPubSubSubscriptionName: null, azureStorageQueuePrimaryURI: u, azureTenantID: t}
   ResourceMonitor: [{}, {triggers: null}]
+  RowAccessPolicyApplication:
+    - {}
+    - {objectType: TABLE, viewRef: null, tableRef: {name: twin}, columns: [CUSTOMER]}
+    - {objectType: TABLE, viewRef: null, tableName: SALES.RAW.ORDERS, columns: [CUSTOMER]}
+  SessionPolicyAttachment: &attachments [{}, {targetType: ACCOUNT, targetRef: null, userType: PERSON}]
+  AuthenticationPolicyAttachment: *attachments
   SharedDatabase: [{}, {fromShare: null, comment: null, fromListing: GZ1}]
   Streamlit: [{}, {runtimeName: SYSTEM$ST_CONTAINER_RUNTIME_PY3_11, computePool: OTHER}]
   Tag: [{}, {allowedValues: null, propagate: ON_DEPENDENCY, onConflict: mixed}]
@@ -239,6 +245,8 @@ values:
   objectRef: [{kind: Table, name: twin}, {kind: Schema, name: twin}, {kind: Warehouse, name: twin}]
   onFunction: [SALES.RAW.ONE(NUMBER), SALES.RAW.ONE(int)]
   MaskingPolicyApplication.objectType: [TABLE]
+  RowAccessPolicyApplication.objectType: [TABLE]
+  RowAccessPolicyApplication.columns: [CUSTOMER, REGION, CURRENCY]
   onAllTablesInSchema: [SALES.RAW]
   rootLocation: ["@SALES.RAW.UPLOADS", "@SALES.RAW.UPLOADS/app/"]
   stagedImports.path: [c.jar, "lib/it's; $$ d.zip"]
@@ -293,6 +301,11 @@ values:
   # Values that only Snowflake validates.
   defaultDDLCollation: &collations ["", en-ci, DE-ai]
   collate: *collations
+  AccountParameter.key: [ALLOW_ID_TOKEN, CORTEX_MODELS_ALLOWLIST, PREVENT_UNLOAD_TO_INLINE_URL, WEEK_START]
+  AccountParameter.value: ["true", "false", "1", "7", "it's $$; -- \\ é"]
+  allowedAwsAccounts: ["111122223333", "444455556666"]
+  allowedAzureIssuers: [https://login.microsoftonline.com/a/v2.0, https://login.microsoftonline.com/b/v2.0]
+  allowedOidcIssuers: [https://a.example.com, "https://b.example.com/it's,]"]
   arn: ["arn:aws:iam::123456789012:role/a", "arn:aws:iam::123456789012:user/b"]
   Pipe.awsSnsTopic: ["arn:aws:sns:us-west-2:123456789012:a", "arn:aws:sns:us-west-2:123456789012:b"]
   User.rsaPublicKey: &keys [{name: keys, key: one}, {name: keys, key: other}]
@@ -403,6 +416,8 @@ rejections:
     - ^(Function|Procedure)\w+ .* File '.*' already exists
     - does not currently have a database
     - ^MaskingPolicyApplication .* Object found is of type
+    - ^RowAccessPolicyApplication .* (Object found is of type|invalid identifier|has no column|number of)
+    - ^AuthenticationPolicy .* is not compatible with AUTHENTICATION_METHODS
     - ^TableConstraint .* primary key already exists
     - ^View .* Cannot drop column .* which is associated with one or more policies
     - ^Grant\w+ .* Snowflake error 003038

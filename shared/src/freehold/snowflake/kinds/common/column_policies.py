@@ -18,9 +18,9 @@ from freehold.base import sql
 from freehold.base.identifiers import qualified, split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.model.capabilities import Query
-from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import attribute, checked, custom, ref
-from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row, UnrecognizedRow
+from freehold.snowflake.model.codecs import BoundName, Codec
+from freehold.snowflake.model.fields import attribute, checked, custom, prop, ref
+from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation, RequiredCells, Row, UnrecognizedRow
 from freehold.snowflake.model.property import Target
 
 DETAIL = "policies"
@@ -54,6 +54,23 @@ def column_policy_attribute() -> Any:
 
 def _policy_name(**constraints: Any) -> Any:
     return checked(split_in_schema, min_length=1, max_length=1024, **constraints)
+
+
+class _BoundPolicyName(BoundName):
+    def render(self, value: Any) -> Sql:
+        return sql.identifier(*self.canonical(value))
+
+    def canonical(self, value: Any) -> tuple[str, ...]:
+        return split_exact(str(value))
+
+    def read(self, raw: object) -> tuple[str, ...]:
+        return split_in_schema(str(raw))
+
+
+def bound_policy_name(sql_type: str, observe: FieldReader) -> Any:
+    """Declare the qualified name of a policy as the value of a binding. `observe` reads it from the binding's row."""
+    codec = _BoundPolicyName(sql_type)
+    return prop(sql_type, observe=observe, codec=codec, check=split_in_schema, min_length=1, max_length=1024)
 
 
 _POLICY_OR_REF = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("policy", "policyRef")))

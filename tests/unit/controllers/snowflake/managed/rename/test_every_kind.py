@@ -54,6 +54,7 @@ NOT_RENAMABLE = {
 RENAMABLE = (
     "Notebook",
     "FunctionJava", "FunctionScala", "ProcedureJava", "ProcedureJavascript", "ProcedurePython", "ProcedureScala",
+    "AuthenticationPolicy", "PasswordPolicy", "SessionPolicy",
     "AccountRole", "Database", "DatabaseRole", "ExternalStage", "FileFormat", "FunctionJavascript", "FunctionPython",
     "FunctionSQL", "InternalStage", "MaskingPolicy", "NetworkPolicy", "ProcedureSQL", "RowAccessPolicy", "Schema",
     "SecondaryDatabase", "Sequence", "SharedDatabase", "Streamlit", "Table", "TableConstraint", "Tag", "User", "View",
@@ -75,6 +76,7 @@ def specs() -> dict[tuple[str, str], dict[str, Any]]:
     """Return the samples by kind and name, and resources that name objects in other ways. All use references."""
     kinds = (kind for kind in KINDS.values() if kind.create_privilege or kind.has_bindings)
     found = {(kind.name, ref(kind.name)["name"]): dict(load_sample(kind.name)["spec"]) for kind in kinds}
+    del found["AccountParameter", ref("AccountParameter")["name"]]  # requires ACCOUNTADMIN
     for kind, target in (("GrantOwnership", "Sequence"), ("TagAssociation", "Schema")):
         spec = found[kind, ref(kind)["name"]]
         del spec["objectName"]
@@ -141,7 +143,9 @@ def renamed_specs(estate: Estate, name: str) -> dict[Key, dict[str, Any]]:
 
 def without_text_updates(sent: Sequence[str]) -> list[str]:
     """Omit the updates of names that are stored as text: warehouses, and a stage's format."""
-    update = r"ALTER (ALERT|TASK|DYNAMIC TABLE) .* (SUSPEND|RESUME|SET WAREHOUSE = .*)|ALTER STAGE .* SET FILE_FORMAT = .*"
+    update = (
+        r"ALTER (ALERT|TASK|DYNAMIC TABLE) .* (SUSPEND|RESUME|SET WAREHOUSE = .*)|ALTER STAGE .* SET FILE_FORMAT = .*"
+    )
     return [each for each in sent if not re.fullmatch(update, each)]
 
 

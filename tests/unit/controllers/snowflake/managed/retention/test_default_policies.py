@@ -12,6 +12,7 @@ ORPHANED = """
     ImageRepository Notebook
     OAuthIntegrationForCustomClients OAuthIntegrationForPartnerApplications SAML2Integration SCIMIntegration
     APIIntegration QueueNotificationIntegration StorageIntegrationAzure StorageIntegrationGCS
+    AuthenticationPolicyAttachment PasswordPolicyAttachment RowAccessPolicyApplication SessionPolicyAttachment
     Database ExternalStage InternalStage MaskingPolicyApplication NetworkPolicyAttachment Pipe Schema SecondaryDatabase
     Sequence Share SharedDatabase StorageIntegrationAWS StreamOnTable Streamlit Table Tag TagAssociation User
     DynamicTable ExternalTable MaterializedView
@@ -21,9 +22,11 @@ DELETED = """
     APIAuthenticationIntegrationWithAuthorizationCodeGrant APIAuthenticationIntegrationWithClientCredentials
     APIAuthenticationIntegrationWithJWTBearer
     ComputePool CortexSearchService Service
+    AccountParameter
     AccountRole
     AccountRoleAssignment
     Alert
+    AuthenticationPolicy
     DatabaseRole
     DatabaseRoleAssignment
     EmailNotificationIntegration
@@ -42,6 +45,7 @@ DELETED = """
     MaskingPolicy
     NetworkPolicy
     NetworkRule
+    PasswordPolicy
     ProcedureJava
     ProcedureJavascript
     ProcedurePython
@@ -51,6 +55,7 @@ DELETED = """
     RowAccessPolicy
     SecretWithBasicAuthentication
     SecretWithGenericString
+    SessionPolicy
     TableConstraint
     Task
     View

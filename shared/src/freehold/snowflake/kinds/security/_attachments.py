@@ -1,0 +1,88 @@
+"""The target of a policy attachment, which is the account or a user, and the declaration that attachments share."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Annotated, Literal, TypeVar
+
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
+from freehold.api.text import Names
+from freehold.base import sql
+from freehold.base.identity import Binding
+from freehold.base.sql import Sql
+from freehold.snowflake.model.capabilities import BindingStatements, Lockout, NeededIf
+from freehold.snowflake.model.fields import identifying, ref
+from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings
+
+
+class AttachmentSpec(SnowflakeSpec):
+    """Base spec of a policy attachment. A subclass adds policyName and policyRef."""
+
+    target_type: Literal["ACCOUNT", "USER"] = identifying(required=True)
+    """Target of the policy: ACCOUNT for all users, or USER for one user. A user's policy overrides the account's."""
+    target_name: Annotated[Name, Names("USER", "attachTo")] | None = identifying()
+    """Name of the user in Snowflake. Case-sensitive."""
+    target_ref: Reference | None = ref("User", resolves_to="target_name", parent=True)
+    """Reference to a User resource. Alternative to targetName."""
+
+    @property
+    def user_clause(self) -> str:
+        """The keywords that limit an attachment to some of the account's users, or an empty string."""
+        return ""
+
+
+S = TypeVar("S", bound=AttachmentSpec)
+
+
+def target_clause(binding: Binding) -> Sql:
+    """Build `ACCOUNT` or `USER <name>`."""
+    holder = bindings.parse_attachment_target(binding)
+    keyword = sql.keywords(holder.type)
+    return sql.join((keyword, sql.name_sql(holder.name))) if holder.name else keyword
+
+
+def attachment_kind(
+    spec: type[S],
+    policy_type: str,
+    statements: BindingStatements[S],
+    *,
+    privileges: Mapping[str, str | NeededIf],
+    short_names: tuple[str, ...] = (),
+    rules: tuple[Rule, ...] = (),
+    warnings: Callable[[S], Iterable[str]] = lambda _spec: (),
+    lockout: Lockout | None = None,
+) -> BindingKind[S]:
+    """Declare the attachment of a policy type, given as SQL keywords. A target has one policy of each type."""
+
+    def resolve(spec: S, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+        holder = bindings.ACCOUNT
+        if spec.target_type == "USER":
+            holder = bindings.object_part("USER", *(yield from resolve_field(spec, "target_name", namespace, kinds)))
+        return (bindings.attachment(f"{policy_type} {spec.user_clause}", holder),)
+
+    return BindingKind(
+        spec=spec,
+        domain=Domain.ACCOUNT,
+        namespace=f"{policy_type} ATTACHMENT",
+        short_names=short_names,
+        orphan_by_default=True,
+        bindings=resolve,
+        statements=statements,
+        privileges=privileges,
+        rules=(
+            exactly_one("policyName", "policyRef"),
+            Rule(
+                "(self.targetType == 'USER') == (has(self.targetName) || has(self.targetRef))",
+                "targetName or targetRef is required for targetType USER and not allowed for ACCOUNT",
+                "targetName",
+            ),
+            at_most_one("targetName", "targetRef"),
+            *rules,
+        ),
+        warnings=warnings,
+        lockout=lockout,
+    )

@@ -1,0 +1,218 @@
+"""The AccountParameter kind. See ALTER ACCOUNT, SHOW PARAMETERS and "Parameters" in the Snowflake SQL reference.
+
+Most session parameters cannot affect Freehold, because its sessions override them (`FIXED_PARAMETERS`).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Annotated, Any
+
+from freehold.api.resource import Domain
+from freehold.api.text import Names, OneOf
+from freehold.base import sql
+from freehold.base.identity import Binding
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common import sizes
+from freehold.snowflake.model.capabilities import BindingStatements, CurrentLogin, ListQuery, Lockout, LoginReview
+from freehold.snowflake.model.codecs import Choice, Codec, Identifier
+from freehold.snowflake.model.composite_fields import BOOLEAN, MAX_PARAMETER_LENGTH, NUMBER, SESSION_PARAMETERS, STRING
+from freehold.snowflake.model.fields import identifying, prop
+from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Parameter, Row
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.references import BindingsResolver
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff
+
+_MIN_TIMEOUT_SECONDS = 60
+"""Shortest statement timeout of the account. It also limits Freehold's queries, because warehouses inherit it."""
+
+
+@dataclass(frozen=True)
+class _Type:
+    """The values of a parameter. A spec must use the spelling of `text`, so that one value has one hash.
+
+    Attributes:
+        allowed: The valid values in canonical form. None allows all that the codec accepts.
+        names: SQL keywords of the object type that the value names.
+    """
+
+    codec: Codec
+    allowed: range | tuple[str, ...] | None = None
+    names: str | None = None
+
+    def text(self, raw: object) -> object:
+        """Return the spelling of a value in a spec, or UNKNOWN."""
+        value = self.codec.read(raw)
+        return value if value is UNKNOWN else str(value).lower() if isinstance(value, bool) else str(value)
+
+    def requirement(self, text: str) -> str | None:
+        """Return a description of the valid values, or None if the text is one of them."""
+        if isinstance(self.allowed, range):
+            valid = re.fullmatch("0|[1-9][0-9]{0,9}", text) and int(text) in self.allowed
+            return None if valid else f"an integer from {self.allowed.start} to {self.allowed[-1]}"
+        return None if self.allowed is None or text in self.allowed else f"one of {', '.join(self.allowed)}"
+
+
+def _number(low: int = 0, high: int = 2**31 - 1) -> _Type:
+    return _Type(NUMBER, range(low, high + 1))
+
+
+def _choice(*values: str) -> _Type:
+    return _Type(Choice(case={each.upper(): each for each in values}), values)
+
+
+_FLAG = _Type(BOOLEAN, ("true", "false"))
+_GENERAL_TYPES: Mapping[Codec, _Type] = {BOOLEAN: _FLAG, NUMBER: _number(), STRING: _Type(STRING)}
+_GEO_FORMAT = _choice("GeoJSON", "WKT", "WKB", "EWKT", "EWKB")
+_LOG_LEVEL = _choice("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF")
+_TASK_SIZE = _Type(sizes.SIZE, sizes.ORDER[: sizes.rank("XXLARGE") + 1])
+_OAUTH_BLOCKS = ("EXTERNAL_OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST", "OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST")
+_FLAGS = (
+    "ALLOW_CLIENT_MFA_CACHING", "ALLOW_ID_TOKEN", "DISABLE_UI_DOWNLOAD_BUTTON", "DISABLE_USER_PRIVILEGE_GRANTS",
+    "ENABLE_IDENTIFIER_FIRST_LOGIN", "ENABLE_INTERNAL_STAGES_PRIVATELINK", "ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR",
+    "ENABLE_UNREDACTED_SECURE_OBJECT_ERROR", "ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES", "PERIODIC_DATA_REKEYING",
+    "PIPE_EXECUTION_PAUSED", "PREVENT_UNLOAD_TO_INLINE_URL", "PREVENT_UNLOAD_TO_INTERNAL_STAGES",
+    "REPLACE_INVALID_CHARACTERS", "REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_CREATION",
+    "REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_OPERATION", "SSO_LOGIN_PAGE", *_OAUTH_BLOCKS,
+)  # fmt: skip
+
+PARAMETERS: Mapping[str, _Type] = {
+    **{key: _GENERAL_TYPES[codec] for key, codec in SESSION_PARAMETERS.items() if not isinstance(codec, Choice)},
+    **dict.fromkeys(_FLAGS, _FLAG),
+    "BINARY_INPUT_FORMAT": _choice("HEX", "BASE64", "UTF8"),
+    "BINARY_OUTPUT_FORMAT": _choice("HEX", "BASE64"),
+    "CATALOG": _Type(Identifier(), names="INTEGRATION"),
+    "CLIENT_ENCRYPTION_KEY_SIZE": _Type(NUMBER, ("128", "256")),
+    "CLIENT_PREFETCH_THREADS": _number(1, 10),
+    "CLIENT_RESULT_CHUNK_SIZE": _number(16, 160),
+    "CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY": _number(900, 3600),
+    "CLIENT_TIMESTAMP_TYPE_MAPPING": _choice("TIMESTAMP_LTZ", "TIMESTAMP_NTZ"),
+    "CORTEX_ENABLED_CROSS_REGION": _Type(STRING),
+    "CORTEX_MODELS_ALLOWLIST": _Type(STRING),
+    "DATA_RETENTION_TIME_IN_DAYS": _number(0, 90),
+    "DEFAULT_DDL_COLLATION": _Type(STRING),
+    "EXTERNAL_VOLUME": _Type(Identifier(), names="EXTERNAL VOLUME"),
+    "GEOGRAPHY_OUTPUT_FORMAT": _GEO_FORMAT,
+    "GEOMETRY_OUTPUT_FORMAT": _GEO_FORMAT,
+    "JSON_INDENT": _number(0, 16),
+    "LOG_EVENT_LEVEL": _LOG_LEVEL,
+    "LOG_LEVEL": _LOG_LEVEL,
+    "MAX_CONCURRENCY_LEVEL": _number(1),
+    "MAX_DATA_EXTENSION_TIME_IN_DAYS": _number(0, 90),
+    "METRIC_LEVEL": _choice("ALL", "NONE"),
+    "MIN_DATA_RETENTION_TIME_IN_DAYS": _number(0, 90),
+    "MULTI_STATEMENT_COUNT": _number(0, 1),
+    "NETWORK_POLICY": _Type(STRING),
+    "SERVERLESS_TASK_MAX_STATEMENT_SIZE": _TASK_SIZE,
+    "SERVERLESS_TASK_MIN_STATEMENT_SIZE": _TASK_SIZE,
+    "STATEMENT_TIMEOUT_IN_SECONDS": _number(0, 604_800),
+    "STORAGE_SERIALIZATION_POLICY": _choice("COMPATIBLE", "OPTIMIZED"),
+    "SUSPEND_TASK_AFTER_NUM_FAILURES": _number(),
+    "TASK_AUTO_RETRY_ATTEMPTS": _number(0, 30),
+    "TIMESTAMP_TYPE_MAPPING": _choice("TIMESTAMP_LTZ", "TIMESTAMP_NTZ", "TIMESTAMP_TZ"),
+    "TRACE_LEVEL": _choice("ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"),
+    "TWO_DIGIT_CENTURY_START": _number(1900, 2100),
+    "UNSUPPORTED_DDL_ACTION": _choice("IGNORE", "FAIL"),
+    "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE": _TASK_SIZE,
+    "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS": _number(10, 604_800),
+    "USER_TASK_TIMEOUT_MS": _number(0, 604_800_000),
+    "WEEK_OF_YEAR_POLICY": _number(0, 1),
+    "WEEK_START": _number(0, 7),
+}
+
+REFUSED = {
+    "NETWORK_POLICY": "has its own kind, so that it has one owner; use a NetworkPolicyAttachment",
+    "SIMULATED_DATA_SHARING_CONSUMER": "would hide rows from Freehold's sessions; set it on a user instead",
+}
+"""Parameters that are known but rejected, with the reason."""
+
+
+def _observe(observation: Observation) -> object:
+    return PARAMETERS[str(observation.row["key"])].text(observation.row["value"])
+
+
+class AccountParameterSpec(SnowflakeSpec):
+    """Sets one parameter of the account. Snowflake requires ACCOUNTADMIN, so set useRole. A value that someone else
+    has set is neither replaced nor unset, unless it is adopted.
+    """
+
+    key: Annotated[str, OneOf(sorted(PARAMETERS))] = identifying(required=True)
+    """Name of the parameter."""
+    value: Annotated[str, Names(lambda spec: PARAMETERS[spec.key].names, "use")] = prop(
+        "VALUE", show="value", observe=_observe, required=True, min_length=1, max_length=MAX_PARAMETER_LENGTH
+    )
+    """Value as a string, such as "true", "30" or UTC."""
+
+
+def _bindings(spec: AccountParameterSpec, _namespace: str, _kinds: Mapping[str, Kind]) -> BindingsResolver:
+    yield from ()
+    return (Binding((f"{spec.key} OF ACCOUNT",)),)
+
+
+def _key(binding: Binding | None) -> str:
+    return str(binding).removesuffix(" OF ACCOUNT")
+
+
+def _show(key: str) -> Sql:
+    return sql.sql("SHOW PARAMETERS LIKE {key} IN ACCOUNT", key=sql.like(key))
+
+
+def _matches(binding: Binding, row: Row) -> bool:
+    """Return whether the parameter is set on the account. SHOW also lists it while it has its default."""
+    if row["key"] != _key(binding) or row.get("level", UNKNOWN) in (None, ""):
+        return False
+    return not Parameter("", str(row["level"])).is_inherited("ACCOUNT")
+
+
+def _set(binding: Binding, spec: AccountParameterSpec) -> Sql:
+    value = PARAMETERS[spec.key].codec.render(spec.value)
+    return sql.sql("ALTER ACCOUNT SET {key} = {value}", key=sql.keywords(_key(binding)), value=value)
+
+
+def _validate(spec: AccountParameterSpec) -> Iterator[str]:
+    if spec.key in REFUSED:
+        yield f"spec.key: {spec.key} {REFUSED[spec.key]}"
+    elif requirement := PARAMETERS[spec.key].requirement(spec.value):
+        yield f"spec.value: {spec.value!r} is not valid for {spec.key}; use {requirement}"
+    elif spec.key == "STATEMENT_TIMEOUT_IN_SECONDS" and 0 < int(spec.value) < _MIN_TIMEOUT_SECONDS:
+        yield (
+            f"spec.value: a timeout of {spec.value} seconds would cancel Freehold's own queries; use at least "
+            f"{_MIN_TIMEOUT_SECONDS}, or set it on a warehouse or user"
+        )
+
+
+def _review(target: Target, spec: Any, _diffs: tuple[FieldDiff, ...], login: CurrentLogin) -> LoginReview:
+    """Refuse to block the privileged roles for an OAuth login. They are blocked by default, and so also by UNSET."""
+    key = _key(target.binding)
+    if key not in _OAUTH_BLOCKS or login.method != "OAUTH" or (spec and spec.value == "false"):
+        return None
+    rows = yield _show(key)
+    if any(row["key"] == key and BOOLEAN.read(row["value"]) is True for row in rows):
+        return None
+    return f"{key} would block the privileged roles for its OAuth token. Change the ProviderConfig's login first"
+
+
+ACCOUNT_PARAMETER = BindingKind(
+    spec=AccountParameterSpec,
+    domain=Domain.ACCOUNT,
+    namespace="ACCOUNT PARAMETER",
+    bindings=_bindings,
+    statements=BindingStatements(
+        list_query=lambda binding: ListQuery(_show(_key(binding)), "key", (_key(binding),)),
+        matches=_matches,
+        bind=_set,
+        unbind=lambda binding, _force: sql.sql("ALTER ACCOUNT UNSET {key}", key=sql.keywords(_key(binding))),
+        rebind=_set,
+        value_fields=("value",),
+        permission_hint=lambda _binding: (
+            "Only ACCOUNTADMIN can set it. Set spec.useRole to that role and add it to the ProviderConfig's "
+            "allowedRoles."
+        ),
+    ),
+    validate=_validate,
+    lockout=Lockout(review=_review),
+)

@@ -1,0 +1,179 @@
+"""A policy or parameter that would lock out a ProviderConfig's user is refused. The emulator proves the lockout."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.cli.plan.output import PlanAction
+from freehold.kube.objects import Key
+from freehold.snowflake.client.driver import DRIVER_VERSION
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_devstack.snowflake.auth.login import LoginAttempt
+from freehold_devstack.snowflake.engine.seed import SeedAccount, SeedUser
+from freehold_devstack.snowflake.sql.errors import LoginError
+from tests.harness.fakes.estate import Estate
+from tests.harness.fakes.reconciler import ACCOUNT
+
+PASSWORD = "correct horse"
+POLICY, ATTACHMENT = "AuthenticationPolicy", "AuthenticationPolicyAttachment"
+ON_ACCOUNT, ON_USER = {"targetType": "ACCOUNT"}, {"targetType": "USER", "targetName": "U"}
+LOCKOUT = "would lock itself out"
+
+
+class Account(Estate):
+    """An account in which a ProviderConfig logs in as the user U."""
+
+    def __init__(self, method: str = "UsernamePassword", *, config: str = "default") -> None:
+        statements = ("CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R", "CREATE DATABASE D")
+        super().__init__(statements, SeedAccount(users={"U": SeedUser(password=PASSWORD)}))
+        spec = {"account": "O-A", "authenticationType": method, "role": "R"}
+        spec_with_deletion = {**spec, "deletion": {"gracePeriod": "0s", "default": "Delete"}}
+        status = {"account": ACCOUNT.model_dump(), "user": "U"}
+        self.kube.put(PROVIDER_CONFIG.path, config, "n", spec=spec_with_deletion, status=status)
+
+    def can_log_in(self, after_days: int = 0) -> bool:
+        attempt = LoginAttempt("", "U", "SNOWFLAKE", PASSWORD, "", "", "127.0.0.1", {}, driver_version=DRIVER_VERSION)
+        authenticator = next(iter(self._engine.accounts.values())).authenticator
+        try:
+            authenticator.authenticate(attempt, 1_800_000_000 + after_days * 86_400)
+        except LoginError:
+            return False
+        return True
+
+    async def policy(self, name: str, kind: str = POLICY, **fields: Any) -> Key:
+        key = self.apply(kind, name.lower(), {"databaseName": "D", "schemaName": "PUBLIC", "name": name, **fields})
+        await self.settle([key])
+        assert not self.sync_error(key)
+        return key
+
+    async def attach(self, policy: str, target: dict[str, str], kind: str = ATTACHMENT) -> Key:
+        key = self.apply(kind, "-".join(target.values()).lower(), {"policyName": f"D.PUBLIC.{policy}", **target})
+        await self.settle([key])
+        return key
+
+
+@pytest.mark.parametrize("target", [ON_ACCOUNT, ON_USER, ON_ACCOUNT | {"userType": "PERSON"}], ids=str)
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"authenticationMethods": ["SAML"]},
+        {"clientTypes": ["SNOWFLAKE_UI"]},
+        {"mfaEnrollment": "REQUIRED"},
+        {"clientPolicy": {"PYTHON_DRIVER": {"minimumVersion": "99.0.0"}}},
+    ],
+    ids=lambda fields: next(iter(fields)),
+)
+async def test_attachment_that_breaks_the_login_is_refused(fields: dict[str, Any], target: dict[str, str]) -> None:
+    account = Account()
+    await account.policy("STRICT", **fields)
+    error = account.sync_error(await account.attach("STRICT", target))
+    assert LOCKOUT in error
+    assert next(iter(fields)) in error
+    assert account.can_log_in()
+    account.sql("ALTER ACCOUNT SET AUTHENTICATION POLICY D.PUBLIC.STRICT")
+    assert not account.can_log_in()
+
+
+@pytest.mark.parametrize(
+    ("method", "fields", "refused"),
+    [
+        ("KeyPair", {"authenticationMethods": ["KEYPAIR", "SAML"], "mfaEnrollment": "REQUIRED"}, False),
+        ("KeyPair", {"authenticationMethods": ["PASSWORD"]}, True),
+        ("OAuthToken", {"mfaPolicy": {"enforceMfaOnExternalAuthentication": "ALL"}}, True),
+        ("OAuthToken", {"authenticationMethods": ["OAUTH"]}, False),
+        ("ProgrammaticAccessToken", {"patPolicy": {"maxExpiryInDays": 30}}, True),
+        ("ProgrammaticAccessToken", {"patPolicy": {"networkPolicyEvaluation": "NOT_ENFORCED"}}, False),
+        ("WorkloadIdentity", {"workloadIdentityPolicy": {"allowedProviders": ["AWS"]}}, True),
+        ("WorkloadIdentity", {"workloadIdentityPolicy": {"allowedOidcIssuers": ["https://a.example.com"]}}, True),
+        ("WorkloadIdentity", {"workloadIdentityPolicy": {"allowedProviders": ["OIDC"]}}, False),
+    ],
+)
+async def test_login_of_another_provider_config_counts(method: str, fields: dict[str, Any], refused: bool) -> None:
+    account = Account(method, config="other")
+    await account.policy("P", **fields)
+    error = account.sync_error(await account.attach("P", ON_ACCOUNT))
+    assert LOCKOUT in error if refused else not error
+
+
+async def test_policy_for_another_user_type_is_attached() -> None:
+    account = Account()
+    await account.policy("KEYS", authenticationMethods=["KEYPAIR"])
+    account.sql("ALTER USER U SET TYPE = PERSON")
+    assert not account.sync_error(await account.attach("KEYS", ON_ACCOUNT | {"userType": "SERVICE"}))
+    assert account.can_log_in()
+
+
+async def test_user_policy_permits_a_strict_account_policy_and_is_then_not_detached() -> None:
+    account = Account()
+    await account.policy("SSO", authenticationMethods=["SAML"])
+    await account.policy("OURS", authenticationMethods=["PASSWORD"])
+    everyone, ours = await account.attach("SSO", ON_ACCOUNT), await account.attach("OURS", ON_USER)
+    await account.settle()
+    assert not account.errors
+    account.edit(ours, policyName="D.PUBLIC.SSO")
+    assert await account.reconcile(ours) == []
+    assert await account.reconcile(account.delete(ours)) == []
+    assert LOCKOUT in account.sync_error(ours)
+    assert account.can_log_in()
+    assert await account.reconcile(account.delete(everyone), ours) == [
+        "ALTER ACCOUNT UNSET AUTHENTICATION POLICY",
+        'ALTER USER "U" UNSET AUTHENTICATION POLICY',
+    ]
+
+
+async def test_attached_policy_is_not_edited_or_corrected_into_a_lockout() -> None:
+    account = Account()
+    policy = await account.policy("P", authenticationMethods=["SAML"])
+    account.sql("ALTER AUTHENTICATION POLICY D.PUBLIC.P SET AUTHENTICATION_METHODS = ('PASSWORD', 'SAML')", "R")
+    account.sql("ALTER ACCOUNT SET AUTHENTICATION POLICY D.PUBLIC.P")
+    account.stored(policy)["metadata"]["annotations"] = {"freehold.dev/reconcile-now": "1"}
+    assert await account.reconcile(policy) == []
+    assert LOCKOUT in account.sync_error(policy)
+    assert await account.reconcile(account.edit(policy, authenticationMethods=["PASSWORD"]))
+    assert await account.reconcile(account.edit(policy, authenticationMethods=["KEYPAIR"])) == []
+    assert LOCKOUT in account.sync_error(policy)
+    assert account.can_log_in()
+
+
+async def test_policy_that_cannot_be_read_is_not_attached() -> None:
+    account = Account()
+    await account.policy("P")
+    account.rewrite_rows = lambda text, rows: [{**row, "value": "?"} for row in rows] if "DESCRIBE" in text else rows
+    assert "cannot verify" in account.sync_error(await account.attach("P", ON_USER))
+
+
+async def test_plan_shows_the_lockout_or_says_that_the_check_is_postponed() -> None:
+    account = Account("KeyPair")
+    await account.policy("SSO", authenticationMethods=["SAML"])
+    key = Key(ATTACHMENT, "n", "a")
+    (denied,) = await account.plan({key: {"policyName": "D.PUBLIC.SSO", **ON_ACCOUNT}})
+    assert (denied.action, LOCKOUT in denied.reason) == (PlanAction.DENY, True)
+    (planned,) = await account.plan({key: {"policyName": "D.PUBLIC.PLANNED", **ON_ACCOUNT}})
+    assert planned.statements
+    assert any("lock Freehold out" in each for each in planned.notes)
+
+
+async def test_password_policy_that_expires_the_password_is_refused() -> None:
+    account = Account()
+    account.sql(f"CREATE OR REPLACE USER U PASSWORD = '{PASSWORD}'")
+    policy = await account.policy("P", "PasswordPolicy")
+    attachment = await account.attach("P", ON_ACCOUNT, "PasswordPolicyAttachment")
+    assert "passwordMaxAgeDays 90" in account.sync_error(attachment)
+    await account.settle([account.edit(policy, passwordMaxAgeDays=0), attachment])
+    assert not account.errors
+    assert await account.reconcile(account.edit(policy, passwordMaxAgeDays=None)) == []
+    assert account.can_log_in(after_days=91)
+    account.sql("ALTER PASSWORD POLICY D.PUBLIC.P UNSET PASSWORD_MAX_AGE_DAYS", "R")
+    assert not account.can_log_in(after_days=91)
+
+
+async def test_parameter_that_an_oauth_login_may_need_is_not_unset() -> None:
+    account = Account("OAuthToken", config="other")
+    key = account.apply(
+        "AccountParameter", "p", {"key": "OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST", "value": "false"}
+    )
+    assert await account.reconcile(key)
+    assert await account.reconcile(account.delete(key)) == []
+    assert LOCKOUT in account.sync_error(key)

@@ -1,0 +1,43 @@
+"""The parameters that an AccountParameter accepts, and their agreement with the emulator."""
+
+from __future__ import annotations
+
+import pytest
+
+from freehold.snowflake.kinds.security.account_parameter import ACCOUNT_PARAMETER, PARAMETERS, REFUSED
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.planner.validation import validate_spec
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.kind_cases import case_targets
+
+
+@pytest.mark.parametrize(
+    ("key", "value", "error"),
+    [
+        ("NETWORK_POLICY", "P", "use a NetworkPolicyAttachment"),
+        ("SIMULATED_DATA_SHARING_CONSUMER", "A", "would hide rows"),
+        ("STATEMENT_TIMEOUT_IN_SECONDS", "1", "would cancel Freehold's own queries"),
+        ("ALLOW_ID_TOKEN", "TRUE", "use one of true, false"),
+        ("WEEK_START", "8", "use an integer from 0 to 7"),
+        ("WEEK_START", "01", "use an integer from 0 to 7"),
+    ],
+)
+def test_parameter_is_rejected(key: str, value: str, error: str) -> None:
+    spec = ACCOUNT_PARAMETER.spec.model_validate({"key": key, "value": value})
+    assert error in " ".join(validate_spec(ACCOUNT_PARAMETER, spec))
+
+
+def test_every_parameter_is_read_as_it_was_set() -> None:
+    rig, kind = ReconcilerRig(()), ACCOUNT_PARAMETER
+    for key, declared in PARAMETERS.items():
+        if key in REFUSED or declared.names:
+            continue
+        for value in (declared.allowed[0], declared.allowed[-1]) if declared.allowed else ("UTC",):
+            spec = kind.spec.model_validate({"key": key, "value": str(value)})
+            (target,) = case_targets(kind, spec)
+            rig.sql(kind.build_create(target, spec).text)
+            row = kind.find_row(target, rig.sql(kind.build_show(target).text))
+            rig.sql(kind.build_drop(target).text)
+            assert row is not None
+            assert hashes.observed_value_hash(kind, Observation(row)) == hashes.desired_value_hash(kind, spec), key

@@ -57,6 +57,7 @@ nav:
       - guides/sql-statements.md
   - Scenarios:
       - scenarios/README.md
+      - scenarios/account-security/README.md
       - scenarios/analytics-platform/README.md
   - Operations:
       - operations/troubleshooting.md

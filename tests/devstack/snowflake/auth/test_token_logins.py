@@ -206,6 +206,20 @@ async def test_oauth_token_can_use_any_role_with_any_role_mode(
     await fetch_rows(connection, "USE ROLE OPERATOR")
 
 
+async def test_integration_from_sql_decides_oauth_logins(seed: Seed, start: StartEmulator, connect: Connect) -> None:
+    seed.accounts[0].statements = [
+        "CREATE SECURITY INTEGRATION I TYPE = EXTERNAL_OAUTH ENABLED = TRUE EXTERNAL_OAUTH_TYPE = CUSTOM "
+        f"EXTERNAL_OAUTH_ISSUER = '{ISSUER}' EXTERNAL_OAUTH_JWS_KEYS_URL = '{ISSUER}/keys' "
+        "EXTERNAL_OAUTH_TOKEN_USER_MAPPING_CLAIM = 'sub' EXTERNAL_OAUTH_SNOWFLAKE_USER_MAPPING_ATTRIBUTE = LOGIN_NAME "
+        "EXTERNAL_OAUTH_AUDIENCE_LIST = 'other' EXTERNAL_OAUTH_ALLOWED_ROLES_LIST = ('OPERATOR')"
+    ]
+    emulator = await start()
+    assert emulator.issuer is not None
+    token = access_token(emulator.issuer, aud="other", scp=["session:role:OPERATOR", "session:role:OTHER"])
+    await connect(emulator, **oauth(token, role="OPERATOR"))
+    assert await login_error_number(connect, emulator, **oauth(token, role="OTHER")) == 390317
+
+
 async def test_driver_fetches_token_with_client_credentials(emulator: SnowflakeEmulator, connect: Connect) -> None:
     credentials = {
         "user": "ROBOT",

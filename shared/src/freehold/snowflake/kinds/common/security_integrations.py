@@ -28,13 +28,13 @@ Url = Annotated[Text, Field(max_length=2048, pattern=r"^https?://\S+$")]
 def mandatory(keyword: str, **options: Unpack[Options]) -> Any:
     """Declare a property that every integration of the type has. It is required unless it has a `default`."""
     options.setdefault("required", "default" not in options)
-    return described(keyword, missing=UNKNOWN, reset=KEEP, **options)
+    return described(keyword, missing=UNKNOWN, **options | Options(reset=KEEP))
 
 
 def irremovable(keyword: str, **options: Unpack[Options]) -> Any:
     """Declare an optional property that ALTER can set and change. Its removal requires recreation."""
     options.setdefault("codec", OptionalString())
-    return described(keyword, recreate_when=lambda _old, new: new is None, **options)
+    return described(keyword, **options | Options(recreate_when=lambda _old, new: new is None))
 
 
 @dataclass(frozen=True)

@@ -72,7 +72,7 @@ def role_refs(resolves_to: str) -> Any:
 
 def flag(keyword: str, *, snowflake_default: bool = False, **options: Unpack[Options]) -> Any:
     """Declare a boolean property that is reset with SET."""
-    return described(keyword, reset=set_to(snowflake_default), **options)
+    return described(keyword, **options | Options(reset=set_to(snowflake_default)))
 
 
 class OptionalPem(PublicKeyCodec):

@@ -183,8 +183,14 @@ class WorkloadIdentity(Model):
     """Project a service account token into the pods of the Snowflake controllers."""
     audience: str = Field(default="snowflakecomputing.com", pattern="^[A-Za-z0-9:/._-]+$")
     """Audience of the token. Snowflake expects the default unless the user's OIDC_AUDIENCE_LIST is set."""
+    cloud_provider: Literal["", "AWS", "GCP", "Azure"] = ""
+    """Cloud whose identity of the Snowflake controllers' pods can be used to log in. It does not require `enabled`.
+    Bind the identity with `account.serviceAccount.annotations` and `schema.serviceAccount.annotations`.
+    """
     namespaces: Namespaces = frozenset()
-    """Namespaces whose ProviderConfigs can log in with the token. Defaults to the release namespace."""
+    """Namespaces whose ProviderConfigs can log in with the token or the cloud identity. Defaults to the release
+    namespace.
+    """
 
 
 class FieldExports(Model):
@@ -305,8 +311,8 @@ class Monitoring(Model):
 class NetworkPolicy(Model):
     enabled: bool = False
     """Create a NetworkPolicy for each component. It allows egress to DNS, the API server and the trace collector
-    (4318). The Snowflake controllers can also reach 443, 80 (certificate revocation) and the ports in `allowedHosts`.
-    The PostgreSQL controller can also reach 5432.
+    (4318). The Snowflake controllers can also reach 443, 80 (certificate revocation and cloud metadata), the ports in
+    `allowedHosts`, and 988 if they use a GCP identity. The PostgreSQL controller can also reach 5432.
     """
     api_server_ports: tuple[Port, ...] = Field(default=(443, 6443), min_length=1)
     """Ports of the API server, as shown by `kubectl get endpointslice kubernetes --namespace default`."""
@@ -429,7 +435,7 @@ class Values(Model):
     rate_limit: DefaultRateLimits = DefaultRateLimits()
     """Default statement rate limits for an account whose ProviderConfigs set no `rateLimit`."""
     workload_identity: WorkloadIdentity = WorkloadIdentity()
-    """Login to Snowflake with each controller's service account token instead of a Secret."""
+    """Login to Snowflake with each controller's service account token or cloud identity instead of a Secret."""
     field_exports: FieldExports = FieldExports()
     """FieldExports, which copy status values to ConfigMaps and Secrets."""
     sql_statements: SqlStatements = SqlStatements()

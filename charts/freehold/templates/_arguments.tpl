@@ -59,6 +59,9 @@
   {{- if $values.workloadIdentity.enabled }}
 - --workload-identity-token=/var/run/secrets/snowflake/token
   {{- end }}
+  {{- with $values.workloadIdentity.cloudProvider }}
+- --workload-identity-cloud={{ . }}
+  {{- end }}
 {{- end }}
 
 {{- if and (eq $component "account") (not $values.protectSecrets) }}

@@ -4,6 +4,8 @@
 {{- $webhook := eq $component "webhook" }}
 {{- $postgres := eq $component "postgres" }}
 {{- $workload := and $.Values.workloadIdentity.enabled (not $webhook) (not $postgres) }}
+{{- $azure := and (eq $.Values.workloadIdentity.cloudProvider "Azure") (not $webhook) (not $postgres) }}
+{{- $identityLabels := $azure | ternary (dict "azure.workload.identity/use" "true") dict }}
 {{- $scope := dict "root" $ "component" $component }}
 {{- $selector := include "freehold.selector" $scope | fromYaml }}
 ---
@@ -24,7 +26,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- merge (deepCopy $selector) ($values.podLabels | default dict) | toYaml | nindent 8 }}
+        {{- merge (deepCopy $selector) ($values.podLabels | default dict) $identityLabels | toYaml | nindent 8 }}
       annotations:
         kubectl.kubernetes.io/default-container: {{ $component }}
         {{- with $values.podAnnotations }}

@@ -1,7 +1,10 @@
 {{- $policy := .Values.networkPolicy }}
 {{- if $policy.enabled }}
-{{- /* Certificate revocation checks for Snowflake use plain HTTP. */}}
+{{- /* Certificate revocation checks and metadata servers use plain HTTP. GKE redirects the latter to port 988. */}}
 {{- $snowflake := list 443 80 }}
+{{- if eq .Values.workloadIdentity.cloudProvider "GCP" }}
+{{- $snowflake = append $snowflake 988 }}
+{{- end }}
 {{- range include "freehold.allowedHosts" . | splitList "," }}
 {{- with regexFind ":[0-9]+$" . }}
 {{- $snowflake = append $snowflake (trimPrefix ":" .) }}

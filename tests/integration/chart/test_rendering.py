@@ -251,6 +251,16 @@ def test_workload_identity_namespaces_reach_every_process_and_default_to_release
             assert f"--workload-identity-namespaces={expected}" in container["args"]
 
 
+def test_cloud_identity_reaches_only_the_snowflake_controllers(release: Release) -> None:
+    manifests = release.manifests("workloadIdentity.cloudProvider=Azure", "postgres.enabled=true")
+    for deployment in of_kind(manifests, "Deployment"):
+        pod = deployment["spec"]["template"]
+        [container] = pod["spec"]["containers"]
+        expected = container["name"] in ("account", "schema")
+        assert ("--workload-identity-cloud=Azure" in container["args"]) is expected
+        assert ("azure.workload.identity/use" in pod["metadata"]["labels"]) is expected
+
+
 def test_snowflake_token_is_projected_into_controllers_only_when_enabled(release: Release) -> None:
     def tokens(*values: str) -> dict[str, Any]:
         by_container = {}

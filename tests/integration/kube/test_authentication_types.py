@@ -65,9 +65,9 @@ INVALID = {
         KEY_PAIR | {"workloadIdentity": {}},
         "workloadIdentity may be set only when authenticationType",
     ),
-    "cloud workload identity": (
-        WORKLOAD | {"workloadIdentity": {"provider": "AWS"}},
-        "workloadIdentity.provider must be OIDC",
+    "cloud identity with a proxy": (
+        WORKLOAD | {"workloadIdentity": {"provider": "AWS"}, "proxy": {"host": "proxy.example", "port": 3128}},
+        "proxy must not be set unless workloadIdentity.provider is OIDC",
     ),
     "token file": (
         WORKLOAD | {"workloadIdentity": {"tokenFilePath": "/var/run/secrets/x"}},

@@ -45,6 +45,7 @@ from freehold.snowflake.client.rate_limiter import RateLimits
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS, kinds_in_domain
+from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, PROVIDER_CONFIG, RateLimit
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.script import ScriptPolicy
@@ -116,6 +117,9 @@ def start(
         workload_identity_token: Annotated[
             Path | None, typer.Option(help="Path of the workload identity token, which is rotated in place.")
         ] = None,
+        workload_identity_cloud: Annotated[
+            CloudProvider | None, typer.Option(help="Cloud whose identity of this pod ProviderConfigs may log in with.")
+        ] = None,
         allowed_privileged_roles: AllowedPrivilegedRoles = "",
         conflict_detail: ConflictDetail = OwnerDetail.NAMESPACE,
         disabled_kinds: DisabledKinds = "",
@@ -172,6 +176,7 @@ def start(
                         allowed_hosts=tuple(allowed_hosts.split(",")),
                         workload_identity_namespaces=frozenset(workload_identity_namespaces.split(",")),
                         token_file=workload_identity_token,
+                        cloud_provider=workload_identity_cloud,
                     ),
                     allowed_privileged_roles=frozenset(allowed_privileged_roles.split(",")),
                     conflict_detail=conflict_detail,

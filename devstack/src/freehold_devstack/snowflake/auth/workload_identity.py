@@ -1,8 +1,8 @@
-"""OIDC workload identity authentication. The token's issuer and subject identify the user."""
+"""Workload identity authentication. A token's issuer and subject, or the ARN of an AWS signer, identify the user."""
 
 from collections.abc import Mapping
 
-from freehold_devstack.snowflake.auth import jws
+from freehold_devstack.snowflake.auth import aws_attestation, jws
 from freehold_devstack.snowflake.auth.jws import InvalidTokenError
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, require_enabled
 from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
@@ -13,6 +13,9 @@ from freehold_devstack.snowflake.sql.values import Value
 PROPERTY = "WORKLOAD_IDENTITY"
 DEFAULT_AUDIENCE = "snowflakecomputing.com"
 """Required `aud` value for a user without an audience list."""
+AZURE_AUDIENCE = "api://fd3f753b-eed3-462c-b6a7-a4b5bb650aad"
+"""Snowflake's application in Microsoft Entra ID."""
+GOOGLE_ISSUER = "https://accounts.google.com"
 
 
 class WorkloadIdentityAuthenticator:
@@ -35,24 +38,27 @@ class WorkloadIdentityAuthenticator:
             raise LoginError(UNKNOWN_NUMBER, "The workload identity is not accepted.", cause=str(error)) from None
 
     def _verify_token(self, login: LoginAttempt, now: float) -> CatalogObject:
-        if login.provider != "OIDC":
-            raise InvalidTokenError(
-                f"the emulator cannot verify attestations of {login.provider or 'an unnamed provider'}"
-            )
+        if login.provider == "AWS":
+            arn = aws_attestation.verify(login.token, self._issuers.aws_credentials, DEFAULT_AUDIENCE, now)
+            return self._find_user(TYPE="AWS", ARN=arn)[0]
         token = jws.Jwt.parse(login.token)
         issuer, subject = self._issuers.verify(token), token.claim("sub", str)
         token.check_times(now)
+        if (login.provider, issuer) == ("GCP", GOOGLE_ISSUER):
+            user, workload = self._find_user(TYPE="GCP", SUBJECT=subject)
+        else:
+            user, workload = self._find_user(TYPE=login.provider, ISSUER=issuer, SUBJECT=subject)
+        if token.audiences.isdisjoint({AZURE_AUDIENCE} if login.provider == "AZURE" else _audiences(workload)):
+            raise InvalidTokenError(f"aud {sorted(token.audiences)} is not accepted for {user.name}")
+        return user
+
+    def _find_user(self, **identity: str) -> tuple[CatalogObject, Mapping[str, Value]]:
         for user in self._catalog.members("USER"):
             workload = user.properties.get(PROPERTY)
-            if isinstance(workload, Mapping) and _matches_identity(workload, issuer, subject):
-                if token.audiences.isdisjoint(_audiences(workload)):
-                    raise InvalidTokenError(f"aud {sorted(token.audiences)} is not accepted for {user.name}")
-                return user
-        raise InvalidTokenError(f"no user has the issuer {issuer} and the subject {subject}")
-
-
-def _matches_identity(workload: Mapping[str, Value], issuer: str, subject: str) -> bool:
-    return (workload.get("TYPE"), workload.get("ISSUER"), workload.get("SUBJECT")) == ("OIDC", issuer, subject)
+            if isinstance(workload, Mapping) and identity.items() <= workload.items():
+                return user, workload
+        described = " and ".join(f"the {name.lower()} {value}" for name, value in identity.items())
+        raise InvalidTokenError(f"no user has {described}")
 
 
 def _audiences(workload: Mapping[str, Value]) -> frozenset[str]:

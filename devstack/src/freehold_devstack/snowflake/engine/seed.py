@@ -14,6 +14,7 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError, field_valida
 
 from freehold_devstack.snowflake.auth import jws
 from freehold_devstack.snowflake.auth.access_token import TOKENS, hash_secret
+from freehold_devstack.snowflake.auth.aws_attestation import AwsCredential
 from freehold_devstack.snowflake.auth.issuer import OAuthClient
 from freehold_devstack.snowflake.auth.oauth import ExternalOAuth
 from freehold_devstack.snowflake.auth.password import hash_password
@@ -277,6 +278,8 @@ class Seed(_Model):
     """The emulator's accounts and the token issuers that they can trust."""
 
     accounts: list[SeedAccount] = Field(default_factory=lambda: [SeedAccount()], min_length=1)
+    aws_access_keys: dict[str, AwsCredential] = {}
+    """The keys that can sign AWS attestations, by access key ID."""
     issuers: dict[str, SeedKeySet] = {}
     """Key sets of external issuers, by issuer URL."""
     issuer: SeedIssuer | None = None

@@ -96,6 +96,7 @@ class SnowflakeEmulator:
         self.issuer = None if seed.issuer is None else Issuer(seed.issuer.url, seed.issuer.clients_by_id(), clock=clock)
         if self.issuer is not None:
             issuers.trust(self.issuer.url, self.issuer.public_key)
+        issuers.aws_credentials |= seed.aws_access_keys
         self._engine = Engine(clock=self.clock, issuers=issuers, state=self._state, detached_after=detached_after)
         try:
             self._engine.add_accounts(*seed.accounts)

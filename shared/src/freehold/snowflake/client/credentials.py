@@ -29,6 +29,7 @@ from cryptography.hazmat.primitives.serialization import (
 
 from freehold.api.common import SecretKeyReference
 from freehold.snowflake.client.errors import ConfigurationError, NotSupported, SecretNotFound
+from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.provider.login_policy import LoginPolicy
 
@@ -95,10 +96,18 @@ class WorkloadIdentity:
     token_file: Path
 
 
+@dataclass(frozen=True, slots=True)
+class CloudIdentity:
+    """The cloud identity of Freehold's pod. The connector gets an attestation from the cloud for each login."""
+
+    source: str
+    provider: CloudProvider
+
+
 RoleScopedCredential = ProgrammaticAccessToken | OAuthToken | ClientCredentials
 """Credentials that may be limited to one role. The role must be set at login, not with USE ROLE."""
 
-Credential = KeyPair | Password | ProgrammaticAccessToken | OAuthToken | ClientCredentials | WorkloadIdentity
+Credential = KeyPair | Password | RoleScopedCredential | WorkloadIdentity | CloudIdentity
 
 
 def decode_secret(value: bytes, source: str) -> str:
@@ -249,11 +258,17 @@ def _build_client_credentials(spec: ProviderConfigSpec, values: SecretValues) ->
     )
 
 
-def _build_workload_identity(spec: ProviderConfigSpec, policy: LoginPolicy) -> WorkloadIdentity:
-    if spec.workload_identity and spec.workload_identity.provider != "OIDC":
-        raise NotSupported(
-            f"spec.workloadIdentity.provider: {spec.workload_identity.provider} is not supported; use OIDC"
-        )
+def _build_workload_identity(spec: ProviderConfigSpec, policy: LoginPolicy) -> WorkloadIdentity | CloudIdentity:
+    provider = spec.workload_identity.provider if spec.workload_identity else "OIDC"
+    if provider != "OIDC":
+        if provider != policy.cloud_provider:
+            raise NotSupported(
+                f"spec.workloadIdentity.provider: {provider} is not enabled in this installation; use a Secret, or ask "
+                "your Freehold administrator to set workloadIdentity.cloudProvider"
+            )
+        if spec.proxy:
+            raise ConfigurationError(f"spec.proxy: the proxy would receive the {provider} credentials; remove it")
+        return CloudIdentity(f"the {provider} identity of the pod", provider)
     if policy.token_file is None:
         raise NotSupported(
             "workload identity is not enabled in this installation; use a Secret, or ask your Freehold "

@@ -35,6 +35,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.client import oauth
 from freehold.snowflake.client.credentials import (
     ClientCredentials,
+    CloudIdentity,
     KeyPair,
     OAuthToken,
     Password,
@@ -54,7 +55,7 @@ from freehold.snowflake.client.errors import (
 )
 from freehold.snowflake.client.settings import ConnectionSettings, Proxy
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.provider import result_storage
+from freehold.snowflake.provider import cloud_identity, result_storage
 from freehold.snowflake.provider.authentication import (
     FIXED_PARAMETERS,
     QUERY_TAG_PARAMETER,
@@ -75,12 +76,16 @@ def proxy_options(settings: ConnectionSettings) -> Mapping[str, object]:
     """Return the proxy arguments that let the connector reach only the account and its result storage.
 
     The connector always follows redirects and resends the credential. To contain that, traffic to all other hosts goes
-    through the configured proxy or, for direct connections, through an unreachable one.
+    through the configured proxy or, for direct connections, through an unreachable one. A cloud identity also needs the
+    hosts in `cloud_identity`.
     """
     proxy = settings.proxy or _proxy_from_environment(settings.host)
+    cloud = settings.credential.provider if isinstance(settings.credential, CloudIdentity) else None
+    direct = [*cloud_identity.metadata_hosts(cloud, os.environ)] if cloud else []
     if proxy is None or proxy.bypasses(settings.host):
-        return _to_connector_options(replace(_BLACKHOLE_PROXY, bypass=",".join(_direct_hosts(settings))))
-    return _to_connector_options(replace(proxy, bypass=""))
+        proxy = _BLACKHOLE_PROXY
+        direct += (*_direct_hosts(settings), *(cloud_identity.token_hosts(cloud, os.environ) if cloud else ()))
+    return _to_connector_options(replace(proxy, bypass=",".join(direct)))
 
 
 def result_storage_domains(account_key: str) -> Iterator[str]:
@@ -145,6 +150,8 @@ async def authentication_options(settings: ConnectionSettings, timeout_seconds: 
         return _role_scoped_options("OAUTH", credential.token, settings)
     if isinstance(credential, ClientCredentials):
         return _role_scoped_options("OAUTH", await oauth.fetch_token(credential, settings, timeout_seconds), settings)
+    if isinstance(credential, CloudIdentity):
+        return {"authenticator": "WORKLOAD_IDENTITY", "workload_identity_provider": credential.provider.upper()}
     token = _read_token_file(credential.token_file)
     return {"authenticator": "WORKLOAD_IDENTITY", "workload_identity_provider": "OIDC", "token": token}
 
@@ -200,6 +207,7 @@ _DRIVER_MESSAGE = re.compile(
     re.DOTALL,
 )
 """Matches the text that the driver wraps around the cause of an error."""
+_ATTESTATION_ERROR_FRAGMENT = "attestation failed"
 _DOWNLOAD_ERROR_FRAGMENT = "chunk data"
 _TLS_ERROR_FRAGMENTS = ("certificate", "TLS client creation failed", "fatal alert", "corrupt message")
 
@@ -420,6 +428,12 @@ def _login_error(error: errors.Error, settings: ConnectionSettings, secrets: fro
     cause = redaction.redact_secrets(_unwrap_message(error), secrets)
     if _is_login_rejection(error):
         return _login_rejection_error(error, cause, settings)
+    if isinstance(settings.credential, CloudIdentity) and _ATTESTATION_ERROR_FRAGMENT in cause:
+        return LoginNotAttempted(
+            f"{settings.credential.source} is not available: {cause}. Ask your Freehold administrator to check the "
+            "controller's service account and its network access",
+            error_class=ErrorClass.TRANSIENT,
+        )
     address = f"{settings.host}:{settings.port}"
     if any(text in cause for text in _TLS_ERROR_FRAGMENTS):
         return TlsFailed(

@@ -19,6 +19,8 @@ AuthenticationType = Literal[
     "OAuthClientCredentials",
 ]  # fmt: skip
 
+CloudProvider = Literal["AWS", "GCP", "Azure"]
+
 
 class Credentials(Model):
     """Credentials for logging in to Snowflake."""
@@ -51,7 +53,9 @@ class WorkloadIdentity(Model):
     """Authentication with a platform-issued token instead of a Secret."""
 
     provider: Literal["OIDC", "AWS", "GCP", "Azure"] = "OIDC"
-    """Issuer of the token. Only OIDC is supported."""
+    """Source of the identity. OIDC is the service account token. The others use the cloud identity of Freehold's pods,
+    and must be the installation's workloadIdentity.cloudProvider.
+    """
     token_file_path: Text | None = unsupported("the chart sets the token path; remove this field")
     """Path of the token file."""
     audience: Text | None = unsupported("use the chart value workloadIdentity.audience instead")
@@ -124,9 +128,9 @@ AUTHENTICATION_RULES = (
     _allowed_only_for("oauth", _TYPES_WITH_OAUTH_CLIENT),
     _allowed_only_for("workloadIdentity", ("WorkloadIdentity",)),
     Rule(
-        "!has(self.workloadIdentity) || self.workloadIdentity.provider == 'OIDC'",
-        "NotSupported: workloadIdentity.provider must be OIDC",
-        "workloadIdentity",
+        "!has(self.proxy) || !has(self.workloadIdentity) || self.workloadIdentity.provider == 'OIDC'",
+        "proxy must not be set unless workloadIdentity.provider is OIDC; it would receive the cloud credentials",
+        "proxy",
     ),
     _required_for("user", _TYPES_WITH_USER, "set it to the login name"),
     Rule(

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal
 
+from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import ProviderConfigSpec
 
 SNOWFLAKE_HOSTS = (".snowflakecomputing.com", ".snowflakecomputing.cn")
@@ -67,11 +68,13 @@ class LoginPolicy:
         workload_identity_namespaces: Namespaces whose ProviderConfigs may use Freehold's own workload identity, with
             all the privileges that any account grants to it.
         token_file: Path of the workload identity token, or None if there is none.
+        cloud_provider: The cloud whose identity the pods have and may use, or None.
     """
 
     allowed_hosts: tuple[str, ...]
     workload_identity_namespaces: frozenset[str] = frozenset()
     token_file: Path | None = None
+    cloud_provider: CloudProvider | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -121,7 +121,7 @@ def test_missing_passphrase_is_reported() -> None:
         (
             {"authenticationType": "WorkloadIdentity", "workloadIdentity": {"provider": "AWS"}},
             None,
-            r"spec\.workloadIdentity\.provider: AWS is not supported",
+            r"spec\.workloadIdentity\.provider: AWS is not enabled in this installation",
         ),
     ],
 )

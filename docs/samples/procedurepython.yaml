@@ -1,17 +1,23 @@
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: ProcedurePython
 metadata:
-  name: count-rows
+  name: load-rates
 spec:
   schemaRef: {name: sales-raw}
-  name: COUNT_ROWS
-  arguments:
-    - {name: TABLE_NAME, type: VARCHAR}
-  returns: NUMBER
-  executeAs: CALLER
+  name: LOAD_RATES
+  returns: VARIANT
   runtimeVersion: "3.12"
   snowparkPackage: snowflake-snowpark-python
+  packages: [requests]
   handler: run
+  externalAccessIntegrationRefs: [{name: rates-api}]
+  secrets:
+    - variableName: key
+      secretRef: {kind: SecretWithGenericString, name: rates-api-key}
   body: |
-    def run(session, table_name):
-        return session.table(table_name).count()
+    import _snowflake
+    import requests
+
+    def run(session):
+        key = _snowflake.get_generic_secret_string("key")
+        return requests.get("https://rates.example.com/latest", headers={"X-API-Key": key}, timeout=30).json()

@@ -97,6 +97,8 @@ baseSpecs:
     - {}
     - {stageRef: null, stagePath: null, location: "@SALES.RAW.LAKE", fileFormat: null, fileFormatRef: {name: twin}}
     - {columns: [{name: ID, type: VARCHAR, as: METADATA$FILENAME}], partitionBy: [ID], refreshOnCreate: false}
+  FunctionJava: [{nullInputBehavior: null}]
+  FunctionScala: [{nullInputBehavior: null}]
   GrantOwnership:
     - {}
     - {objectType: TABLE, objectName: null, objectRef: {kind: Table, name: twin}}
@@ -438,7 +440,7 @@ rejections:
     - ^StreamOn\w+ .* (Table|View|Stage|\w+ table) 'SALES."RAW it's
     - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to an object in the same schema)
   conflict with an unmanaged value:
-    - To change it in place, also set (volatility|nullInputBehavior|isAggregate|memoizable)
+    - To change it in place, also set (targetPath|volatility|nullInputBehavior|isAggregate|memoizable)
     - ^(\w*Database|Schema|Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)
     - ^Table DriftDetected. columns.* exists but is not in the spec

@@ -173,6 +173,13 @@ def _file_name_errors(spec: HandlerSpec) -> Iterator[str]:
         seen.add(name)
 
 
+_TargetPath = Annotated[
+    str,
+    Field(min_length=2, max_length=2048),
+    Names("STAGE", "use", lambda text: handlers.parse_staged_file(text)[0], privilege="WRITE"),
+]
+
+
 class _StagedFileCodec(handlers.StagedFilesCodec):
     """Codec for one staged file."""
 
@@ -275,7 +282,7 @@ class _JvmSpec(HandlerSpec):
     """Snowpark package: com.snowflake:snowpark:VERSION, where VERSION can be `latest`. Overrides an entry for it in
     packages. A procedure needs one of the two.
     """
-    target_path: handlers.Import | None = described_clause(
+    target_path: _TargetPath | None = described_clause(
         "TARGET_PATH",
         "target_path",
         change=Change.RECREATE,

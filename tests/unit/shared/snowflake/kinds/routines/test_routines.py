@@ -206,6 +206,11 @@ def test_body_with_valid_semicolons_is_accepted(body: str) -> None:
     assert not validation.validate_spec(FUNCTION, _spec(body=body))
 
 
+def test_database_whose_name_starts_with_a_percent_sign_is_not_a_table_stage() -> None:
+    spec = _spec(PYTHON, handler="h", runtimeVersion="3.12", imports=['@"%D".S.ST/a.py'])
+    assert """'@"%D".S.ST/a.py'""" in PYTHON.build_create(PYTHON.target_for(Name(("D", "S", "F"), ())), spec).text
+
+
 SECRET = {"variableName": "a", "secretName": "D.S.X"}
 RULE_CASES = [
     # Fields of a Java function, and the start of the message of the rule that they break.

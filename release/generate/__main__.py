@@ -12,7 +12,7 @@ from freehold.api.model import Model
 from freehold.catalog import crd, rbac
 from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from release.generate import chart, dashboards, decision_table, kind_reference, kustomize, metrics, pages
+from release.generate import chart, dashboards, decision_table, kind_index, kind_reference, kustomize, metrics, pages
 from release.generate.chart_values import Crds, Values
 
 HEADER = "# Generated from the kind declarations by `make generate`. Do not edit.\n"
@@ -40,7 +40,7 @@ def outputs(samples: Path) -> dict[Path, str]:
         files[Path(f"docs/reference/kinds/{resource.kind.lower()}.md")] = kind_reference.page(
             resource, sample.read_text() if sample.exists() else None
         )
-    files[Path("docs/reference/kinds/README.md")] = kind_reference.index(RESOURCES)
+    files[Path("docs/reference/kinds/README.md")] = kind_index.index()
     files[Path("docs/reference/errors.md")] = pages.errors_page()
     files[Path("docs/reference/cli.md")] = pages.cli_page()
     files[Path("docs/reference/reasons.md")] = pages.reasons_page()
@@ -63,9 +63,10 @@ def generate(
     *,
     check: Annotated[bool, typer.Option(help="Write nothing, and fail if a file is out of date.")] = False,
 ) -> None:
-    """Generate the CRDs, reference pages, chart values, permissions, dashboards and the README's table of kinds."""
+    """Generate the CRDs, reference pages, chart values, permissions, dashboards and the lists of kinds."""
     expected = {root / path: text for path, text in outputs(root / "docs/samples").items()}
-    expected[root / "README.md"] = kind_reference.update_readme((root / "README.md").read_text())
+    expected[root / "README.md"] = kind_index.update_readme((root / "README.md").read_text())
+    expected[root / "mkdocs.yml"] = kind_index.update_navigation((root / "mkdocs.yml").read_text())
     obsolete = {path for folder in _GENERATED_DIRS for path in (root / folder).glob("*") if path not in expected}
     stale = {path for path, text in expected.items() if not path.exists() or path.read_text() != text} | obsolete
     if check:

@@ -2,20 +2,33 @@
 
 from __future__ import annotations
 
+from itertools import chain
+
 import pytest
+import yaml
 
 from freehold.catalog.registry import RESOURCES
-from freehold.snowflake.kinds import registry
+from release.generate.kind_index import update_navigation
 from release.generate.kind_reference import page
+from tests.harness.paths import ROOT
+
+MAX_TITLE_LENGTH = 32
+"""Characters of a family's title that fit the sidebar. See `kind_index` for how to set the title."""
 
 
-def test_subfields_of_unsupported_field_are_omitted(monkeypatch: pytest.MonkeyPatch) -> None:
-    # A reference is unsupported if the release lacks its kind.
-    monkeypatch.setattr(registry, "KINDS", registry.KINDS.keys() - {"QueueNotificationIntegration"})
-    text = page(next(each for each in RESOURCES if each.kind == "Task"), None)
-    assert "| `warehouseRef.name` (required) |" in text
-    assert "| `errorIntegrationRef` | object |  | Not supported: " in text
-    assert "`errorIntegrationRef." not in text
+def _page(kind: str) -> str:
+    return page(next(each for each in RESOURCES if each.kind == kind), None)
+
+
+def test_unsupported_field_is_marked_and_not_applied() -> None:
+    rows = [each for each in _page("FunctionSQL").splitlines() if each.startswith("| `nullInputBehavior`")]
+    assert len(rows) == 1
+    assert "| Not supported: " in rows[0]
+
+
+def test_reference_is_one_row() -> None:
+    assert _cells("Task", "warehouseRef")["Type"] == "reference"
+    assert "`warehouseRef." not in _page("Task")
 
 
 @pytest.mark.parametrize(
@@ -46,14 +59,65 @@ def test_when_removed_column(kind: str, field: str, expected: str) -> None:
         ("Warehouse", "initiallySuspended", "When changed", "ignored after creation"),
         ("Sequence", "start", "When changed", "requires `freehold.dev/force-new`"),
         ("Task", "warehouseRef", "Observed in", "show.warehouse"),
-        ("MaskingPolicyApplication", "objectType", "Default", "`TABLE`"),
+        ("FunctionSQL", "logLevel", "Observed in", "parameters"),
     ],
 )
 def test_field_metadata_columns(kind: str, field: str, column: str, expected: str) -> None:
     assert _cells(kind, field)[column] == expected
 
 
+def test_description_has_the_values_and_the_default() -> None:
+    description = _cells("MaskingPolicyApplication", "objectType")["Description"]
+    assert "Values: `TABLE`, `VIEW`" in description
+    assert description.endswith("Default: `TABLE`.")
+
+
+@pytest.mark.parametrize(
+    ("kind", "row"),
+    [
+        ("Warehouse", "| `CREATE WAREHOUSE` | the account | to create the object |"),
+        ("FunctionJava", "| `CREATE FUNCTION` | the schema | to create the object |"),
+        ("FunctionJava", "| `MODIFY LOG LEVEL` | the account | for `logLevel` |"),
+        ("FunctionJava", "| `READ` | the secret | for `secrets.secretName` |"),
+        ("FunctionJava", "| `WRITE` | the stage | for `targetPath` |"),
+        ("ResourceMonitor", "| the role `ACCOUNTADMIN` | the account | to create the object |"),
+        ("TagAssociation", "| `APPLY TAG` | the account | always |"),
+        ("TableConstraint", "| `OWNERSHIP` | the table | for `tableName` |"),
+    ],
+)
+def test_privileges_follow_from_the_declaration(kind: str, row: str) -> None:
+    assert row in _page(kind).splitlines()
+
+
+@pytest.mark.parametrize(
+    ("kind", "path"),
+    [
+        ("RowAccessPolicy", "create-row-access-policy"),
+        ("NetworkPolicyAttachment", "create-network-policy"),
+        ("OAuthIntegrationForCustomClients", "create-security-integration-oauth-snowflake"),
+        ("GrantOwnership", "grant-ownership"),
+    ],
+)
+def test_page_links_to_snowflake(kind: str, path: str) -> None:
+    assert f"(https://docs.snowflake.com/en/sql-reference/sql/{path})" in _page(kind)
+
+
+def test_navigation_lists_every_kind_under_a_short_title() -> None:
+    config = yaml.safe_load(update_navigation((ROOT / "mkdocs.yml").read_text()))
+    _, *sections = next(each["Kinds"] for each in config["nav"] if "Kinds" in each)
+    pages = {title: listed for section in sections for title, listed in section.items()}
+    assert sorted(chain(*pages.values())) == sorted(f"reference/kinds/{each.kind.lower()}.md" for each in RESOURCES)
+    assert "reference/kinds/procedurejava.md" in pages["Functions and procedures"]
+    assert [title for title in pages if not 0 < len(title) <= MAX_TITLE_LENGTH] == []
+
+
 def _cells(kind: str, field: str) -> dict[str, str]:
-    rows = page(next(each for each in RESOURCES if each.kind == kind), None).splitlines()
-    headings, cells = (each[2:-2].split(" | ") for each in rows if each.startswith(("| Field ", f"| `{field}`")))
-    return dict(zip(headings, cells, strict=True))
+    """Return the cells of a field in all tables of a page, by heading."""
+    cells: dict[str, str] = {}
+    headings: list[str] = []
+    for line in _page(kind).splitlines():
+        if line.startswith("| Field "):
+            headings = line[2:-2].split(" | ")
+        elif line.startswith(f"| `{field}`"):
+            cells |= zip(headings, line[2:-2].split(" | "), strict=True)
+    return cells

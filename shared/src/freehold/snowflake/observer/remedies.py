@@ -10,6 +10,7 @@ import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 
+from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identifiers import printed_forms
 from freehold.base.sql import Sql
@@ -40,6 +41,11 @@ _PRIVILEGE_TO_USE = {
     **dict.fromkeys(("AGGREGATION POLICY", "PROJECTION POLICY", "JOIN POLICY"), "APPLY"),
 }
 """The privilege that a role needs to use an object, by type. Source: "Access control privileges"."""
+
+
+def privilege_to_use(object_type: str, declared: Names | None) -> str | None:
+    """Return the privilege that a role needs on an object that a field names, or None if it is not known."""
+    return (declared and declared.privilege) or _PRIVILEGE_TO_USE.get(object_type)
 
 
 def hidden_object_remedy(error: SnowflakeError, touched: Collection[TouchedObject], role: str) -> str:
@@ -127,7 +133,7 @@ def _with_containers(touched: Collection[TouchedObject]) -> Iterator[TouchedObje
 
 def _grant_to_use(used: TouchedObject, role: str) -> str:
     declared, name = used.declared, sql.identifier(*used.name)
-    privilege = (declared and declared.privilege) or _PRIVILEGE_TO_USE[used.type]
+    privilege = privilege_to_use(used.type, declared)
     grant = f"GRANT {privilege} ON {used.type} {name} TO ROLE {sql.identifier(role)}"
     if declared and declared.preparation:
         return f"{grant}, and have its owner run {declared.preparation.format(name)}"

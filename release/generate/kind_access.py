@@ -1,0 +1,91 @@
+"""The privileges that a kind needs and its page in Snowflake's documentation, derived from its declaration."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from freehold.api.model import Model, nested_model
+from freehold.api.text import Names, declarations
+from freehold.snowflake.model.kind import Kind, ObjectKind
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.observer.remedies import privilege_to_use
+
+_SQL_REFERENCE = "https://docs.snowflake.com/en/sql-reference"
+_PAGES = {
+    "AccountParameter": "parameters",
+    "AccountRoleAssignment": "sql/grant-role",
+    "APIAuthenticationIntegration": "sql/create-security-integration-api-auth",
+    "CortexSearchService": "sql/create-cortex-search",
+    "DatabaseRoleAssignment": "sql/grant-database-role",
+    "EmailNotificationIntegration": "sql/create-notification-integration-email",
+    "ExternalFunction": "sql/create-external-function",
+    "ExternalOAuthIntegration": "sql/create-security-integration-oauth-external",
+    "GrantOwnership": "sql/grant-ownership",
+    "GrantPrivilegesToAccountRole": "sql/grant-privilege",
+    "GrantPrivilegesToDatabaseRole": "sql/grant-privilege",
+    "GrantPrivilegesToShare": "sql/grant-privilege-share",
+    "MaskingPolicyApplication": "sql/alter-table-column",
+    "OAuthIntegration": "sql/create-security-integration-oauth-snowflake",
+    "SAML2Integration": "sql/create-security-integration-saml2",
+    "SCIMIntegration": "sql/create-security-integration-scim",
+    "TableConstraint": "sql/create-table-constraint",
+    "WebhookNotificationIntegration": "sql/create-notification-integration-webhooks",
+}
+"""Pages whose address does not follow from the object type, by the start of the kind's name."""
+
+
+def snowflake_page(kind: Kind) -> str:
+    """Return the URL of the kind's page. By default, it is CREATE for the object, or for the object that is bound."""
+    words = kind.object_type.lower().split()
+    default = "-".join(("sql/create", *(words[:-1] if kind.has_bindings else words)))
+    return f"{_SQL_REFERENCE}/{next((page for name, page in _PAGES.items() if kind.name.startswith(name)), default)}"
+
+
+def privilege_rows(kind: Kind) -> Iterator[tuple[str, str, str]]:
+    """Yield the privilege, the object that it is on, and when it is needed, as Markdown."""
+    if isinstance(kind, ObjectKind):
+        yield from _object_rows(kind)
+    if kind.is_grant:
+        yield "`MANAGE GRANTS`", "the account", "unless the role owns the object or role that is granted"
+    if kind.show.required_privilege:
+        yield f"`{kind.show.required_privilege}`", "the account", "to observe the object"
+    for privilege, fields in kind.privileges.items():
+        when = _for_fields(fields.split(", ")) if isinstance(fields, str) else f"for {fields}"
+        yield f"`{privilege}`", "the account", when if fields else "always"
+    # An account privilege such as APPLY TAG replaces the ownership of the object that is bound.
+    needs_ownership = not kind.is_grant and all(kind.privileges.values())
+    paths: dict[tuple[str, str], list[str]] = {}
+    for path, names in _named_objects(kind.spec):
+        object_type = names.type if isinstance(names.type, str) else "object"
+        if names.verb == "use" and (needed := privilege_to_use(object_type, names)):
+            paths.setdefault((needed, object_type), []).append(path)
+        elif names.verb == "attachTo" and needs_ownership:
+            paths.setdefault(("OWNERSHIP", object_type), []).append(path)
+    for (needed, object_type), found in paths.items():
+        note = ", or `USAGE` if it is external" if (needed, object_type) == ("READ", "STAGE") else ""
+        yield f"`{needed}`{note}", f"the {object_type.lower()}", _for_fields(found)
+
+
+def _object_rows(kind: ObjectKind[Any]) -> Iterator[tuple[str, str, str]]:
+    containers = ("the account", "the database", "the schema")[: kind.scope.value]
+    if kind.scope is not Scope.ACCOUNT:
+        yield "`USAGE`", " and ".join(containers[1:]), "always"
+    if kind.create_privilege:
+        yield f"`{kind.create_privilege}`", containers[-1], "to create the object"
+    else:
+        yield f"the role `{kind.type.creator_role}`", "the account", "to create the object"
+    yield "`OWNERSHIP`", "the object", "to alter or drop an object that another role created"
+
+
+def _for_fields(paths: list[str]) -> str:
+    return f"for {', '.join(f'`{each}`' for each in paths)}"
+
+
+def _named_objects(model: type[Model], prefix: str = "") -> Iterator[tuple[str, Names]]:
+    """Yield the path and declaration of each field, at any depth, that names another object."""
+    for attribute, info in model.model_fields.items():
+        path = f"{prefix}{info.alias or attribute}"
+        yield from ((path, each) for each in declarations(info).get("value", ()) if isinstance(each, Names))
+        if nested := nested_model(info.annotation):
+            yield from _named_objects(nested, f"{path}.")

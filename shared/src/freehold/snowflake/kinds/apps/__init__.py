@@ -1,1 +1,1 @@
-"""Apps, containers and search services."""
+"""Apps and AI: Streamlit apps, notebooks, containers and search services."""

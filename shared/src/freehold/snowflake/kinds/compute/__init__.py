@@ -1,1 +1,1 @@
-"""Warehouses and resource monitors."""
+"""Compute: warehouses and resource monitors."""

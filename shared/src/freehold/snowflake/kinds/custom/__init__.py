@@ -1,1 +1,1 @@
-"""Kinds with their own reconcilers: SQLStatement and FieldExport."""
+"""Statements and exports: the kinds with their own reconcilers, SQLStatement and FieldExport."""

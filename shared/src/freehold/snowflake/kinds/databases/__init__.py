@@ -1,1 +1,1 @@
-"""Databases, schemas and shares."""
+"""Databases and sharing: databases, schemas, shares and replication."""

@@ -1,1 +1,1 @@
-"""Masking policies, row access policies and tags."""
+"""Governance: masking policies, row access policies and tags."""

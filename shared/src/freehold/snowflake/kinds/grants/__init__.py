@@ -1,1 +1,1 @@
-"""Privilege grants, role assignments and ownership."""
+"""Grants: privileges, role assignments and ownership."""

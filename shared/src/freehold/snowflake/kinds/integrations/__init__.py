@@ -1,1 +1,1 @@
-"""Integrations with external services."""
+"""Integrations: access to storage, notification services and APIs."""

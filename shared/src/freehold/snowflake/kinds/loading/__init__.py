@@ -1,1 +1,1 @@
-"""Stages and file formats."""
+"""Data loading: stages, file formats and pipes."""

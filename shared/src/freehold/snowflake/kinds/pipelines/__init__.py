@@ -1,1 +1,1 @@
-"""Tasks, alerts and streams."""
+"""Pipelines: tasks, alerts and streams."""

@@ -1,1 +1,1 @@
-"""Secrets, and the kinds that use them to reach external services."""
+"""Secrets and external access: secrets, and the kinds that use them to reach external services."""

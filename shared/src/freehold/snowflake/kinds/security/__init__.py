@@ -1,1 +1,1 @@
-"""Network policies and network rules."""
+"""Account security: network rules, policies for logins and sessions, and account parameters."""

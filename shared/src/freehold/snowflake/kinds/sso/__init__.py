@@ -1,1 +1,1 @@
-"""Security integrations for single sign-on, provisioning and OAuth."""
+"""Single sign-on: security integrations for SAML, provisioning and OAuth."""

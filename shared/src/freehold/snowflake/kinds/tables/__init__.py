@@ -1,1 +1,1 @@
-"""Tables, views and sequences."""
+"""Tables and views: relations, their constraints, and sequences."""

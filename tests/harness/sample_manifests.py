@@ -31,6 +31,15 @@ PLATFORM_NAMESPACE = "platform"
 FOREIGN_DATABASE = "OTHERS"
 """Name of a foreign database and of the schema in it."""
 
+GATEWAY_INTEGRATION = (
+    (
+        "CREATE API INTEGRATION SCORING_API API_PROVIDER = google_api_gateway GOOGLE_AUDIENCE = 'scoring' "
+        "API_ALLOWED_PREFIXES = ('https://') ENABLED = TRUE"
+    ),
+    "GRANT USAGE ON INTEGRATION SCORING_API TO ROLE PUBLIC",
+)
+"""Statements for the integration that the sample of ExternalFunction names. The sample of APIIntegration is for Git."""
+
 QUERIED_KINDS = {"DynamicTable": ("Table",), "MaterializedView": ("ExternalTable",)}
 """The kinds whose samples the query of a sample reads. No reference shows this dependency."""
 
@@ -140,6 +149,7 @@ def _is_required(kind: Kind, field: SpecField) -> bool:
     in_signature = kind.signature is not None and field.property.position is ClausePosition.ELEMENTS
     return (
         in_signature
+        or field in kind.definition_fields
         or any(rule.cel.startswith(f"has(self.{field.name}) == (") for rule in kind.rules)
         or field.property.change is Change.IDENTITY
         or kind.spec.model_fields[field.attribute].is_required()

@@ -5,6 +5,7 @@ from __future__ import annotations
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
 from freehold_devstack.snowflake.auth.issuer import Issuer
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION
 from tests.harness.scenarios import SCENARIOS
 
 PASSWORD = "correct horse battery staple"
@@ -65,6 +66,7 @@ SEED = {
                 ),
                 "GRANT CREATE DATABASE, CREATE WAREHOUSE ON ACCOUNT TO ROLE SHORTSIGHTED",
                 # Required by the samples.
+                *GATEWAY_INTEGRATION,
                 "CREATE WAREHOUSE READING",
                 "GRANT USAGE ON WAREHOUSE READING TO ROLE FREEHOLD",
                 *(f"ALTER USER {user} SET DEFAULT_WAREHOUSE = READING" for user in ("ANNA", "CARL", "PAULA")),

@@ -78,7 +78,9 @@ def _statement_prefixes(kind: str, name: str) -> list[tuple[str, str | None]]:
     if not isinstance(declared, BindingKind):
         # CREATE has a space between a function's name and its arguments.
         bare = f"{name.partition('(')[0]} (" if declared.signature else name
-        return [(f"CREATE {declared.object_type} {bare}", f"DROP {declared.object_type} {name}")]
+        modifier = declared.create.modifier(declared.spec.model_validate(_sample(kind)["spec"]))
+        create = f"CREATE {modifier.text}" if modifier else "CREATE"
+        return [(f"{create} {declared.object_type} {bare}", f"DROP {declared.object_type} {name}")]
     prefixes: list[tuple[str, str | None]] = []
     for fqn in name.split(", "):
         binding = Identity.parse("A", declared.object_class, fqn).name

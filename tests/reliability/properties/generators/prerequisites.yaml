@@ -19,6 +19,7 @@ accounts:
     statements:
       - GRANT ROLE ACCOUNTADMIN TO ROLE R
       - CREATE WAREHOUSE READING
+      - CREATE API INTEGRATION SCORING_API API_PROVIDER = google_api_gateway GOOGLE_AUDIENCE = 'a' API_ALLOWED_PREFIXES = ('https://') ENABLED = TRUE
       - ALTER ACCOUNT SET FEATURE_RBAC_INHERITED_GRANTS = 'ENABLED'
   - organization: ACME
     name: PARTNER
@@ -49,10 +50,12 @@ statements:
 
 # Fields in which a twin differs from its sample, besides the name. Null removes a field.
 twins:
+  APIIntegration: {allowedAuthenticationSecrets: null, apiProvider: google_api_gateway, googleAudience: a, apiAllowedPrefixes: [https://scoring.example.com/, https://x.example.com/]}
   ExternalOAuthIntegration: {issuer: twin}
   OAuthIntegrationForPartnerApplications: {oauthClient: TABLEAU_DESKTOP}
   SAML2Integration: {issuer: twin}
   ComputePool: {name: TWIN}
+  FunctionJavascript: {name: $twin_é, arguments: [{name: EVENT, type: OBJECT}], returns: OBJECT, body: return EVENT;}
   Schema: {managedAccess: null}
   Table: {constraints: null}
   NetworkPolicy: {allowedIPList: [127.0.0.1]}
@@ -241,6 +244,12 @@ values:
   successIntegrationRef: *outbound
   Pipe.integrationRef: &inbound [{name: twin}]
   notificationIntegrationRef: *inbound
+  ExternalFunction.apiIntegrationName: [SCORING_API, OTHER, "it's \"a.b\", $$; -- \\ é"]
+  ExternalFunction.apiIntegrationRef: [{name: twin}]
+  requestTranslator: &translator ['SALES.RAW."$twin_é"']
+  requestTranslatorRef: &translator_ref [{name: twin}]
+  responseTranslator: *translator
+  responseTranslatorRef: *translator_ref
   fromListing: [GZ1]
   fromShare: [ACME.PARTNER.MARKET]
   imports: ["@SALES.RAW.UPLOADS/a.zip", "@SALES.RAW.UPLOADS/lib/b.py"]
@@ -348,6 +357,9 @@ unobserved:
   - APIIntegration.allowedAuthenticationSecrets
   - APIIntegration.apiKey
   - ExternalTable.autoRefresh
+  - ExternalFunction.apiIntegrationName
+  - ExternalFunction.requestTranslator
+  - ExternalFunction.responseTranslator
   - ExternalStage.credentials
   - FileFormat.snappyCompression
   - FunctionSQL.nullInputBehavior

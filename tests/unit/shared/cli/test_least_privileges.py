@@ -18,7 +18,7 @@ from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolic
 from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.paths import ROOT
-from tests.harness.sample_manifests import load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
 from tests.harness.tenants.seed import SEED
 
 SAMPLES = deepcopy([load_sample(kind.name) for kind in KINDS.values() if kind.create_privilege or kind.has_bindings])
@@ -35,7 +35,7 @@ def account(absence: AbsenceProof) -> ReconcilerRig:
     granted = role_script.required_grants(KINDS.values(), "R", absence, warehouse="READING")
     script = [line for line in role_script.render_script(granted, "R", absence) if not line.startswith("--")]
     statements = ["CREATE WAREHOUSE READING", *script, "CREATE ROLE DATA_STEWARD", "GRANT ROLE DATA_STEWARD TO ROLE R"]
-    rig = ReconcilerRig(statements, SeedAccount(), *Seed.model_validate(SEED).accounts[1:])
+    rig = ReconcilerRig([*statements, *GATEWAY_INTEGRATION], SeedAccount(), *Seed.model_validate(SEED).accounts[1:])
     rig.warehouse = "READING"
     return rig
 

@@ -40,6 +40,7 @@ REASONS: Sequence[tuple[str, str, str]] = (
     ("Database Schema SecondaryDatabase Table", "transient", _NO_CLAUSE),
     ("ExternalOAuthIntegration", "jwsKeysURL networkPolicy rsaPublicKey rsaPublicKey2", "it cannot be unset"),
     ("DynamicTable", "transient", _NO_CLAUSE),
+    ("ExternalFunction", "args nullInputBehavior returnBehavior returnNullValues returnType url", _NO_CLAUSE),
     ("ExternalStage", "url endpoint", "the storage provider and its endpoint are fixed"),
     (
         "ExternalStage",

@@ -16,7 +16,7 @@ from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
-from tests.harness.sample_manifests import load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
 from tests.harness.tenants.seed import SEED
 
 SAMPLES = [load_sample(kind.name) for kind in KINDS.values() if kind.create_privilege or kind.has_bindings]
@@ -58,7 +58,7 @@ async def follow_advice(rig: ReconcilerRig, keys: Sequence[Key]) -> list[str]:
 
 
 async def create_samples(*, hints: bool) -> tuple[ReconcilerRig, list[Key]]:
-    rig = account("CREATE WAREHOUSE W", "GRANT USAGE ON WAREHOUSE W TO ROLE R", hints=hints)
+    rig = account("CREATE WAREHOUSE W", "GRANT USAGE ON WAREHOUSE W TO ROLE R", *GATEWAY_INTEGRATION, hints=hints)
     rig.sql("CREATE ROLE DATA_STEWARD")
     rig.sql("GRANT ROLE DATA_STEWARD TO ROLE R")
     rig.warehouse = "W"

@@ -27,7 +27,7 @@ from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from tests.harness.fakes import emulated_account
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import ACCOUNT, SETTINGS, FakeConnector
-from tests.harness.sample_manifests import load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
 from tests.harness.tenants.seed import SEED
 
 NOT_RENAMABLE = {
@@ -52,6 +52,7 @@ NOT_RENAMABLE = {
     **{name: "it has no name" for name, kind in KINDS.items() if "name" not in kind.spec.model_fields},
 }
 RENAMABLE = (
+    "ExternalFunction",
     "Notebook",
     "FunctionJava", "FunctionScala", "ProcedureJava", "ProcedureJavascript", "ProcedurePython", "ProcedureScala",
     "AuthenticationPolicy", "PasswordPolicy", "SessionPolicy",
@@ -117,7 +118,7 @@ def empty_estate(role: str = "R") -> Estate:
     script = [line for line in role_script.render_script(granted, role, absence) if not line.startswith("--")]
     steward = ["CREATE ROLE DATA_STEWARD", f"GRANT ROLE DATA_STEWARD TO ROLE {quote(role)}"]
     accounts = (SeedAccount(), *Seed.model_validate(SEED).accounts[1:])
-    estate = Estate(["CREATE WAREHOUSE READING", *script, *steward], *accounts)
+    estate = Estate(["CREATE WAREHOUSE READING", *script, *steward, *GATEWAY_INTEGRATION], *accounts)
     estate.role, estate.warehouse = role, "READING"
     estate.apply_provider_config(role=role)
     return estate

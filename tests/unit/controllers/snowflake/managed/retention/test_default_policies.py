@@ -31,6 +31,7 @@ DELETED = """
     DatabaseRoleAssignment
     EmailNotificationIntegration
     ExternalAccessIntegration
+    ExternalFunction
     ExternalOAuthIntegration
     FileFormat
     FunctionJava

@@ -231,3 +231,37 @@ def test_handler_rules(fields: dict[str, Any], message: str | None) -> None:
     messages = {each["rule"]: each["message"] for each in node.schema["x-kubernetes-validations"]}
     broken = [messages[each.text] for each in node.rules if not each.holds(spec)]
     assert [each[: len(message or "")] for each in broken] == ([message] if message else [])
+
+
+EXTERNAL = KINDS["ExternalFunction"]
+
+
+def _external_spec(**fields: Any) -> Any:
+    base = {"databaseName": "D", "schemaName": "S", "name": "F", "returnType": "VARIANT", "apiIntegrationName": "A"}
+    return EXTERNAL.spec.model_validate({**base, "url": "https://example.com/?key=canary", **fields})
+
+
+@pytest.mark.parametrize(
+    ("fields", "error"),
+    [
+        ({"returnType": "TABLE (A INT)"}, "spec.returnType: an external function cannot return a table"),
+        ({"args": [{"name": "G", "type": "GEOGRAPHY"}]}, "spec.args[0].type: an external function does not support"),
+        ({"args": [X, X]}, "spec.args[1].name: duplicate argument name X"),
+        ({"headers": [{"name": each, "value": ""} for each in "aA"]}, "spec.headers[1].name: duplicate header name"),
+        ({"headers": [{"name": "a", "value": "é" * 4096}]}, "spec.headers: the names and values total 8193 bytes"),
+    ],
+)
+def test_invalid_external_function_is_rejected(fields: dict[str, Any], error: str) -> None:
+    assert error in "; ".join(validation.validate_spec(EXTERNAL, _external_spec(**fields)))
+
+
+def test_url_and_header_values_are_redacted() -> None:
+    spec = _external_spec(headers=[{"name": "key", "value": "canary"}])
+    statement = EXTERNAL.build_create(EXTERNAL.target_for(Name(("D", "S", "F"), ())), spec)
+    assert "canary" not in f"{statement} {statement!r} {spec!r}"
+    assert statement.text.count("canary") == len(statement.secrets) == 2
+
+
+def test_change_of_argument_types_names_the_field_of_the_kind() -> None:
+    message = validation.signature_change(EXTERNAL, _external_spec(), _external_spec(args=[X]))
+    assert str(message).startswith("spec.args cannot be changed from () to (FLOAT)")

@@ -76,7 +76,8 @@ def crash_tested_kinds() -> tuple[Kind, ...]:
     candidates = [kind for kind in KINDS.values() if kind.create_privilege]
     # The test creates many objects from one sample, so they can differ only in their names.
     candidates = [kind for kind in candidates if not kind.create.unique_fields]
-    selected = [KINDS[name] for name in ("AccountRole", "Database", "Schema", "Table", "User", "Warehouse")]
+    common = ("AccountRole", "Database", "FunctionJavascript", "Schema", "Table", "User", "Warehouse")
+    selected = [KINDS[name] for name in common]
     missing = {trait for kind in candidates for trait in _traits(kind)}.difference(*map(_traits, selected))
     while missing:
         best = max(candidates, key=lambda kind: len(missing & _traits(kind)))

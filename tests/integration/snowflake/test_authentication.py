@@ -202,6 +202,7 @@ async def test_each_authentication_type_logs_in(
 
     assert (session.user, session.role) == ("ROBOT", provider.spec.get("role", "OPERATOR"))
     assert session.active_secondary_roles == ""
+    assert session.oauth_issuer == (ISSUER if kind.startswith("OAuth") else "")
     assert provider.logins() == ["ok"]
 
 

@@ -11,6 +11,7 @@ from freehold.api.reasons import Reason
 from freehold.claims.model import ClaimSpec
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.invariants import (
@@ -186,8 +187,15 @@ def assert_converges(env: ModelEnvironment, invariants: Invariants) -> None:
 
 
 def _stable_state(env: ModelEnvironment) -> dict[str, dict[Any, Any]]:
-    """Return the state that must become stable. It excludes create attempts, which a forbidden CREATE repeats."""
-    versions = {key: body["metadata"]["resourceVersion"] for key, body in env.kube.objects.items()}
+    """Return the state that must become stable.
+
+    It excludes create attempts, which a forbidden CREATE repeats, and the versions of ProviderConfigs, in which a
+    forbidden DROP reserves its place in the hourly limit and cancels that again.
+    """
+    versions = {
+        key: body["status"] if key[0] == PROVIDER_CONFIG.path.plural else body["metadata"]["resourceVersion"]
+        for key, body in env.kube.objects.items()
+    }
     claims = {("claims", "", each.name): _without_create_attempt(each.spec) for each in env.users.claims}
     refs = [ref for each in env.users.resources if (ref := env.users.managed_object(each))]
     return {"stored": {**versions, **claims}, "objects": {each: find_object(env.account, each) for each in refs}}

@@ -10,7 +10,8 @@ mapping step has the statement in `sql` and any of these keys:
 - `as`: opens a new session with this primary role. `user` and `account` select its user and account.
 - `later`: seconds to advance the clock.
 
-A first step without `sql` sets the account's seed fields, such as `edition` or `provided`.
+A first step without `sql` sets the account's seed fields, such as `edition` or `provided`. Its key `peer` has those
+of the account DR.
 """
 
 from collections.abc import Iterator, Mapping
@@ -61,9 +62,10 @@ class SqlCase:
             statements=["GRANT CREATE DATABASE, CREATE WAREHOUSE ON ACCOUNT TO ROLE R"],
             peers=["FREEHOLD.DR"],
             listings={"GZ1": "FREEHOLD.DR.S"},
-            **self.account,
+            **{name: value for name, value in self.account.items() if name != "peer"},
         )
-        return Seed(accounts=[main, SeedAccount(name="DR", locator="FH00002", peers=["FREEHOLD.DEVSTACK"])])
+        peer = SeedAccount(name="DR", locator="FH00002", peers=["FREEHOLD.DEVSTACK"], **self.account.get("peer", {}))
+        return Seed(accounts=[main, peer])
 
 
 @cache

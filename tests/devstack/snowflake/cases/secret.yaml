@@ -75,3 +75,27 @@ privileges:
   - {as: R, sql: GRANT MODIFY ON SECRET d.public.a TO ROLE r2, status: *done}
   - {as: R2, sql: "ALTER SECRET d.public.a SET SECRET_STRING = 'y'", status: *done}
   - {sql: DROP SECRET d.public.a, error: '003001', text: secret}
+
+# seen: terraform-provider-snowflake, pkg/sdk/testint/secrets_gen_integration_test.go
+OAuth flows:
+  - {as: ACCOUNTADMIN, sql: CREATE DATABASE d}
+  - >-
+    CREATE SECURITY INTEGRATION i TYPE = API_AUTHENTICATION AUTH_TYPE = OAUTH2 ENABLED = TRUE OAUTH_CLIENT_ID = 'c'
+    OAUTH_CLIENT_SECRET = 's' OAUTH_ALLOWED_SCOPES = ('foo', 'bar')
+  - CREATE SECRET a TYPE = OAUTH2 API_AUTHENTICATION = i
+  - {sql: DESC SECRET a, rows: [{secret_type: OAUTH2, oauth_scopes: null, integration_name: I}]}
+  - ALTER SECRET a SET OAUTH_SCOPES = ('foo', 'bar')
+  - {sql: SHOW SECRETS, rows: [{oauth_scopes: '[foo, bar]'}]}
+  - {sql: "ALTER SECRET a SET OAUTH_SCOPES = ('baz')", error: '999999', text: not allowed by integration I}
+  - ALTER SECRET a SET OAUTH_SCOPES = ()
+  - {sql: DESC SECRET a, rows: [{oauth_scopes: null}]}
+  - CREATE SECRET b TYPE = OAUTH2 OAUTH_REFRESH_TOKEN = 't' OAUTH_REFRESH_TOKEN_EXPIRY_TIME = '2030-01-01' API_AUTHENTICATION = i
+  - {sql: DESC SECRET b, rows: [{oauth_refresh_token_expiry_time: 1893456000000}]}
+  - ALTER SECRET b SET OAUTH_REFRESH_TOKEN = 'u' OAUTH_REFRESH_TOKEN_EXPIRY_TIME = '2030-01-01 12:00 +0100'
+  - {sql: DESC SECRET b, rows: [{oauth_refresh_token_expiry_time: 1893495600000}]}
+  - {sql: "ALTER SECRET b SET OAUTH_REFRESH_TOKEN_EXPIRY_TIME = 'soon'", error: '001422', text: soon}
+  - {sql: "ALTER SECRET b SET OAUTH_SCOPES = ('foo')", error: '999999', text: different OAuth flows}
+  - CREATE NETWORK RULE r TYPE = HOST_PORT MODE = EGRESS VALUE_LIST = ('example.com')
+  - CREATE EXTERNAL ACCESS INTEGRATION e ALLOWED_NETWORK_RULES = (r) ALLOWED_API_AUTHENTICATION_INTEGRATIONS = (i) ENABLED = TRUE
+  - {sql: DESC INTEGRATION e, rows: [{}, {}, {}, {property: ALLOWED_API_AUTHENTICATION_INTEGRATIONS, property_value: '[I]'}, {}]}
+  - {sql: CREATE SECRET c TYPE = OAUTH2 API_AUTHENTICATION = e, error: '999999', text: is not a security integration}

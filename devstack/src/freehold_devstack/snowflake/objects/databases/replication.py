@@ -132,7 +132,7 @@ def _set_target_accounts(context: Context, database: CatalogObject, changed: Map
     context.catalog.set_properties(database, lists)
 
 
-def _check_account(context: Context, name: str, *, any_edition: bool) -> None:
+def check_account(context: Context, name: str, *, any_edition: bool) -> None:
     """Reject a target account that does not exist, or that has a lower edition than a Business Critical source."""
     if name not in context.identity.peers:
         raise errors.unknown_account(name)
@@ -155,7 +155,7 @@ def _parse_enable(feature: str, parser: Parser) -> AlterHandler:
             raise errors.unsupported(FAILOVER)
         check_writable(database)
         for name in names:
-            _check_account(context, name, any_edition=any_edition)
+            check_account(context, name, any_edition=any_edition)
         _set_target_accounts(context, database, {feature: sorted({*target_accounts(database, feature), *names})})
 
     return handler

@@ -1,0 +1,1 @@
+"""Failover groups and connections, which link objects in several accounts."""

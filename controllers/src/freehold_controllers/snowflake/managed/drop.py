@@ -294,7 +294,7 @@ async def drop(
     await handle.record_intent(statement, observed.created_on)
     # Observe again, because the checks and writes above took time.
     current = await client.observe_ignoring_parent(handle.spec.ownership)
-    vetoed = client.kind.drop.veto is not None and isinstance(current, Observation) and client.kind.drop.veto(current)
+    vetoed = isinstance(current, Observation) and client.kind.drop_veto(managed.spec, current)
     if vetoed or not client.is_same_instance(current, observed):
         await _cancel_drop(deps, managed, handle, reserved_at, current)
         return current

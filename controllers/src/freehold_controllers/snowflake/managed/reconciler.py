@@ -43,7 +43,16 @@ from freehold.snowflake.observer.grants import (
 )
 from freehold.snowflake.observer.scope_grants import with_overlaps
 from freehold.snowflake.planner import diff, hashes, statements
-from freehold.snowflake.planner.decide import after_binding, check_paused, decide, find_drift, is_applied_but_unhealthy
+from freehold.snowflake.planner.decide import (
+    Decision,
+    after_binding,
+    check_paused,
+    decide,
+    find_drift,
+    is_applied_but_unhealthy,
+    is_promotion_used,
+    promotion_field,
+)
 from freehold.snowflake.planner.decide_deletion import check_option_revoked
 from freehold.snowflake.planner.diff import with_spec_changes
 from freehold.snowflake.planner.overlap import overlap_state
@@ -496,7 +505,7 @@ async def _converge(
     deps, writer, kind = ctx.deps, ctx.writer, managed.kind
     state: ObservedState | None = None
     # On a newly created or adopted object, no difference counts as drift.
-    all_fields = frozenset({*writer.applied, *(writer.tracked or ())})
+    all_fields = frozenset({*writer.applied, *(writer.tracked or ())}) - {promotion_field(inputs)}
     for _ in range(_MAX_DECISIONS):
         inputs = replace(inputs, claim=handle.spec)
         inputs = await with_overlaps(deps.store, client, inputs, state)
@@ -507,6 +516,7 @@ async def _converge(
         if not isinstance(decision, Observe | InSync):
             await ctx.cached.confirm()
             await rename.check_decision(deps, managed, handle.spec, decision)
+        inputs = await _record_used_promotion(ctx, inputs, decision, state)
         match decision, state:
             case Observe(), _:
                 state = with_taken_name(deps, managed, client, handle, await _observe(ctx, client, inputs))
@@ -584,6 +594,16 @@ async def _probe_fails(ctx: ReconcileContext, client: ExternalClient, inputs: Re
     # The other detail queries could resume a warehouse.
     probed = await replace(client, details=frozenset({health.probe.name})).observe("deep", ctx.not_before)
     return probed is not None and bool(probed.broken)
+
+
+async def _record_used_promotion(
+    ctx: ReconcileContext, inputs: ReconcileInput, decision: Decision, state: ObservedState | None
+) -> ReconcileInput:
+    """Record a promotion as applied as soon as it must not be sent again, even if other fields still differ."""
+    if (name := promotion_field(inputs)) is None or not is_promotion_used(inputs, decision, state):
+        return inputs
+    await ctx.writer.track_fields((), {name: ctx.writer.applied[name]})
+    return replace(inputs, changed=inputs.changed - {name})
 
 
 async def _record_redefined(

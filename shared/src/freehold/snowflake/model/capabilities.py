@@ -578,6 +578,28 @@ class Health(Part):
             yield "error_codes: the kind has no query that could fail. Add one to the kind's queries"
 
 
+@dataclass(frozen=True, kw_only=True)
+class Failover(Part):
+    """Rules for an object that is the primary or a secondary, and whose role a failover in any account can change.
+
+    While its role is not the declared one, the object is neither changed nor dropped. Only a new value of `promotion`
+    is applied, which promotes it. Each value is used once, and never for an object that is created or adopted.
+
+    Attributes:
+        promotion: The field that requests a promotion.
+        conflict: Returns a message if the role in the SHOW row is not the one that the spec declares, or None. The
+            message follows the object's name. It must accept an instance of `deletion_spec`.
+        deletion_spec: The part of the spec that is parsed while the resource is being deleted.
+    """
+
+    promotion: str
+    conflict: Callable[[Any, Observation], str | None]
+    deletion_spec: type[SnowflakeSpec]
+
+    def errors(self, declared: Declared) -> Iterator[str]:
+        yield from declared.check_fields("promotion", [self.promotion])
+
+
 # --- Parts of a binding kind ---
 
 

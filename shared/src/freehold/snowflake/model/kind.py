@@ -42,6 +42,7 @@ from freehold.snowflake.model.capabilities import (
     CreateOptions,
     Declared,
     DropOptions,
+    Failover,
     Health,
     ListQuery,
     Lockout,
@@ -155,6 +156,7 @@ class Kind(ABC):
     health: Health | None = field(default=None, init=False)
     suspension: Suspension | None = field(default=None, init=False)
     token_issuer: TokenIssuer | None = field(default=None, init=False)
+    failover: Failover | None = field(default=None, init=False)
     transfer: Transfer[Any] | None = field(default=None, init=False)
 
     def __post_init__(self) -> None:
@@ -291,7 +293,16 @@ class Kind(ABC):
     @property
     def deletion_spec(self) -> type[SnowflakeSpec]:
         """The part of the spec that is parsed while the resource is being deleted."""
-        return self.transfer.deletion_spec if self.transfer else SnowflakeSpec
+        part = self.transfer or self.failover
+        return part.deletion_spec if part else SnowflakeSpec
+
+    def role_conflict(self, spec: SnowflakeSpec, observation: Observation) -> str | None:
+        """Return a message if a failover has left the object in another role than the spec declares, or None."""
+        return self.failover.conflict(spec, observation) if self.failover else None
+
+    def drop_veto(self, spec: SnowflakeSpec, observation: Observation) -> str | None:
+        """Return the reason an owned object must not be dropped, even by force, or None."""
+        return self.role_conflict(spec, observation) or (self.drop.veto(observation) if self.drop.veto else None)
 
     def status_columns(self, row: Row) -> dict[str, str]:
         """Return the non-volatile SHOW columns as strings, for the resource status."""
@@ -496,7 +507,7 @@ class ObjectKind(_TypedKind[S]):
         signature: Returns the argument types of a function or procedure, which are part of its name.
         statement_timeout: Timeout for write statements if 60 seconds is too short. It must be at most a few minutes,
             because a reconcile ends after ten.
-        show, status, create, alter, drop, adoption, health, suspension, token_issuer: See their classes.
+        show, status, create, alter, drop, adoption, health, suspension, failover, token_issuer: See their classes.
     """
 
     type: ObjectType
@@ -513,6 +524,7 @@ class ObjectKind(_TypedKind[S]):
     health: Health | None = None
     suspension: Suspension | None = None
     token_issuer: TokenIssuer | None = None
+    failover: Failover | None = None
 
     def _errors(self, declared: Declared) -> Iterator[str]:
         yield from super()._errors(declared)

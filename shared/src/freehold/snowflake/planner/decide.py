@@ -147,6 +147,9 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     health = subject.kind.health.check(observed) if subject.kind.health else None
     if isinstance(health, Unmanageable):
         return Blocked(Reason.UNUSABLE, f"{subject} {health.message}")
+    conflict = subject.kind.role_conflict(subject.spec, observed)
+    if conflict and promotion_field(subject) not in subject.changed:
+        return Blocked(Reason.UNUSABLE, f"{subject} {conflict}")
     diffs = _compute_diffs(subject, observed)
     unsafe = tuple(each for each in diffs if each.change in _UNSAFE_CHANGES)
     health_error = health.message if isinstance(health, Broken) else None
@@ -182,6 +185,25 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
             condition="Converging",
         )
     return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
+
+
+def promotion_field(subject: ReconcileInput) -> str | None:
+    """Return the name of the field that requests a promotion, or None unless the spec sets one. See `Failover`."""
+    name = subject.kind.failover.promotion if subject.kind.failover else None
+    return next((each.name for each in subject.kind.fields if each.name == name and each.value(subject.spec)), None)
+
+
+def is_promotion_used(subject: ReconcileInput, decision: Decision, observed: ObservedState | None) -> bool:
+    """Return True if the requested promotion must never be sent from now on.
+
+    It has taken effect, or its object is new to the resource. A confirmation that stayed in the manifest would
+    otherwise revert a later failover, or promote an empty secondary.
+    """
+    if isinstance(decision, Create | Recreate | RecordOwnership):
+        return True
+    if not isinstance(observed, Observation) or observed.cached:
+        return False
+    return promotion_field(subject) in subject.changed and not subject.kind.role_conflict(subject.spec, observed)
 
 
 def _is_correctable(drift: FieldDiff) -> bool:

@@ -104,7 +104,7 @@ def _decide_drop(
         if matches_ownership(claim.ownership, subject.kind, observed):
             if _default_retention_reason(subject):
                 return _decide_disable(subject, observed)
-            reason = subject.kind.drop.veto and subject.kind.drop.veto(observed)
+            reason = subject.kind.drop_veto(subject.spec, observed)
             return Blocked(Reason.DELETE_BLOCKED, f"{subject} {reason}", retryable=True) if reason else Drop()
         if matches_pending_create(subject, observed) and is_owned_by_role(subject, observed):
             return RecordOwnership("created")

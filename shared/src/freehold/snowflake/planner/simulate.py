@@ -14,7 +14,7 @@ from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import hashes, statements
-from freehold.snowflake.planner.decide import decide
+from freehold.snowflake.planner.decide import decide, promotion_field
 from freehold.snowflake.planner.state import (
     Absence,
     ClearIntent,
@@ -44,6 +44,7 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
         owned_claim = claim.model_copy(update={"ownership": proof, "create_attempt": None, "intent": None})
         # As in a real reconcile, no diff counts as drift right after adoption.
         all_fields = frozenset({*subject.tracked, *hashes.field_hashes(subject.kind, subject.spec)})
+        all_fields -= {promotion_field(subject)}
         return simulate(
             replace(subject, claim=owned_claim, changed=all_fields, edited=frozenset(), unsent=all_fields), observed
         )

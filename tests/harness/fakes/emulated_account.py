@@ -141,6 +141,10 @@ class InterceptedClient(SnowflakeClient):
         super().__init__("model", clock=clock)
         self._account, self._execute = account, execute
 
+    async def account_key(self, settings: ConnectionSettings) -> str:  # noqa: ARG002  # overrides the base class
+        """Return the key as SHOW prints it. Identities use the shorter one of `ACCOUNT_FACTS`."""
+        return f"{SEED.region}.{SEED.locator}"
+
     async def _open_session(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # overrides the base class
         connection = await self._account.connect()
         return Session(InterceptedConnection(connection, self._execute), ACCOUNT_FACTS)  # type: ignore[arg-type]  # duck-typed

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
 from freehold_devstack.snowflake.auth.issuer import Issuer
+from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION
 from tests.harness.scenarios import SCENARIOS
 
@@ -42,10 +45,14 @@ _SCENARIO_ACCOUNTS = [
     for number, scenario in enumerate(SCENARIOS.values())
 ]
 
+_REPLICATING = {"edition": "BUSINESS_CRITICAL", "peers": [f"ACME.{FAILOVER_ACCOUNT}"]}
+"""What the samples of failover groups and connections need in the test account."""
+
 SEED = {
     "issuers": {TOKEN_ISSUER.url: TOKEN_ISSUER.keys},
     "accounts": [
         {
+            **_REPLICATING,
             "roles": {role: {"granted_to": ["SYSADMIN"]} for role in ("FREEHOLD", "SHORTSIGHTED")}
             | {"DATA_STEWARD": {"granted_to": ["FREEHOLD"]}},
             "users": {
@@ -92,7 +99,12 @@ SEED = {
             "name": FAILOVER_ACCOUNT,
             "locator": "FH00004",
             "edition": "BUSINESS_CRITICAL",
+            "region": "AWS_EU_WEST_1",
             "peers": ["FREEHOLD.DEVSTACK"],
+            "statements": [
+                "CREATE CONNECTION ARCHIVE",
+                "ALTER CONNECTION ARCHIVE ENABLE FAILOVER TO ACCOUNTS FREEHOLD.DEVSTACK",
+            ],
         },
         {
             "name": OUTAGE_ACCOUNT,
@@ -112,5 +124,10 @@ SEED = {
 - CARL is for lockout tests, NORA for invalid Secrets, and PAULA for `freehold plan`.
 - WALTER is the controllers' workload identity.
 - Each folder of docs/scenarios has an account of its own.
-- The ACME accounts provide the sources for the SharedDatabase and SecondaryDatabase samples.
+- The ACME accounts provide the sources for the SharedDatabase, SecondaryDatabase and SecondaryConnection samples.
 """
+
+
+def sample_accounts(**settings: Any) -> tuple[SeedAccount, ...]:
+    """Return an empty account in which all samples can be applied, followed by the other accounts of `SEED`."""
+    return SeedAccount.model_validate({**_REPLICATING, **settings}), *Seed.model_validate(SEED).accounts[1:]

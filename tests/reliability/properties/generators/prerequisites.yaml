@@ -2,6 +2,7 @@
 
 accounts:
   - peers: [ACME.PARTNER, ACME.VAULT]
+    edition: BUSINESS_CRITICAL
     listings: {GZ1: ACME.PARTNER.MARKET}
     provided:
       APPLICATION: [OTHER, APP]
@@ -24,6 +25,8 @@ accounts:
   - organization: ACME
     name: PARTNER
     locator: FH00003
+    edition: BUSINESS_CRITICAL
+    region: AWS_EU_WEST_2
     peers: [FREEHOLD.DEVSTACK]
     statements:
       - CREATE DATABASE MARKET
@@ -32,7 +35,16 @@ accounts:
       - ALTER SHARE MARKET ADD ACCOUNTS = FREEHOLD.DEVSTACK
       - CREATE DATABASE PRICES
       - ALTER DATABASE PRICES ENABLE REPLICATION TO ACCOUNTS FREEHOLD.DEVSTACK
-  - {organization: ACME, name: VAULT, locator: FH00004, edition: BUSINESS_CRITICAL, peers: [FREEHOLD.DEVSTACK]}
+  - organization: ACME
+    name: VAULT
+    locator: FH00004
+    edition: BUSINESS_CRITICAL
+    region: AWS_EU_WEST_1
+    peers: [FREEHOLD.DEVSTACK]
+    statements:
+      - CREATE CONNECTION ARCHIVE
+      - ALTER CONNECTION ARCHIVE ENABLE FAILOVER TO ACCOUNTS FREEHOLD.DEVSTACK
+      - CREATE FAILOVER GROUP ARCHIVE OBJECT_TYPES = ROLES ALLOWED_ACCOUNTS = FREEHOLD.DEVSTACK
 
 # Statements to run after the samples and their twins are created.
 statements:
@@ -102,6 +114,12 @@ baseSpecs:
     - {columns: [{name: ID, type: VARCHAR, as: METADATA$FILENAME}], partitionBy: [ID], refreshOnCreate: false}
   FunctionJava: [{nullInputBehavior: null}]
   FunctionScala: [{nullInputBehavior: null}]
+  FailoverGroup:
+    - {}
+    - {objectTypes: [DATABASES, SHARES, ROLES]}
+    - {objectTypes: [INTEGRATIONS, ROLES], allowedDatabaseRefs: null, allowedIntegrationTypes: [API INTEGRATIONS]}
+    - {objectTypes: [EXTERNAL VOLUMES], allowedDatabaseRefs: null, allowedExternalVolumes: [OTHER]}
+    - {asReplicaOf: ACME.VAULT.ARCHIVE, suspended: false, objectTypes: null, allowedDatabaseRefs: null, allowedAccounts: null, replicationSchedule: null}
   GrantOwnership:
     - {}
     - {objectType: TABLE, objectName: null, objectRef: {kind: Table, name: twin}}
@@ -228,6 +246,14 @@ values:
   blockedNetworkRuleList: *ingress
   accounts: &accounts [ACME.PARTNER, acme.vault]
   accountIdentifier: *accounts
+  allowedAccounts: *accounts
+  enableFailoverToAccounts: *accounts
+  allowedDatabases: [SALES]
+  allowedExternalVolumes: *stored
+  FailoverGroup.asReplicaOf: [ACME.VAULT.ARCHIVE]
+  FailoverGroup.replicationSchedule: [10 MINUTE, 90 minutes, USING CRON 0 0 * * * UTC]
+  SecondaryConnection.asReplicaOf: [ACME.VAULT.ARCHIVE]
+  SecondaryConnection.name: [ARCHIVE]
   asReplicaOf: [ACME.PARTNER.PRICES]
   all.objectTypePlural: [TABLES, VIEWS, SEQUENCES, TAGS, TASKS, FUNCTIONS, FILE FORMATS]
   inherited.objectTypePlural: [TABLES, VIEWS, SEQUENCES, FUNCTIONS, FILE FORMATS]
@@ -361,6 +387,8 @@ unobserved:
   - ExternalFunction.requestTranslator
   - ExternalFunction.responseTranslator
   - ExternalStage.credentials
+  - FailoverGroup.allowedExternalVolumes
+  - FailoverGroup.errorIntegration
   - FileFormat.snappyCompression
   - FunctionSQL.nullInputBehavior
   - FunctionSQL.volatility
@@ -460,12 +488,15 @@ rejections:
     - ^Sequence ImmutableField.* ordering is "NOORDER"
     - ^Warehouse (?!.*'warehouseSize').* invalid property combination .*'WAREHOUSE_SIZE'
     - ^Warehouse (?!.*'resourceConstraint').* invalid property combination 'RESOURCE_CONSTRAINT'='MEMORY_16X'
+  a new secondary is not promoted:
+    - ^(FailoverGroup|SecondaryConnection) Unusable.* is declared as the primary .*'promote'
+    - ^(FailoverGroup|SecondaryConnection) Unusable.* was promoted to the primary (?!.*'promote')
+    - ^(FailoverGroup|SecondaryConnection) .* in a replication relationship
   only Snowflake validates it:
     - ^QueueNotificationIntegration .* invalid value ('OUTBOUND'|\[QUEUE - AZURE_EVENT_GRID\])
     - ^StorageIntegrationAzure .* Privatelink endpoints are not supported with
     - ^ExternalTable .* INTEGRATION is not supported for this storage provider
     - ^InternalStage .* REFRESH_ON_CREATE doesn't fit
-    - ^Database .* Unsupported feature 'FAILOVER'
     - ^Warehouse .* invalid value '(ADAPTIVE|SNOWPARK-OPTIMIZED)' for property 'WAREHOUSE_TYPE'
     - ^ExternalStage .* Privatelink endpoints are not supported with
     - ^(Function|Procedure)\w+ .* with another ARGUMENTS

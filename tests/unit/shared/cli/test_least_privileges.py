@@ -15,11 +15,10 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script
 from freehold.snowflake.planner.role_script import AbsenceProof
 from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
-from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.paths import ROOT
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
-from tests.harness.tenants.seed import SEED
+from tests.harness.tenants.seed import sample_accounts
 
 SAMPLES = deepcopy([load_sample(kind.name) for kind in KINDS.values() if kind.create_privilege or kind.has_bindings])
 # Assign to a role that Freehold's role can see with every `--absence` option.
@@ -35,7 +34,7 @@ def account(absence: AbsenceProof) -> ReconcilerRig:
     granted = role_script.required_grants(KINDS.values(), "R", absence, warehouse="READING")
     script = [line for line in role_script.render_script(granted, "R", absence) if not line.startswith("--")]
     statements = ["CREATE WAREHOUSE READING", *script, "CREATE ROLE DATA_STEWARD", "GRANT ROLE DATA_STEWARD TO ROLE R"]
-    rig = ReconcilerRig([*statements, *GATEWAY_INTEGRATION], SeedAccount(), *Seed.model_validate(SEED).accounts[1:])
+    rig = ReconcilerRig([*statements, *GATEWAY_INTEGRATION], *sample_accounts())
     rig.warehouse = "READING"
     return rig
 

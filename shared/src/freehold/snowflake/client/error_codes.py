@@ -643,6 +643,10 @@ CONFLICT_ERRORS = (
         "the connection has secondary connections",
         "Drop the secondary connections first.",
     ),
+    by_message(
+        "primary failover group in a replication", "the group has secondary groups", "Drop the secondary groups first."
+    ),
+    by_message("create a secondary failover group", "the group is not shared with this account"),
     by_message("create a secondary connection", "the connection is not shared with this account"),
     by_message("account has no old url", "the account has no former URL"),
 )

@@ -52,6 +52,7 @@ REASONS: Sequence[tuple[str, str, str]] = (
         "awsSnsTopic fileFormat fileFormatName integration location partitionBy partitionType pattern tableFormat",
         _NO_CLAUSE,
     ),
+    ("FailoverGroup SecondaryConnection", "asReplicaOf", _NO_CLAUSE),
     ("FileFormat", "type", _NO_CLAUSE),
     ("FunctionJava FunctionScala ProcedureJava ProcedureScala", f"{_ROUTINE} handler", _ROUTINE_REASON),
     ("FunctionJava FunctionScala ProcedureJava ProcedureScala", "targetPath", _NO_CLAUSE),

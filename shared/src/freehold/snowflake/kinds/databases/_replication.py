@@ -6,11 +6,6 @@ therefore identified by region and account locator.
 
 from __future__ import annotations
 
-from typing import Annotated
-
-from pydantic import StringConstraints
-
-from freehold.api.text import Names
 from freehold.base import sql
 from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown, region_without_group
@@ -50,15 +45,3 @@ def find_local_row(observation: Observation) -> Row | Unknown | None:
 def is_primary(row: Row) -> bool:
     """Return whether the row describes a primary database."""
     return str(row.get("is_primary")).lower() == "true"
-
-
-def _split_account(text: str) -> tuple[str, ...]:
-    return tuple(text.upper().split("."))
-
-
-AccountIdentifier = Annotated[
-    str,
-    StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511),
-    Names("ACCOUNT", "grantTo", _split_account),
-]
-"""An account that gets access to a database or share, as ORGANIZATION.ACCOUNT."""

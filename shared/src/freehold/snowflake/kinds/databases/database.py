@@ -21,10 +21,10 @@ from freehold.snowflake.kinds.common.inherited_parameters import (
 )
 from freehold.snowflake.kinds.databases._replication import (
     REPLICATION_QUERIES,
-    AccountIdentifier,
     find_local_row,
     is_primary,
 )
+from freehold.snowflake.kinds.replication.names import AccountIdentifier, account_names, parse_accounts
 from freehold.snowflake.model.capabilities import (
     Adoption,
     AlterOptions,
@@ -86,12 +86,8 @@ def _observe_replication(observation: Observation) -> object:
     # The format is ORGANIZATION.ACCOUNT.DATABASE. Only the database name can contain dots.
     local_account = ".".join(str(row["primary"]).upper().split(".", 2)[:2])
     columns = ("replication_allowed_to_accounts", "failover_allowed_to_accounts")
-    replicated, failover = (_parse_accounts(row.get(column)) - {local_account} for column in columns)
+    replicated, failover = (parse_accounts(row.get(column)) - {local_account} for column in columns)
     return replicated, failover
-
-
-def _parse_accounts(raw: object) -> frozenset[str]:
-    return frozenset(account.strip().upper() for account in str(raw or "").split(",") if account.strip())
 
 
 def _alter_replication(target: Target, desired: Replication | None, observed: object) -> Sequence[Sql]:
@@ -113,11 +109,10 @@ def _alter_replication(target: Target, desired: Replication | None, observed: ob
 
 def _to_accounts_clause(verb: str, accounts: frozenset[str], suffix: str = "") -> Iterator[Sql]:
     if accounts:
-        listed = sql.join((sql.identifier(*account.split(".")) for account in sorted(accounts)), ", ")
         yield sql.sql(
             "{verb} TO ACCOUNTS {accounts}{suffix}",
             verb=sql.keywords(verb),
-            accounts=listed,
+            accounts=account_names(accounts),
             suffix=sql.keywords(suffix),
         )
 

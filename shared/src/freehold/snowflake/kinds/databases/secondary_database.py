@@ -9,8 +9,6 @@ from freehold.api.common import OwnName
 from freehold.api.resource import Domain
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, qualified, split, split_exact
-from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import (
     CONTAINER_PRIVILEGES,
     TRANSIENT_RETENTION,
@@ -19,45 +17,19 @@ from freehold.snowflake.kinds.common.inherited_parameters import (
 )
 from freehold.snowflake.kinds.databases import database
 from freehold.snowflake.kinds.databases._replication import REPLICATION_QUERIES, find_local_row, is_primary
+from freehold.snowflake.kinds.replication.names import PrimaryCodec, parse_primary, replica_clause
 from freehold.snowflake.model.capabilities import Adoption, DropOptions, Health, ObjectType, ShowOptions, Unmanageable
-from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import comment, custom, keyword, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Unknown
 from freehold.snowflake.model.property import KEEP, ClausePosition
 from freehold.snowflake.model.references import Scope
 
-_PRIMARY_NAME_PARTS = 3
-
-
-def _parse_primary(text: str) -> tuple[str, ...]:
-    parts = split_exact(text)
-    if len(parts) != _PRIMARY_NAME_PARTS:
-        raise InvalidName(f"invalid primary database {text!r}; use ORGANIZATION.ACCOUNT.DATABASE")
-    # Organization and account names are case-insensitive even when quoted.
-    organization, account, name = parts
-    return organization.upper(), account.upper(), name
-
-
-class _PrimaryCodec(Codec):
-    def canonical(self, value: str) -> tuple[str, ...]:
-        return _parse_primary(value)
-
-    def read(self, raw: object) -> object:
-        try:
-            return UNKNOWN if raw is None else _parse_primary(qualified(split(str(raw))))
-        except InvalidName:
-            return UNKNOWN
-
 
 def _observe_primary(observation: Observation) -> object:
     row = find_local_row(observation)
     # The primary is unknown if the role cannot see the row.
     return UNKNOWN if row is None or isinstance(row, Unknown) or is_primary(row) else row.get("primary")
-
-
-def _replica_clause(value: str) -> Sql:
-    return sql.sql("AS REPLICA OF {name}", name=sql.identifier(*_parse_primary(value)))
 
 
 class SecondaryDatabaseSpec(ContainerSpec):
@@ -71,16 +43,16 @@ class SecondaryDatabaseSpec(ContainerSpec):
     """
     transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
     """Creates a transient database, which has no Fail-safe and at most 1 day of Time Travel."""
-    as_replica_of: Annotated[str, Names("PRIMARY DATABASE", "use", _parse_primary)] = prop(
+    as_replica_of: Annotated[str, Names("PRIMARY DATABASE", "use", parse_primary)] = prop(
         "AS REPLICA OF",
         observe=_observe_primary,
-        codec=_PrimaryCodec(),
-        clause=_replica_clause,
+        codec=PrimaryCodec(),
+        clause=replica_clause,
         position=ClausePosition.AFTER_NAME,
         details=tuple(query.name for query in REPLICATION_QUERIES),
         reset=KEEP,
         recreate_when=operator.ne,
-        check=_parse_primary,
+        check=parse_primary,
         required=True,
         min_length=1,
         max_length=1024,
@@ -136,7 +108,7 @@ def _adoption_blocker(observation: Observation) -> str | None:
 
 
 def _warnings(spec: SecondaryDatabaseSpec) -> tuple[str, ...]:
-    primary = _PrimaryCodec().read(spec.as_replica_of)
+    primary = PrimaryCodec().read(spec.as_replica_of)
     if isinstance(primary, tuple) and primary[-1] != spec.name:
         warning = f"spec.name differs from the primary's name, so views that refer to database {primary[-1]!r} may fail"
         return (warning, *telemetry_warnings(spec))

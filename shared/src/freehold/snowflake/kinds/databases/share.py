@@ -12,7 +12,7 @@ from freehold.api.common import OwnName
 from freehold.api.resource import Domain, only_when
 from freehold.api.text import Text
 from freehold.base import sql
-from freehold.snowflake.kinds.databases._replication import AccountIdentifier
+from freehold.snowflake.kinds.replication.names import AccountIdentifier
 from freehold.snowflake.model.capabilities import AlterOptions, DropBlocker, DropOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Boolean, Codec
 from freehold.snowflake.model.fields import comment, items, object_name, prop

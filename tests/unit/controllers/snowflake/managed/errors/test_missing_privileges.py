@@ -13,11 +13,10 @@ from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
-from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
-from tests.harness.tenants.seed import SEED
+from tests.harness.tenants.seed import sample_accounts
 
 SAMPLES = [load_sample(kind.name) for kind in KINDS.values() if kind.create_privilege or kind.has_bindings]
 IN_SCHEMA = {"databaseName": "D", "schemaName": "PUBLIC"}
@@ -29,7 +28,7 @@ hints = pytest.mark.parametrize("hints", [True, False], ids=["with hints", "with
 def account(*statements: str, hints: bool = True) -> ReconcilerRig:
     """Return an account in which the role R sees all objects and has no other privilege."""
     setup = ["CREATE ROLE R", "CREATE ROLE OTHER", "GRANT RESOLVE ALL ON ACCOUNT TO ROLE R", *statements]
-    return ReconcilerRig(setup, SeedAccount(hints=hints), *Seed.model_validate(SEED).accounts[1:])
+    return ReconcilerRig(setup, *sample_accounts(hints=hints))
 
 
 def condition(rig: ReconcilerRig, key: Key, type_: str) -> dict[str, Any]:

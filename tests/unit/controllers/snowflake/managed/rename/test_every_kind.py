@@ -23,12 +23,11 @@ from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner import role_script
 from freehold.snowflake.planner.role_script import AbsenceProof
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
-from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from tests.harness.fakes import emulated_account
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import ACCOUNT, SETTINGS, FakeConnector
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
-from tests.harness.tenants.seed import SEED
+from tests.harness.tenants.seed import sample_accounts
 
 NOT_RENAMABLE = {
     "ExternalTable": "ALTER EXTERNAL TABLE has no RENAME clause",
@@ -38,7 +37,9 @@ NOT_RENAMABLE = {
             "Alert",
             "NetworkRule",
             "Pipe",
+            "PrimaryConnection",
             "ResourceMonitor",
+            "SecondaryConnection",
             "SecretWithBasicAuthentication",
             "SecretWithGenericString",
             "Share",
@@ -52,15 +53,44 @@ NOT_RENAMABLE = {
     **{name: "it has no name" for name, kind in KINDS.items() if "name" not in kind.spec.model_fields},
 }
 RENAMABLE = (
+    "AccountRole",
+    "AuthenticationPolicy",
+    "Database",
+    "DatabaseRole",
+    "DynamicTable",
     "ExternalFunction",
+    "ExternalStage",
+    "FailoverGroup",
+    "FileFormat",
+    "FunctionJava",
+    "FunctionJavascript",
+    "FunctionPython",
+    "FunctionSQL",
+    "FunctionScala",
+    "InternalStage",
+    "MaskingPolicy",
+    "MaterializedView",
+    "NetworkPolicy",
     "Notebook",
-    "FunctionJava", "FunctionScala", "ProcedureJava", "ProcedureJavascript", "ProcedurePython", "ProcedureScala",
-    "AuthenticationPolicy", "PasswordPolicy", "SessionPolicy",
-    "AccountRole", "Database", "DatabaseRole", "ExternalStage", "FileFormat", "FunctionJavascript", "FunctionPython",
-    "FunctionSQL", "InternalStage", "MaskingPolicy", "NetworkPolicy", "ProcedureSQL", "RowAccessPolicy", "Schema",
-    "SecondaryDatabase", "Sequence", "SharedDatabase", "Streamlit", "Table", "TableConstraint", "Tag", "User", "View",
+    "PasswordPolicy",
+    "ProcedureJava",
+    "ProcedureJavascript",
+    "ProcedurePython",
+    "ProcedureSQL",
+    "ProcedureScala",
+    "RowAccessPolicy",
+    "Schema",
+    "SecondaryDatabase",
+    "Sequence",
+    "SessionPolicy",
+    "SharedDatabase",
+    "Streamlit",
+    "Table",
+    "TableConstraint",
+    "Tag",
+    "User",
+    "View",
     "Warehouse",
-    "DynamicTable", "MaterializedView",
 )  # fmt: skip
 
 
@@ -117,7 +147,7 @@ def empty_estate(role: str = "R") -> Estate:
     granted = role_script.required_grants(KINDS.values(), role, absence, warehouse="READING")
     script = [line for line in role_script.render_script(granted, role, absence) if not line.startswith("--")]
     steward = ["CREATE ROLE DATA_STEWARD", f"GRANT ROLE DATA_STEWARD TO ROLE {quote(role)}"]
-    accounts = (SeedAccount(), *Seed.model_validate(SEED).accounts[1:])
+    accounts = sample_accounts()
     estate = Estate(["CREATE WAREHOUSE READING", *script, *steward, *GATEWAY_INTEGRATION], *accounts)
     estate.role, estate.warehouse = role, "READING"
     estate.apply_provider_config(role=role)

@@ -9,24 +9,60 @@ from freehold.snowflake.kinds.registry import KINDS
 from tests.harness.fakes.reconciler import new_env
 
 ORPHANED = """
-    ImageRepository Notebook
-    OAuthIntegrationForCustomClients OAuthIntegrationForPartnerApplications SAML2Integration SCIMIntegration
-    APIIntegration QueueNotificationIntegration StorageIntegrationAzure StorageIntegrationGCS
-    AuthenticationPolicyAttachment PasswordPolicyAttachment RowAccessPolicyApplication SessionPolicyAttachment
-    Database ExternalStage InternalStage MaskingPolicyApplication NetworkPolicyAttachment Pipe Schema SecondaryDatabase
-    Sequence Share SharedDatabase StorageIntegrationAWS StreamOnTable Streamlit Table Tag TagAssociation User
-    DynamicTable ExternalTable MaterializedView
-    StreamOnDirectoryTable StreamOnDynamicTable StreamOnExternalTable StreamOnView
+    APIIntegration
+    AuthenticationPolicyAttachment
+    Database
+    DynamicTable
+    ExternalStage
+    ExternalTable
+    FailoverGroup
+    ImageRepository
+    InternalStage
+    MaskingPolicyApplication
+    MaterializedView
+    NetworkPolicyAttachment
+    Notebook
+    OAuthIntegrationForCustomClients
+    OAuthIntegrationForPartnerApplications
+    PasswordPolicyAttachment
+    Pipe
+    PrimaryConnection
+    QueueNotificationIntegration
+    RowAccessPolicyApplication
+    SAML2Integration
+    SCIMIntegration
+    Schema
+    SecondaryConnection
+    SecondaryDatabase
+    Sequence
+    SessionPolicyAttachment
+    Share
+    SharedDatabase
+    StorageIntegrationAWS
+    StorageIntegrationAzure
+    StorageIntegrationGCS
+    StreamOnDirectoryTable
+    StreamOnDynamicTable
+    StreamOnExternalTable
+    StreamOnTable
+    StreamOnView
+    Streamlit
+    Table
+    Tag
+    TagAssociation
+    User
 """
 DELETED = """
-    APIAuthenticationIntegrationWithAuthorizationCodeGrant APIAuthenticationIntegrationWithClientCredentials
+    APIAuthenticationIntegrationWithAuthorizationCodeGrant
+    APIAuthenticationIntegrationWithClientCredentials
     APIAuthenticationIntegrationWithJWTBearer
-    ComputePool CortexSearchService Service
     AccountParameter
     AccountRole
     AccountRoleAssignment
     Alert
     AuthenticationPolicy
+    ComputePool
+    CortexSearchService
     DatabaseRole
     DatabaseRoleAssignment
     EmailNotificationIntegration
@@ -56,6 +92,7 @@ DELETED = """
     RowAccessPolicy
     SecretWithBasicAuthentication
     SecretWithGenericString
+    Service
     SessionPolicy
     TableConstraint
     Task

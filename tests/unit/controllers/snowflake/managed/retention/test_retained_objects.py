@@ -185,7 +185,14 @@ async def test_role_is_retained_only_if_all_that_it_owns_is_retained(rig: Rig) -
 @pytest.mark.parametrize("reverse", [False, True])
 async def test_deleting_all_samples_finishes_and_keeps_data_and_protection(rig: Rig, reverse: bool) -> None:
     # The rig has no second account and allows no privileged role.
-    skipped = ("SecondaryDatabase", "SharedDatabase", "ResourceMonitor")
+    skipped = (
+        "SecondaryDatabase",
+        "SharedDatabase",
+        "ResourceMonitor",
+        "FailoverGroup",
+        "PrimaryConnection",
+        "SecondaryConnection",
+    )
     samples = [load_sample(kind) for kind in KINDS if kind not in skipped]
     rig.sql("CREATE ROLE DATA_STEWARD", role="R")
     for statement in ("GRANT ROLE DATA_STEWARD TO ROLE R", *GATEWAY_INTEGRATION):

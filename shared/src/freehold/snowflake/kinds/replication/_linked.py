@@ -1,0 +1,180 @@
+"""Parts that failover groups and connections share.
+
+Their SHOW lists the linked objects of all accounts, usually under one name. Only the row with the region and locator of
+the current account describes the managed object.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from typing import Any
+
+from freehold.api.text import Names
+from freehold.base import sql
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.replication.names import (
+    PrimaryCodec,
+    account_names,
+    parse_accounts,
+    parse_primary,
+    replica_clause,
+)
+from freehold.snowflake.model.capabilities import Failover
+from freehold.snowflake.model.codecs import Boolean, Codec
+from freehold.snowflake.model.fields import diffed, prop
+from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation, Row, region_without_group
+from freehold.snowflake.model.property import KEEP, AlterAction, ClausePosition, ItemDiff, Phase, any_change
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+
+def is_local(row: Row, account: str) -> bool:
+    """Return True if the row describes an object in the account, given as REGION.LOCATOR."""
+    return f"{region_without_group(str(row['snowflake_region']))}.{row['account_locator']}".upper() == account.upper()
+
+
+def observe_is_primary(observation: Observation) -> object:
+    """Return True for a primary, False for a secondary, or UNKNOWN."""
+    return Boolean().read(observation.row.get("is_primary"))
+
+
+# --- The primary of a secondary ---
+
+
+def _observe_primary(observation: Observation) -> object:
+    return observation.row.get("primary") if observe_is_primary(observation) is False else UNKNOWN
+
+
+def primary_name(object_type: str) -> Names:
+    return Names(f"PRIMARY {object_type}", "use", parse_primary)
+
+
+as_replica_of = partial(
+    prop,
+    "AS REPLICA OF",
+    observe=_observe_primary,
+    codec=PrimaryCodec(),
+    clause=replica_clause,
+    position=ClausePosition.AFTER_NAME,
+    reset=KEEP,
+    recreate_when=any_change,
+    # A failover to a third account, or a rename of the primary, is not drift.
+    on_change=True,
+    check=parse_primary,
+    min_length=1,
+    max_length=1024,
+)
+"""Declare the primary of a secondary."""
+
+
+# --- Failover ---
+
+
+class _RoleCodec(Codec):
+    def read(self, raw: object) -> object:
+        return raw
+
+
+def _diff_promotion(spec: Any, observed: object, _tracked: object) -> Iterator[ItemDiff]:
+    # Between two specs, the observed value is the earlier one of the field.
+    if spec.promote is not None and observed not in (True, spec.promote):
+        action = alter_action(sql.keywords("PRIMARY"), Phase.FIRST)
+        yield ItemDiff("", "primary", "secondary", actions=(action,))
+
+
+def promotion(cost: str) -> Any:
+    """Declare the field `promote`. `cost` says what a failover does."""
+    return diffed(
+        _diff_promotion,
+        observe=observe_is_primary,
+        source="show.is_primary",
+        codec=_RoleCodec(),
+        reset=KEEP,
+        cost=lambda _old, _new: cost,
+        min_length=1,
+        max_length=256,
+    )
+
+
+class _DeclaredRole(SnowflakeSpec):
+    """The fields that declare whether the object is the primary."""
+
+    as_replica_of: str | None = None
+    promote: str | None = None
+
+
+def _role_conflict(spec: Any, observation: Observation) -> str | None:
+    is_primary = observe_is_primary(observation)
+    if is_primary is (spec.promote is not None or getattr(spec, "as_replica_of", None) is None):
+        return None
+    untouched = "so Freehold does not change or drop it"
+    release = "To stop managing it, set deletionPolicy to Orphan and delete this resource."
+    if is_primary is UNKNOWN:
+        return f"is neither a primary nor a secondary according to SHOW, {untouched}. {release}"
+    if is_primary:
+        return (
+            f"was promoted to the primary outside this resource, {untouched}. To accept that, set spec.promote. "
+            f"To revert it, promote the former primary. {release}"
+        )
+    return (
+        f"is declared as the primary but is a secondary of {observation.row.get('primary')}, {untouched}. "
+        f"To fail over to this account, set spec.promote to a new value. {release}"
+    )
+
+
+FAILOVER = Failover(promotion="promote", conflict=_role_conflict, deletion_spec=_DeclaredRole)
+
+
+# --- Target accounts ---
+
+
+class _Accounts(frozenset[str]):
+    """The target accounts of a primary. `source` is this account, which SHOW lists too."""
+
+    source = ""
+
+
+class AccountsCodec(Codec):
+    """A case-insensitive set of accounts."""
+
+    def render(self, value: Any) -> Sql:
+        return account_names(self.canonical(value))
+
+    def canonical(self, value: Any) -> frozenset[str]:
+        return frozenset(each.upper() for each in value)
+
+    def read(self, raw: object) -> object:
+        return raw
+
+
+def observe_accounts(column: str) -> FieldReader:
+    """Return a reader for the target accounts in a SHOW column."""
+
+    def read(observation: Observation) -> object:
+        row = observation.row
+        source = f"{row['organization_name']}.{row['account_name']}".upper()
+        accounts = _Accounts(parse_accounts(row[column]) - {source})
+        accounts.source = source
+        return accounts
+
+    return read
+
+
+def diff_accounts(
+    declared: list[str] | None, observed: frozenset[str], *, add: Callable[[Sql], Sql], remove: Callable[[Sql], Sql]
+) -> Iterator[ItemDiff]:
+    """Yield the diff of the target accounts. `add` and `remove` build the ALTER clause for a list of accounts."""
+    desired = AccountsCodec().canonical(declared or ()) - {getattr(observed, "source", "")}
+    changes = ((remove, observed - desired), (add, desired - observed))
+    if actions := tuple(alter_action(build(account_names(names))) for build, names in changes if names):
+        yield ItemDiff("", desired, frozenset(observed), actions=actions)
+
+
+def alter_action(clause: Sql, phase: Phase = Phase.MAIN) -> AlterAction:
+    """Return an action that sends an ALTER clause as a statement of its own."""
+    return AlterAction("", clause, statement=lambda target: target.alter(clause), phase=phase)
+
+
+def edition_check(spec: Any) -> Sql:
+    """Return the suffix of a statement that adds accounts."""
+    return sql.keywords(" IGNORE EDITION CHECK" if spec.ignore_edition_check else "")

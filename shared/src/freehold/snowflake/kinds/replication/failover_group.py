@@ -1,0 +1,357 @@
+"""The FailoverGroup kind. See CREATE, ALTER and DROP FAILOVER GROUP in the Snowflake SQL reference.
+
+A database, share or external volume that leaves a primary group is dropped in every target account at the next
+refresh. Such a change therefore needs confirmation, and a member that was added externally is only reported.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Annotated, Any, Literal
+
+from freehold.api.common import Name, OwnName, Reference
+from freehold.api.resource import Domain, Rule, at_most_one, exactly_one, only_when
+from freehold.api.text import Names, Text
+from freehold.base import schedules, sql
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.replication._linked import (
+    FAILOVER,
+    AccountsCodec,
+    alter_action,
+    as_replica_of,
+    diff_accounts,
+    edition_check,
+    is_local,
+    observe_accounts,
+    primary_name,
+    promotion,
+)
+from freehold.snowflake.kinds.replication.names import AccountIdentifier
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    CreateOptions,
+    ObjectType,
+    Query,
+    ShowOptions,
+    StatusOptions,
+)
+from freehold.snowflake.model.codecs import Boolean, Codec, Identifier, ScheduleCodec, StringSet
+from freehold.snowflake.model.fields import comment, custom, diffed, keyword_clause, object_name, prop, ref
+from freehold.snowflake.model.kind import ObjectKind
+from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.property import KEEP, ItemDiff, Target
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import RenamableSpec
+
+_MAX_MEMBERS = 1_000
+
+ReplicatedType = Literal[
+    "ACCOUNT PARAMETERS",
+    "DATABASES",
+    "EXTERNAL VOLUMES",
+    "INTEGRATIONS",
+    "LISTINGS",
+    "NETWORK POLICIES",
+    "PROFILES",
+    "RESOURCE MONITORS",
+    "ROLES",
+    "SHARES",
+    "USERS",
+    "WAREHOUSES",
+]
+IntegrationType = Literal[
+    "API INTEGRATIONS",
+    "EXTERNAL ACCESS INTEGRATIONS",
+    "NOTIFICATION INTEGRATIONS",
+    "SECURITY INTEGRATIONS",
+    "STORAGE INTEGRATIONS",
+]
+
+
+# --- Types ---
+
+
+class _ObjectTypesCodec(StringSet):
+    """A set of keywords. SHOW may print ACCOUNT PARAMETERS as PARAMETERS."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.join(map(sql.keywords, self.canonical(value)), ", ")
+
+    def read(self, raw: object) -> tuple[str, ...]:
+        return self.canonical([self._keyword(each.upper().replace("_", " ")) for each in super().read(raw)])
+
+    def _keyword(self, printed: str) -> str:
+        return "ACCOUNT PARAMETERS" if printed == "PARAMETERS" else printed
+
+
+class _IntegrationTypesCodec(_ObjectTypesCodec):
+    """A set of integration types, which SHOW prints like `API, EXTERNAL_ACCESS`."""
+
+    def _keyword(self, printed: str) -> str:
+        return f"{printed.removesuffix(' INTEGRATIONS')} INTEGRATIONS"
+
+
+def _object_types_cost(old: Any, new: Any) -> str | None:
+    with_members = {"DATABASES", "EXTERNAL VOLUMES", "SHARES"}
+    removed = (with_members if old is UNKNOWN else with_members.intersection(old or ())).difference(new or ())
+    return _dropped(f"the group's {' and '.join(sorted(removed)).lower()} are") if removed else None
+
+
+def _dropped(subject: str) -> str:
+    return f"{subject} dropped in every target account at the next refresh"
+
+
+# --- Members ---
+
+
+class _MembersCodec(Codec):
+    """A set of exact names."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.join(map(sql.identifier, sorted(set(value))), ", ")
+
+    def canonical(self, value: Any) -> frozenset[str]:
+        return frozenset(value)
+
+    def read(self, raw: object) -> object:
+        return raw
+
+
+def _members_query(plural: str) -> Query:
+    words = sql.keywords(plural)
+    return Query(plural, lambda target: sql.sql("SHOW {all} IN FAILOVER GROUP {name}", all=words, name=target.name))
+
+
+def _members(noun: str) -> Any:
+    """Declare the databases or the shares of the group. Only ADD and REMOVE are sent, so no other member is touched."""
+    plural, field = f"{noun.upper()}S", f"allowed{noun.title()}s"
+    keyword = sql.keywords(f"ALLOWED_{plural}")
+
+    def observe(observation: Observation) -> object:
+        rows = (observation.details or {}).get(plural)
+        return UNKNOWN if rows is None else frozenset(_member_name(row) for row in rows)
+
+    def diff(spec: FailoverGroupSpec, observed: frozenset[str], _tracked: object) -> Iterator[ItemDiff]:
+        declared = getattr(spec, f"allowed_{noun}s")
+        unresolved = declared is None and getattr(spec, f"allowed_{noun}_refs") is not None
+        # Snowflake empties the list when its type is removed.
+        if unresolved or plural not in (spec.object_types or ()):
+            return
+        for name in sorted(observed.symmetric_difference(declared or ())):
+            is_extra = name in observed
+            template = "REMOVE {name} FROM {list}" if is_extra else "ADD {name} TO {list}"
+            action = alter_action(sql.sql(template, name=sql.identifier(name), list=keyword))
+            values = (None, name) if is_extra else (name, None)
+            message = "is in the group but not in the spec" if is_extra else "is not in the group"
+            yield ItemDiff(f"[{name}]", *values, actions=(action,), message=message, causes=(field,))
+
+    def clause(names: list[str]) -> Sql | None:
+        return sql.join((keyword, _MembersCodec().render(names)), " = ") if names else None
+
+    return diffed(
+        diff,
+        observe=observe,
+        codec=_MembersCodec(),
+        clause=clause,
+        details=(plural,),
+        cost=lambda old, new: _dropped(f"the {noun} {old} is") if new is None else None,
+        max_length=_MAX_MEMBERS,
+    )
+
+
+def _member_name(row: Any) -> str:
+    """Return the name in a row. Some accounts print the name of a share after that of its account."""
+    name: str = row["name"]
+    return name.removeprefix(f"{row['owner_account']}.") if row.get("owner_account") else name
+
+
+def _diff_accounts(spec: FailoverGroupSpec, observed: frozenset[str], _tracked: object) -> Iterator[ItemDiff]:
+    if spec.allowed_accounts is not None:
+        yield from diff_accounts(
+            spec.allowed_accounts,
+            observed,
+            add=lambda names: sql.sql("ADD {names} TO ALLOWED_ACCOUNTS{end}", names=names, end=edition_check(spec)),
+            remove=lambda names: sql.sql("REMOVE {names} FROM ALLOWED_ACCOUNTS", names=names),
+        )
+
+
+# --- Refreshes ---
+
+
+def _check_schedule(text: str) -> None:
+    schedules.parse_schedule(text)
+    if not text.upper().startswith("USING CRON") and not text.upper().endswith((" MINUTE", " MINUTES")):
+        raise ValueError(f"{text!r} is not supported; use minutes, as in 10 MINUTE, or USING CRON")
+
+
+def _observe_suspended(observation: Observation) -> object:
+    state = observation.row.get("secondary_state", UNKNOWN)
+    return {"SUSPENDED": True, "STARTED": False, "NULL": False}.get(str(state or "NULL").upper(), UNKNOWN)
+
+
+def _alter_suspended(target: Target, desired: object, observed: object) -> tuple[Sql, ...]:
+    return () if observed is bool(desired) else (target.alter(sql.keywords("SUSPEND" if desired else "RESUME")),)
+
+
+# --- Kind ---
+
+
+class FailoverGroupSpec(RenamableSpec):
+    """A Snowflake failover group: objects that are replicated to other accounts and fail over together. It is a primary
+    group, or with asReplicaOf a secondary one. It requires Business Critical Edition.
+    """
+
+    name: OwnName = object_name()
+    """Name of the group in Snowflake. Case-sensitive."""
+    as_replica_of: Annotated[str, primary_name("FAILOVER GROUP")] | None = as_replica_of()
+    """Primary group, as ORGANIZATION.ACCOUNT.NAME, which must allow this account. Alternative to objectTypes."""
+    object_types: list[ReplicatedType] | None = prop(
+        "OBJECT_TYPES",
+        show="object_types",
+        codec=_ObjectTypesCodec(),
+        reset=KEEP,
+        cost=_object_types_cost,
+        min_length=1,
+        max_length=12,
+    )
+    """Types of objects to replicate. Removing DATABASES, SHARES or EXTERNAL VOLUMES needs confirmation."""
+    allowed_databases: list[Annotated[Name, Names("DATABASE", "attachTo", privilege="MONITOR")]] | None = _members(
+        "database"
+    )
+    """Databases to replicate. Case-sensitive. Removing one drops it in the target accounts, and needs confirmation."""
+    allowed_database_refs: list[Reference] | None = ref(
+        "Database", resolves_to="allowed_databases", max_length=_MAX_MEMBERS
+    )
+    """References to Database resources. Alternative to allowedDatabases."""
+    allowed_external_volumes: list[Annotated[Name, Names("EXTERNAL VOLUME", "use")]] | None = prop(
+        "ALLOWED_EXTERNAL_VOLUMES",
+        codec=_MembersCodec(),
+        separate_statement=True,
+        reset=KEEP,
+        cost=lambda _old, _new: _dropped("external volumes that are no longer listed are"),
+        min_length=1,
+        max_length=_MAX_MEMBERS,
+    )
+    """External volumes to replicate. Case-sensitive. Drift is not detected, and a change needs confirmation."""
+    allowed_shares: list[Annotated[Name, Names("SHARE", "attachTo")]] | None = _members("share")
+    """Shares to replicate. Case-sensitive. Removing one drops it in the target accounts, and needs confirmation."""
+    allowed_share_refs: list[Reference] | None = ref("Share", resolves_to="allowed_shares", max_length=_MAX_MEMBERS)
+    """References to Share resources. Alternative to allowedShares."""
+    allowed_integration_types: list[IntegrationType] | None = prop(
+        "ALLOWED_INTEGRATION_TYPES",
+        show="allowed_integration_types",
+        codec=_IntegrationTypesCodec(),
+        # Snowflake empties it when INTEGRATIONS is removed from the object types.
+        reset=KEEP,
+        min_length=1,
+        max_length=5,
+    )
+    """Types of integrations to replicate. Required if objectTypes has INTEGRATIONS."""
+    allowed_accounts: list[AccountIdentifier] | None = diffed(
+        _diff_accounts,
+        observe=observe_accounts("allowed_accounts"),
+        source="show.allowed_accounts",
+        codec=AccountsCodec(),
+        clause=lambda accounts: sql.sql("ALLOWED_ACCOUNTS = {all}", all=AccountsCodec().render(accounts)),
+        min_length=1,
+        max_length=100,
+    )
+    """Accounts that can have a secondary group, as ORGANIZATION.ACCOUNT. Required with objectTypes."""
+    ignore_edition_check: bool | None = prop(
+        "IGNORE EDITION CHECK", clause=keyword_clause("IGNORE EDITION CHECK"), create_only=True
+    )
+    """Allows accounts with a lower Snowflake edition to be added."""
+    replication_schedule: Text | None = prop(
+        "REPLICATION_SCHEDULE",
+        show="replication_schedule",
+        codec=ScheduleCodec(),
+        separate_statement=True,
+        check=_check_schedule,
+        min_length=1,
+        max_length=256,
+    )
+    """Schedule for refreshing the secondary groups: `<n> MINUTE` or `USING CRON <expression> <time zone>`."""
+    optimized_refresh: bool | None = prop(
+        "OPTIMIZED_REFRESH", show="is_optimized_refresh_enabled", separate_statement=True
+    )
+    """Enables optimized refreshes."""
+    error_integration: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
+        "ERROR_INTEGRATION", codec=Identifier(), separate_statement=True
+    )
+    """Notification integration that receives the errors of refreshes. Case-sensitive. Drift is not detected."""
+    error_integration_ref: Reference | None = ref("QueueNotificationIntegration", resolves_to="error_integration")
+    """Reference to a QueueNotificationIntegration. Alternative to errorIntegration."""
+    comment: Text | None = comment(create=False, separate_statement=True)
+    """Comment on the primary group."""
+    suspended: bool | None = custom(
+        alter=_alter_suspended, observe=_observe_suspended, source="show.secondary_state", codec=Boolean()
+    )
+    """Suspends the scheduled refreshes of a secondary group. Snowflake suspends them after a failover."""
+    promote: Text | None = promotion(
+        "the group fails over to this account, the other accounts become read-only, and changes since the last refresh "
+        "are missing here"
+    )
+    """Arbitrary string, such as a date. Setting or changing it on an existing group makes that the primary, once. This
+    needs confirmation. A later failover to another account is reported and never reverted.
+    """
+
+
+def _has_type(name: str) -> str:
+    return f"has(self.objectTypes) && '{name}' in self.objectTypes"
+
+
+def _required_for(field: str, name: str) -> Rule:
+    message = f"{field} must be set if, and only if, objectTypes has {name}"
+    return Rule(f"has(self.{field}) == ({_has_type(name)})", message)
+
+
+_PRIMARY_FIELDS = (
+    "previousName",
+    "ignoreEditionCheck",
+    "replicationSchedule",
+    "optimizedRefresh",
+    "errorIntegration",
+    "errorIntegrationRef",
+    "comment",
+)
+
+FAILOVER_GROUP = ObjectKind(
+    spec=FailoverGroupSpec,
+    domain=Domain.ACCOUNT,
+    type=ObjectType("FAILOVER GROUP", Scope.ACCOUNT),
+    # Without its secondary group, a replica becomes writable. A new group then overwrites these changes.
+    holds_data=True,
+    recreation_cost="the next refresh overwrites the replicated objects in this account",
+    short_names=("fg",),
+    queries=(_members_query("DATABASES"), _members_query("SHARES")),
+    show=ShowOptions(like=False, paginated=False, row_filter=is_local),
+    status=StatusOptions(volatile={"next_scheduled_refresh"}),
+    create=CreateOptions(initial_row={"is_primary": "true", "secondary_state": "STARTED"}),
+    alter=AlterOptions(
+        separator=" ",
+        set_together={"objectTypes": ("allowedIntegrationTypes",), "allowedIntegrationTypes": ("objectTypes",)},
+        inapplicable=lambda spec: ("suspended",) if spec.promote else (),
+    ),
+    failover=FAILOVER,
+    rules=(
+        exactly_one("asReplicaOf", "objectTypes"),
+        Rule("has(self.objectTypes) == has(self.allowedAccounts)", "objectTypes and allowedAccounts need each other"),
+        at_most_one("allowedDatabases", "allowedDatabaseRefs"),
+        at_most_one("allowedShares", "allowedShareRefs"),
+        at_most_one("errorIntegration", "errorIntegrationRef"),
+        at_most_one("suspended", "promote"),
+        only_when(
+            ("allowedDatabases", "allowedDatabaseRefs"), _has_type("DATABASES"), "objectTypes must have DATABASES"
+        ),
+        only_when(("allowedShares", "allowedShareRefs"), _has_type("SHARES"), "objectTypes must have SHARES"),
+        _required_for("allowedExternalVolumes", "EXTERNAL VOLUMES"),
+        _required_for("allowedIntegrationTypes", "INTEGRATIONS"),
+        only_when(
+            ("allowedIntegrationTypes",),
+            f"!('SECURITY INTEGRATIONS' in self.allowedIntegrationTypes) || {_has_type('ROLES')}",
+            "SECURITY INTEGRATIONS requires ROLES in objectTypes",
+        ),
+        only_when(("suspended",), "has(self.asReplicaOf)", "suspended requires asReplicaOf"),
+        only_when(_PRIMARY_FIELDS, "!has(self.asReplicaOf)", "asReplicaOf allows only name, suspended and promote"),
+    ),
+)

@@ -1,0 +1,177 @@
+"""Failover groups and connections in two accounts. Freehold manages the account DEVSTACK, and others the account DR."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.api.annotations import CONFIRM_CHANGE
+from freehold.kube.objects import Key
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner.hashes import spec_hash
+from freehold_devstack.snowflake.engine.seed import SeedAccount
+from tests.harness.fakes.estate import Estate
+
+GROUP, CONNECTION = "FAILOVER GROUP", "CONNECTION"
+PRIMARY_GROUP = {"objectTypes": ["DATABASES"], "allowedDatabases": ["D"], "allowedAccounts": ["FREEHOLD.DR"]}
+REPLICA = {"asReplicaOf": "FREEHOLD.DR.X"}
+PRIMARIES = [("FailoverGroup", PRIMARY_GROUP), ("PrimaryConnection", {"enableFailoverToAccounts": ["FREEHOLD.DR"]})]
+SECONDARIES = ["FailoverGroup", "SecondaryConnection"]
+REMOTE_PRIMARY = {
+    GROUP: ["CREATE FAILOVER GROUP X OBJECT_TYPES = ROLES ALLOWED_ACCOUNTS = FREEHOLD.DEVSTACK"],
+    CONNECTION: ["CREATE CONNECTION X", "ALTER CONNECTION X ENABLE FAILOVER TO ACCOUNTS FREEHOLD.DEVSTACK"],
+}
+
+
+class Accounts(Estate):
+    """Both accounts, and one resource for the object X."""
+
+    def __init__(self, kind: str) -> None:
+        edition: Any = {"edition": "BUSINESS_CRITICAL"}
+        super().__init__(
+            ["CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R", "CREATE DATABASE D", "CREATE DATABASE E"],
+            SeedAccount(peers=["FREEHOLD.DR"], **edition),
+            SeedAccount(name="DR", locator="FH00002", region="AWS_US_WEST_2", peers=["FREEHOLD.DEVSTACK"], **edition),
+        )
+        self.kind, self.type = KINDS[kind], KINDS[kind].object_type
+        self.resource = Key(kind, "n", "x")
+        self.promotion = f'ALTER {self.type} "X" PRIMARY'
+
+    def remote(self, *statements: str) -> None:
+        for each in statements:
+            self._engine.run_as(each, role="ACCOUNTADMIN", account="DR")
+
+    async def start(self, **spec: Any) -> list[str]:
+        self.apply(self.kind.name, "x", {"name": "X", **spec})
+        self.confirm()
+        return await self.settle()
+
+    def confirm(self) -> None:
+        stored = self.stored(self.resource)
+        confirmed = spec_hash(self.kind, self.kind.spec.model_validate(stored["spec"]))
+        stored["metadata"]["annotations"] = {CONFIRM_CHANGE: confirmed}
+
+    async def change(self, **changes: Any) -> list[str]:
+        """Make a confirmed change, and return the statements."""
+        self.edit("x", **changes)
+        self.confirm()
+        return await self.settle()
+
+    @property
+    def error(self) -> str:
+        return self.sync_error(self.resource)
+
+
+async def secondary(kind: str, **spec: Any) -> Accounts:
+    accounts = Accounts(kind)
+    accounts.remote(*REMOTE_PRIMARY[accounts.type])
+    assert await accounts.start(**REPLICA, **spec) == [f'CREATE {accounts.type} "X" AS REPLICA OF "FREEHOLD"."DR"."X"']
+    return accounts
+
+
+async def demoted(kind: str, spec: dict[str, Any]) -> Accounts:
+    accounts = Accounts(kind)
+    await accounts.start(**spec)
+    assert not accounts.error
+    accounts.remote(f"CREATE {accounts.type} X AS REPLICA OF FREEHOLD.DEVSTACK.X", f"ALTER {accounts.type} X PRIMARY")
+    return accounts
+
+
+@pytest.mark.parametrize("kind", SECONDARIES)
+async def test_row_of_another_account_is_not_adopted_or_taken_for_the_dropped_object(kind: str) -> None:
+    accounts = await secondary(kind, managementPolicies={"adoptionPolicy": "adopt"})
+    assert accounts.stored(accounts.resource)["status"]["showOutput"]["account_name"] == "DEVSTACK"
+    accounts.delete(accounts.resource)
+    assert await accounts.settle() == [f'DROP {accounts.type} "X"']
+    assert not accounts.stored(accounts.resource)
+
+
+@pytest.mark.parametrize("kind", SECONDARIES)
+async def test_promotion_needs_confirmation_and_is_not_repeated_after_a_failback(kind: str) -> None:
+    accounts = await secondary(kind)
+    accounts.edit("x", promote="1")
+    assert await accounts.settle() == []
+    assert accounts.error.startswith("ConfirmationRequired")
+    assert await accounts.change() == [accounts.promotion]
+    assert not accounts.error
+    accounts.remote(f"ALTER {accounts.type} X PRIMARY")
+    assert await accounts.settle() == []
+    del accounts.stored(accounts.resource)["status"]
+    assert await accounts.settle() == []
+    assert "is a secondary of FREEHOLD.DR.X" in accounts.error
+
+
+@pytest.mark.parametrize("kind", SECONDARIES)
+async def test_new_secondary_is_not_promoted_by_a_confirmation_in_its_manifest(kind: str) -> None:
+    accounts = await secondary(kind, promote="1")
+    assert "set spec.promote to a new value" in accounts.error
+    assert await accounts.change(promote="2") == [accounts.promotion]
+
+
+async def test_adopted_secondary_is_not_promoted_by_a_confirmation_in_its_manifest() -> None:
+    accounts = Accounts("FailoverGroup")
+    accounts.remote(*REMOTE_PRIMARY[GROUP])
+    accounts.sql("CREATE FAILOVER GROUP X AS REPLICA OF FREEHOLD.DR.X", "R")
+    assert await accounts.start(**PRIMARY_GROUP, promote="1", managementPolicies={"adoptionPolicy": "adopt"}) == []
+    assert accounts.error.startswith("Unusable")
+
+
+async def test_rejected_promotion_is_retried() -> None:
+    accounts = await secondary("FailoverGroup")
+    errors = [SnowflakeError("it is being refreshed", number=3122, sqlstate="55000")]
+
+    def reject_once(_statement: str) -> None:
+        if errors:
+            raise errors.pop()
+
+    accounts.before_write = reject_once
+    assert await accounts.change(promote="1") == [accounts.promotion]
+
+
+async def test_promotion_is_used_up_although_another_change_keeps_failing() -> None:
+    accounts = await demoted("FailoverGroup", PRIMARY_GROUP)
+    assert await accounts.change(promote="1", allowedDatabases=["D", "MISSING"]) == [accounts.promotion]
+    accounts.remote("ALTER FAILOVER GROUP X PRIMARY")
+    assert await accounts.settle() == []
+
+
+@pytest.mark.parametrize(("kind", "spec"), PRIMARIES)
+async def test_demoted_primary_is_changed_only_after_its_promotion(kind: str, spec: dict[str, Any]) -> None:
+    accounts = await demoted(kind, spec)
+    assert await accounts.change(comment="c") == []
+    assert accounts.error.startswith("Unusable")
+    assert await accounts.change(promote="1") == [accounts.promotion, f"ALTER {accounts.type} \"X\" SET COMMENT = 'c'"]
+
+
+@pytest.mark.parametrize(("kind", "spec"), PRIMARIES)
+async def test_demoted_primary_is_not_dropped(kind: str, spec: dict[str, Any]) -> None:
+    accounts = await demoted(kind, spec)
+    accounts.delete(accounts.resource)
+    assert await accounts.settle() == []
+    assert accounts.error.startswith("DeleteBlocked")
+
+
+@pytest.mark.parametrize("kind", SECONDARIES)
+async def test_externally_promoted_secondary_is_kept_until_the_spec_accepts_it(kind: str) -> None:
+    accounts = await secondary(kind)
+    accounts.sql(accounts.promotion)
+    accounts.remote(f"DROP {accounts.type} X")
+    assert await accounts.settle() == []
+    assert "was promoted to the primary" in accounts.error
+    accounts.delete(accounts.resource)
+    assert await accounts.settle() == []
+    assert await accounts.change(promote="1") == [f'DROP {accounts.type} "X"']
+
+
+async def test_database_leaves_a_group_only_by_a_confirmed_change() -> None:
+    accounts = Accounts("FailoverGroup")
+    await accounts.start(**PRIMARY_GROUP)
+    accounts.sql("ALTER FAILOVER GROUP X SET ALLOWED_DATABASES = E")
+    assert await accounts.settle() == ['ALTER FAILOVER GROUP "X" ADD "D" TO ALLOWED_DATABASES']
+    assert "allowedDatabases[E] is in the group but not in the spec" in accounts.error
+    accounts.edit("x", allowedDatabases=["E"])
+    assert await accounts.settle() == []
+    assert "the database D is dropped in every target account" in accounts.error
+    assert await accounts.change() == ['ALTER FAILOVER GROUP "X" REMOVE "D" FROM ALLOWED_DATABASES']

@@ -336,6 +336,9 @@ values:
   when: ["SYSTEM$STREAM_HAS_DATA('SALES.RAW.CHANGES')", "'it''s' = $$;$$ -- '"]
 
   # Values that only Snowflake validates.
+  GitRepository.origin: [https://github.com/a/b.git, "https://github.com/it's/$$;--"]
+  oauthRefreshTokenExpiryTime: ["2030-01-31", "2031-06-30 12:30", "2032-01-01 00:00:01 -0700"]
+  SecretWithClientCredentials.oauthScopes: [read, write]
   defaultDDLCollation: &collations ["", en-ci, DE-ai]
   collate: *collations
   AccountParameter.key: [ALLOW_ID_TOKEN, CORTEX_MODELS_ALLOWLIST, PREVENT_UNLOAD_TO_INLINE_URL, WEEK_START]

@@ -35,12 +35,15 @@ NOT_RENAMABLE = {
     **dict.fromkeys(
         (
             "Alert",
+            "GitRepository",
             "NetworkRule",
             "Pipe",
             "PrimaryConnection",
             "ResourceMonitor",
             "SecondaryConnection",
+            "SecretWithAuthorizationCodeGrant",
             "SecretWithBasicAuthentication",
+            "SecretWithClientCredentials",
             "SecretWithGenericString",
             "Share",
             "StreamOnTable",

@@ -75,6 +75,7 @@ DELETED = """
     FunctionPython
     FunctionSQL
     FunctionScala
+    GitRepository
     GrantOwnership
     GrantPrivilegesToAccountRole
     GrantPrivilegesToDatabaseRole
@@ -90,7 +91,9 @@ DELETED = """
     ProcedureScala
     ResourceMonitor
     RowAccessPolicy
+    SecretWithAuthorizationCodeGrant
     SecretWithBasicAuthentication
+    SecretWithClientCredentials
     SecretWithGenericString
     Service
     SessionPolicy

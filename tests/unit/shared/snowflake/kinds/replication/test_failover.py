@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from freehold.api.annotations import CONFIRM_CHANGE
+from freehold.api.annotations import CONFIRM_CHANGE, RECONCILE_NOW
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
@@ -156,7 +156,7 @@ async def test_demoted_primary_is_not_dropped(kind: str, spec: dict[str, Any]) -
 @pytest.mark.parametrize("kind", SECONDARIES)
 async def test_externally_promoted_secondary_is_kept_until_the_spec_accepts_it(kind: str) -> None:
     accounts = await secondary(kind)
-    accounts.sql(accounts.promotion)
+    accounts.sql(accounts.promotion, "R")
     accounts.remote(f"DROP {accounts.type} X")
     assert await accounts.settle() == []
     assert "was promoted to the primary" in accounts.error
@@ -168,9 +168,10 @@ async def test_externally_promoted_secondary_is_kept_until_the_spec_accepts_it(k
 async def test_database_leaves_a_group_only_by_a_confirmed_change() -> None:
     accounts = Accounts("FailoverGroup")
     await accounts.start(**PRIMARY_GROUP)
-    accounts.sql("ALTER FAILOVER GROUP X SET ALLOWED_DATABASES = E")
-    assert await accounts.settle() == ['ALTER FAILOVER GROUP "X" ADD "D" TO ALLOWED_DATABASES']
-    assert "allowedDatabases[E] is in the group but not in the spec" in accounts.error
+    accounts.sql("ALTER FAILOVER GROUP X SET ALLOWED_DATABASES = E", "R")
+    accounts.stored(accounts.resource)["metadata"]["annotations"][RECONCILE_NOW] = "deep"
+    assert await accounts.reconcile(accounts.resource) == ['ALTER FAILOVER GROUP "X" ADD "D" TO ALLOWED_DATABASES']
+    assert "allowedDatabases[E] is in the group but not in the spec" in str(accounts.stored(accounts.resource))
     accounts.edit("x", allowedDatabases=["E"])
     assert await accounts.settle() == []
     assert "the database D is dropped in every target account" in accounts.error

@@ -108,8 +108,13 @@ def _check_consumers(context: Context, share: CatalogObject, names: Sequence[str
         raise errors.share_without_database(share.name)
     if context.identity.qualified in names:
         raise errors.unnumbered(f"Share '{share.name}' can't be shared with the account that it belongs to.")
-    # The editions of peer accounts are unknown, so assume that none is Business Critical.
-    if context.identity.edition == "BUSINESS_CRITICAL" and restricted is not False:
+    # An account that is not emulated counts as one of a lower edition.
+    editions = {context.peers[name].account.properties["EDITION"] if name in context.peers else "" for name in names}
+    if (
+        context.identity.edition == "BUSINESS_CRITICAL"
+        and editions != {"BUSINESS_CRITICAL"}
+        and restricted is not False
+    ):
         raise errors.unnumbered(
             f"Share '{share.name}' of a Business Critical account requires SHARE_RESTRICTIONS = FALSE to be "
             "shared with accounts of a lower edition."

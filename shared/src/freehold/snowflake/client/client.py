@@ -378,7 +378,9 @@ class SnowflakeClient:
             # An existing session may still work, but does not prove that the credential is valid.
             self._pool.evict(settings)
             raise
-        return await self._session_info(settings)
+        info = await self._session_info(settings)
+        async with self._pool.session(settings) as session:
+            return replace(info, oauth_issuer=session.info.oauth_issuer)
 
     async def current_time(self, settings: ConnectionSettings, tag: QueryTag) -> datetime:
         """Return Snowflake's current time, truncated to milliseconds like created_on."""

@@ -212,3 +212,9 @@ def _resolve_parts(parts: NamePartsResolver) -> tuple[str, ...]:
     except StopIteration as end:
         resolved: tuple[str, ...] = end.value
         return resolved
+
+
+def grantable_kinds() -> list[Kind]:
+    """Return the kinds whose samples need only privileges that can be granted, and no system role."""
+    kinds = (kind for kind in KINDS.values() if kind.create_privilege or kind.has_bindings)
+    return [kind for kind in kinds if "useRole" not in load_sample(kind.name)["spec"]]

@@ -15,7 +15,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import name_warnings, written_names
 
-OBJECT_TYPES = {"object_type": "TABLE", "type": "COMPUTE_POOL"}
+OBJECT_TYPES = {"key": "EXTERNAL_VOLUME", "object_type": "TABLE", "type": "COMPUTE_POOL"}
 """Values of the fields that decide whether another field holds a name."""
 ACCOUNTS = ("accounts", "account_identifier")
 """Fields that hold ORGANIZATION.ACCOUNT. Snowflake ignores the case of both."""

@@ -17,10 +17,10 @@ from freehold.snowflake.planner.role_script import AbsenceProof
 from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.paths import ROOT
-from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, grantable_kinds, load_sample
 from tests.harness.tenants.seed import sample_accounts
 
-SAMPLES = deepcopy([load_sample(kind.name) for kind in KINDS.values() if kind.create_privilege or kind.has_bindings])
+SAMPLES = deepcopy([load_sample(kind.name) for kind in grantable_kinds()])
 # Assign to a role that Freehold's role can see with every `--absence` option.
 next(each for each in SAMPLES if each["kind"] == "AccountRoleAssignment")["spec"]["toRole"] = "DATA_STEWARD"
 ALL = {"all": {"objectTypePlural": "TABLES", "inSchema": "D.S"}}

@@ -163,7 +163,9 @@ def _show(key: str) -> Sql:
 
 def _matches(binding: Binding, row: Row) -> bool:
     """Return whether the parameter is set on the account. SHOW also lists it while it has its default."""
-    if row["key"] != _key(binding) or row.get("level", UNKNOWN) in (None, ""):
+    if row["key"] != _key(binding):
+        return False
+    if not row.get("level") and str(row.get("value")).upper() == str(row.get("default", UNKNOWN)).upper():
         return False
     return not Parameter("", str(row["level"])).is_inherited("ACCOUNT")
 

@@ -23,7 +23,7 @@ from freehold.snowflake.kinds.security._user_policies import USER, policy_name, 
 from freehold.snowflake.model.capabilities import BindingStatements, CurrentLogin, ListQuery, Lockout, LoginReview
 from freehold.snowflake.model.fields import identifying, ref
 from freehold.snowflake.model.kind import BindingKind
-from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.observation import Row, UnrecognizedRow
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.sql import bindings
@@ -90,6 +90,8 @@ def _scope(binding: Binding) -> str:
 
 
 def _matches(binding: Binding, row: Row) -> bool:
+    if _user_clause(binding) and policy_name(row) and "target_scopes" not in str(row.get("options")):
+        raise UnrecognizedRow("the column options has no target_scopes")
     return _scope(binding) in scopes(row, on_user=_scope(binding) == USER)
 
 

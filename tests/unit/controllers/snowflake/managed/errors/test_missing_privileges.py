@@ -15,10 +15,10 @@ from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
-from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, grantable_kinds, load_sample
 from tests.harness.tenants.seed import sample_accounts
 
-SAMPLES = [load_sample(kind.name) for kind in KINDS.values() if kind.create_privilege or kind.has_bindings]
+SAMPLES = [load_sample(kind.name) for kind in grantable_kinds()]
 IN_SCHEMA = {"databaseName": "D", "schemaName": "PUBLIC"}
 TASK = {"name": "T", **IN_SCHEMA, "schedule": "5 MINUTES", "sqlStatement": "SELECT 1", "suspend": False}
 

@@ -26,7 +26,7 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from tests.harness.fakes import emulated_account
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import ACCOUNT, SETTINGS, FakeConnector
-from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, grantable_kinds, load_sample
 from tests.harness.tenants.seed import sample_accounts
 
 NOT_RENAMABLE = {
@@ -108,9 +108,8 @@ def ref(kind: str) -> dict[str, str]:
 
 def specs() -> dict[tuple[str, str], dict[str, Any]]:
     """Return the samples by kind and name, and resources that name objects in other ways. All use references."""
-    kinds = (kind for kind in KINDS.values() if kind.create_privilege or kind.has_bindings)
+    kinds = grantable_kinds()
     found = {(kind.name, ref(kind.name)["name"]): dict(load_sample(kind.name)["spec"]) for kind in kinds}
-    del found["AccountParameter", ref("AccountParameter")["name"]]  # requires ACCOUNTADMIN
     for kind, target in (("GrantOwnership", "Sequence"), ("TagAssociation", "Schema")):
         spec = found[kind, ref(kind)["name"]]
         del spec["objectName"]

@@ -23,7 +23,7 @@
   spec: {key: WEEK_START, value: '1'}
   claim: no ownership proof
   query: SHOW PARAMETERS LIKE 'WEEK_START' IN ACCOUNT
-  rows: [{key: WEEK_START, value: '1', level: ''}]
+  rows: [{key: WEEK_START, value: '1', default: '1', level: ''}]
   statements: [ALTER ACCOUNT SET WEEK_START = 1]
 - case: value of the system is not set on the account
   spec: {key: WEEK_START, value: '1'}

@@ -153,11 +153,11 @@ baseSpecs:
     - {<<: *subscription, notificationProvider: AZURE_STORAGE_QUEUE, gcpPubSubSubscriptionName: null, azureStorageQueuePrimaryURI: u, azureTenantID: t}
   ResourceMonitor: [{}, {triggers: null}]
   RowAccessPolicyApplication:
-    - {}
     - {objectType: TABLE, viewRef: null, tableRef: {name: twin}, columns: [CUSTOMER]}
     - {objectType: TABLE, viewRef: null, tableName: SALES.RAW.ORDERS, columns: [CUSTOMER]}
   SessionPolicyAttachment: &attachments [{}, {targetType: ACCOUNT, targetRef: null, userType: PERSON}]
   AuthenticationPolicyAttachment: *attachments
+  AuthenticationPolicy: [{authenticationMethods: null, clientTypes: null}]
   SharedDatabase: [{}, {fromShare: null, comment: null, fromListing: GZ1}]
   Streamlit: [{}, {runtimeName: SYSTEM$ST_CONTAINER_RUNTIME_PY3_11, computePool: OTHER}]
   Tag: [{}, {allowedValues: null, propagate: ON_DEPENDENCY, onConflict: mixed}]
@@ -283,7 +283,7 @@ values:
   onFunction: [SALES.RAW.ONE(NUMBER), SALES.RAW.ONE(int)]
   MaskingPolicyApplication.objectType: [TABLE]
   RowAccessPolicyApplication.objectType: [TABLE]
-  RowAccessPolicyApplication.columns: [CUSTOMER, REGION, CURRENCY]
+  RowAccessPolicyApplication.columns: [CUSTOMER, REGION]
   onAllTablesInSchema: [SALES.RAW]
   rootLocation: ["@SALES.RAW.UPLOADS", "@SALES.RAW.UPLOADS/app/"]
   stagedImports.path: [c.jar, "lib/it's; $$ d.zip"]

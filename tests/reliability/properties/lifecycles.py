@@ -107,7 +107,7 @@ class Lifecycle:
         assert unread <= prerequisites.UNOBSERVED_FIELDS, f"never compared: {unread - prerequisites.UNOBSERVED_FIELDS}"
         full = await self._converge(second) if second != first else created
         await self._assert_steady(second, deep=False)
-        reduced = await self._reduce(last, full) if last != second else full
+        reduced = await self._reduce(last, second, full) if last != second else full
         await self._delete(last, [*created, *full, *reduced])
         if last != first:
             await self._compare_with_new(last, reduced)
@@ -127,7 +127,7 @@ class Lifecycle:
         assert_no_exportable_secret(self._kind, resource)
         return await self._observe()
 
-    async def _reduce(self, tree: SpecTree, before: ObservedValues) -> ObservedValues:
+    async def _reduce(self, tree: SpecTree, previous: SpecTree, before: ObservedValues) -> ObservedValues:
         """Assert that removed fields become unmanaged, and keep their values if they have no reset form."""
         accounts = self._env.accounts
         full = accounts.snapshot()
@@ -141,6 +141,9 @@ class Lifecycle:
             each.name for each in self._observed_fields if each.property.derived and each.value(spec) is not None
         ]
         if any(observed[target][name] != before[target][name] for target, name in product(observed, derived)):
+            return observed
+        earlier = self._kind.spec.model_validate(previous)
+        if any(each.property.digest and each.value(spec) != each.value(earlier) for each in self._kind.fields):
             return observed
         reduced = accounts.snapshot()
         self.history.append("external change of a removed field")

@@ -9,6 +9,7 @@ from functools import lru_cache
 
 from freehold.base.identifiers import InvalidName, qualified_as_needed, split
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds.apps.service import as_json
 from freehold.snowflake.kinds.loading._format_options import decode_escapes
 from freehold_devstack.snowflake.engine.dispatch import parse
 from freehold_devstack.snowflake.objects import load
@@ -102,6 +103,8 @@ def _hostile_values(token: Token, strings: Mapping[str, str]) -> Iterator[str]:
     value = token.value
     if token.kind in _QUOTED_TOKENS and (placeholders := _PLACEHOLDER.findall(value)):
         replacements = [(each.upper(), strings[each.upper()]) for each in placeholders]
+        if value == f'"{placeholders[0]}"':
+            yield as_json(replacements[0][1])  # the value of a template variable
         for form in _FORMS:
             candidate = value
             for placeholder, hostile in replacements:

@@ -409,6 +409,8 @@ remedies:
 
 # Allowed differences between an altered object and a new object with the same spec.
 differences:
+  # It has no UNSET, and no effect without a primary key.
+  - ^CortexSearchService.fullIndexBuildIntervalDays is 1, in a new object UNKNOWN
   # Snowflake generates one for each integration.
   - ^StorageIntegrationAWS.storageAWSExternalID is \w+_SFCRole=.*, in a new object \w+_SFCRole=
   # A new interactive warehouse never suspends, and no reset restores that.
@@ -484,10 +486,11 @@ rejections:
     - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to an object in the same schema)
   conflict with an unmanaged value:
     - To change it in place, also set (targetPath|volatility|nullInputBehavior|isAggregate|memoizable)
+    - ^Streamlit (?!.*'rootLocation').* can't be used with ROOT_LOCATION
     - ^(\w*Database|Schema|Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)
     - ^Table DriftDetected. columns.* exists but is not in the spec
-    - ^Streamlit (?!.*'computePool').* A container runtime needs COMPUTE_POOL
+    - ^Streamlit (?!.*'computePool(Ref)?').* A container runtime needs COMPUTE_POOL
     - ^Sequence ImmutableField.* ordering is "NOORDER"
     - ^Warehouse (?!.*'warehouseSize').* invalid property combination .*'WAREHOUSE_SIZE'
     - ^Warehouse (?!.*'resourceConstraint').* invalid property combination 'RESOURCE_CONSTRAINT'='MEMORY_16X'
@@ -496,6 +499,7 @@ rejections:
     - ^(FailoverGroup|SecondaryConnection) Unusable.* was promoted to the primary (?!.*'promote')
     - ^(FailoverGroup|SecondaryConnection) .* in a replication relationship
   only Snowflake validates it:
+    - ^ImageRepository .* must be unquoted identifiers  # the name of a referenced schema
     - ^QueueNotificationIntegration .* invalid value ('OUTBOUND'|\[QUEUE - AZURE_EVENT_GRID\])
     - ^StorageIntegrationAzure .* Privatelink endpoints are not supported with
     - ^ExternalTable .* INTEGRATION is not supported for this storage provider

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
@@ -239,6 +240,37 @@ class ScheduleCodec(Codec):
             return observed is not None and schedules.parse_schedule(desired) == schedules.parse_schedule(observed)
         except schedules.InvalidSchedule:
             return bool(desired == observed)
+
+
+_DOWNSTREAM = "DOWNSTREAM"
+_SECONDS = {"second": 1, "minute": 60, "hour": 3600, "day": 86_400}
+_MIN_LAG_SECONDS = 60
+
+
+def parse_lag(text: str) -> int | str:
+    """Return a target lag in seconds, or DOWNSTREAM. Raise ValueError for any other text."""
+    if text.upper() == _DOWNSTREAM:
+        return _DOWNSTREAM
+    interval = re.fullmatch(r"([0-9]{1,9}) (second|minute|hour|day)s?", text.lower())
+    if interval is None or (seconds := int(interval[1]) * _SECONDS[interval[2]]) < _MIN_LAG_SECONDS:
+        raise ValueError(f"invalid lag {text!r}; use DOWNSTREAM, or at least one minute, such as '20 minutes'")
+    return seconds
+
+
+class TargetLag(Codec):
+    """The target lag of a dynamic table or search service, in any equivalent spelling."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.keywords(_DOWNSTREAM) if value.upper() == _DOWNSTREAM else sql.literal(value)
+
+    def read(self, raw: object) -> str | None:
+        if not raw:
+            return None
+        parse_lag(str(raw))
+        return str(raw)
+
+    def matches(self, desired: str, observed: str | None) -> bool:
+        return observed is not None and parse_lag(desired) == parse_lag(observed)
 
 
 class BoundName(Identifier):

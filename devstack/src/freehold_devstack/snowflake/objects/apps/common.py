@@ -85,12 +85,14 @@ _STAGE_LOCATION_PATTERN = re.compile(rf"@{STAGE_PATTERN}(?:/(?P<path>.*))?")
 
 
 def resolve_location(context: Context, location: str, name: str) -> str:
-    """Check that the location is on a readable internal stage, and return it as DESCRIBE prints it."""
+    """Check that the location is on a readable internal stage or Git repository, and return its printed form."""
     match = _STAGE_LOCATION_PATTERN.fullmatch(location)
     if match is None:
         raise errors.invalid_property_value(location, name)
-    stage = context.resolve_reference("STAGE", name_from_string(match["stage"], parts=3), "CREATE")
-    if is_external(stage):
+    stage_name, repositories = name_from_string(match["stage"], parts=3), context.types["GIT REPOSITORY"]
+    repository = context.lookup(repositories, stage_name[-1], context.container(repositories, stage_name, "CREATE"))
+    stage = repository or context.resolve_reference("STAGE", stage_name, "CREATE")
+    if repository is None and is_external(stage):
         raise errors.unnumbered(f"Stage {stage.name} is external, but {name} requires an internal stage.")
     context.require("READ", stage, primary_only=True)
     path = (match["path"] or "").strip("/")

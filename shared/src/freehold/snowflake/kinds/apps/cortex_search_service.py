@@ -28,7 +28,7 @@ from freehold.snowflake.model.capabilities import (
     Pending,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Choice, Codec, Identifier, OptionalString
+from freehold.snowflake.model.codecs import Choice, Codec, Identifier, OptionalString, TargetLag, parse_lag
 from freehold.snowflake.model.fields import clause, comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import (
@@ -53,23 +53,10 @@ from freehold.snowflake.sql import lexer
 _Column = Annotated[str, Content.PART_NAME, Field(pattern=r"^[A-Z_][A-Z0-9_]*$", max_length=255)]
 """A column of the query. Snowflake supports only names that need no quotes, and they are sent without them."""
 
-_LAG = re.compile(r"\s*(\d+)\s*(second|minute|hour|day)s?\s*", re.IGNORECASE)
-_SECONDS = {"second": 1, "minute": 60, "hour": 3600, "day": 86_400}
 
-
-def _lag_seconds(text: str) -> int:
-    match = _LAG.fullmatch(text)
-    if match is None or (seconds := int(match[1]) * _SECONDS[match[2].lower()]) < _SECONDS["minute"]:
-        raise ValueError(f"invalid target lag {text!r}; use at least 1 minute, in seconds, minutes, hours or days")
-    return seconds
-
-
-class _LagCodec(Codec):
-    def read(self, raw: object) -> object:
-        return raw if _lag_seconds(str(raw)) else UNKNOWN
-
-    def matches(self, desired: Any, observed: Any) -> bool:
-        return _lag_seconds(desired) == _lag_seconds(observed)
+def _check_lag(text: str) -> None:
+    if parse_lag(text) == "DOWNSTREAM":
+        raise ValueError("a search service does not support DOWNSTREAM; use a time such as '1 hour'")
 
 
 class _ColumnsCodec(Codec):
@@ -145,7 +132,7 @@ class CortexSearchServiceSpec(InSchemaSpec):
     warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
     """Reference to a Warehouse resource. Alternative to warehouseName."""
     target_lag: Text = prop(
-        "TARGET_LAG", show="target_lag", codec=_LagCodec(), check=_lag_seconds, required=True, max_length=32
+        "TARGET_LAG", show="target_lag", codec=TargetLag(), check=_check_lag, required=True, max_length=32
     )
     """Maximum time that the index lags behind its sources, such as 1 hour. At least 1 minute."""
     embedding_model: Text | None = _fields.column_prop(

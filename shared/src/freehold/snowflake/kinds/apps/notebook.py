@@ -59,15 +59,15 @@ class NotebookSource(Model):
     """Fully qualified name of the stage or Git repository."""
     stage_ref: SourceReference | None = ref(SourceReference, resolves_to="stage", qualified=True)
     """Reference to an InternalStage or GitRepository resource. Alternative to stage."""
-    path: Annotated[Text, Field(min_length=1, max_length=1024)] | None = None
-    """Directory that has the files, such as branches/main/notebooks. Defaults to the root."""
+    path: Annotated[Text, Field(pattern=r'^[^/"]([^"]*[^/"])?$', max_length=1024)] | None = None
+    """Directory of the files without outer slashes, such as branches/main/notebooks. Defaults to the root."""
 
 
 def _location(source: NotebookSource | None) -> str | None:
     """Return the source as `@<stage>/<path>`, or None if it is unset or its reference is not resolved."""
     if source is None or source.stage is None:
         return None
-    return handlers.format_stage_path((split_exact(source.stage), (source.path or "").strip("/")))
+    return handlers.format_stage_path((split_exact(source.stage), source.path or ""))
 
 
 def _from_clause(source: NotebookSource) -> Sql | None:

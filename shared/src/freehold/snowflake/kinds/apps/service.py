@@ -101,7 +101,8 @@ def _source(spec: ServiceSpec) -> _Source | None:
         return f"{keyword}_FILE", None, location, values
 
 
-def _as_json(value: str) -> str:
+def as_json(value: str) -> str:
+    """Return a template value as JSON, which USING requires for anything but letters and digits."""
     try:
         orjson.loads(value)
     except ValueError:
@@ -117,7 +118,7 @@ def _source_clause(source: _Source) -> Sql:
         parts = [sql.keywords(keyword), sql.source_literal(text)]
     if values:
         pairs = (
-            sql.join((sql.identifier(key), sql.mark_sensitive(sql.literal(_as_json(value)), visible=False)), " => ")
+            sql.join((sql.identifier(key), sql.mark_sensitive(sql.literal(as_json(value)), visible=False)), " => ")
             for key, value in values
         )
         parts.append(sql.sql("USING ({all})", all=sql.join(pairs, ", ")))

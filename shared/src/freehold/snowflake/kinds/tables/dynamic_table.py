@@ -33,7 +33,7 @@ from freehold.snowflake.model.capabilities import (
     ShowOptions,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Choice, Codec, Collation, Identifier
+from freehold.snowflake.model.codecs import Choice, Collation, Identifier, TargetLag, parse_lag
 from freehold.snowflake.model.fields import (
     checked,
     comment,
@@ -61,34 +61,6 @@ from freehold.snowflake.sql import datatypes, lexer
 
 _REINITIALIZED = "the table is refreshed in full, which uses credits"
 """Source of the changes that cause this: "Modify dynamic tables" in the Snowflake documentation."""
-
-_DOWNSTREAM = "DOWNSTREAM"
-_SECONDS = {"second": 1, "minute": 60, "hour": 3600, "day": 86_400}
-_MIN_LAG_SECONDS = 60
-
-
-def _parse_lag(text: str) -> int | str:
-    """Return a target lag in seconds, or DOWNSTREAM. Raise ValueError for any other text."""
-    if text.upper() == _DOWNSTREAM:
-        return _DOWNSTREAM
-    interval = re.fullmatch(r"([0-9]{1,9}) (second|minute|hour|day)s?", text.lower())
-    if interval is None or (seconds := int(interval[1]) * _SECONDS[interval[2]]) < _MIN_LAG_SECONDS:
-        raise ValueError(f"invalid lag {text!r}; use DOWNSTREAM, or at least one minute, such as '20 minutes'")
-    return seconds
-
-
-class _LagCodec(Codec):
-    def render(self, value: Any) -> Sql:
-        return sql.keywords(_DOWNSTREAM) if value.upper() == _DOWNSTREAM else sql.literal(value)
-
-    def read(self, raw: object) -> str | None:
-        if not raw:
-            return None
-        _parse_lag(str(raw))
-        return str(raw)
-
-    def matches(self, desired: str, observed: str | None) -> bool:
-        return observed is not None and _parse_lag(desired) == _parse_lag(observed)
 
 
 def _observe_scheduler(observation: Observation) -> object:
@@ -220,8 +192,8 @@ class DynamicTableSpec(RenamableSpec, InSchemaSpec):
     target_lag: Text | None = prop(
         "TARGET_LAG",
         show="target_lag",
-        codec=_LagCodec(),
-        check=_parse_lag,
+        codec=TargetLag(),
+        check=parse_lag,
         reset=KEEP,
         # Only a spec that disables the scheduler omits it.
         is_default=lambda _observation: True,

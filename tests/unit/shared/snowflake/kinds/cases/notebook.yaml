@@ -4,7 +4,7 @@
   create: CREATE NOTEBOOK "DB"."SC"."NB"
   drop: DROP NOTEBOOK "DB"."SC"."NB"
 - case: create from a stage
-  spec: {<<: *base, from: {stage: DB.SC.ST, path: nb/}, mainFile: my.ipynb, comment: c, queryWarehouse: WH, idleAutoShutdownTimeSeconds: 3600}
+  spec: {<<: *base, from: {stage: DB.SC.ST, path: nb}, mainFile: my.ipynb, comment: c, queryWarehouse: WH, idleAutoShutdownTimeSeconds: 3600}
   create: CREATE NOTEBOOK "DB"."SC"."NB" FROM '@"DB"."SC"."ST"/nb' MAIN_FILE = 'my.ipynb' COMMENT = 'c' QUERY_WAREHOUSE = "WH" IDLE_AUTO_SHUTDOWN_TIME_SECONDS = 3600
 - case: create with a container runtime
   spec: {<<: *base, title: t, runtimeName: SYSTEM$BASIC_RUNTIME, computePool: CP, externalAccessIntegrations: [E], defaultVersion: FIRST, secrets: [{variableName: k, secretName: DB.SC.K}]}
@@ -55,11 +55,11 @@
   details: {describe: [{title: null, external_access_integrations: '', external_access_secrets: '{}'}]}
   update: []
 - case: another source requires recreation
-  spec: {<<: *base, from: {stage: DB.SC.ST, path: nb/}, mainFile: my.ipynb}
+  spec: {<<: *base, from: {stage: DB.SC.ST, path: nb}, mainFile: my.ipynb}
   old: {<<: *base, from: {stage: DB.SC.ST}, mainFile: my.ipynb}
   recreate: [from]
 - case: another spelling of the source is the same
-  spec: {<<: *base, from: {stage: DB.SC.ST, path: nb/}, mainFile: my.ipynb}
+  spec: {<<: *base, from: {stage: DB.SC.ST, path: nb}, mainFile: my.ipynb}
   old: {<<: *base, from: {stage: '"DB".SC.ST', path: nb}, mainFile: my.ipynb}
   recreate: []
 - case: title and default version require recreation

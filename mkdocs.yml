@@ -56,6 +56,7 @@ nav:
       - scenarios/README.md
       - scenarios/account-security/README.md
       - scenarios/analytics-platform/README.md
+      - scenarios/iceberg-lakehouse/README.md
   - Operations:
       - operations/troubleshooting.md
       - operations/doctor.md

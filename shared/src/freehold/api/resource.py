@@ -124,6 +124,13 @@ def required_only_when(field: str, condition: str, case: str) -> Rule:
     )
 
 
+def required_exactly_when(field: str, condition: str, case: str) -> Rule:
+    """Return a rule that requires a field if a CEL condition is true, and otherwise forbids it. `case` describes it."""
+    return Rule(
+        f"has(self.{field}) == ({condition})", f"{field} is required for {case}, and otherwise forbidden", field
+    )
+
+
 def _join_fields(fields: Sequence[str]) -> str:
     return f"{', '.join(fields[:-1])} and {fields[-1]}" if len(fields) > 2 else " and ".join(fields)
 

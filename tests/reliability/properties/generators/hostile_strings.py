@@ -6,6 +6,7 @@ import random
 from collections.abc import Callable, Mapping
 from functools import partial
 
+from freehold.snowflake.kinds.iceberg._columns import parse_type
 from freehold.snowflake.kinds.tables._columns import parse_column_type
 from freehold.snowflake.sql import datatypes, lexer, returns
 
@@ -57,6 +58,7 @@ _SQL_CANDIDATES: Mapping[Callable[..., object], tuple[str, ...]] = {
     lexer.check_statement: STATEMENTS,
     datatypes.parse_without_collation: DATA_TYPES,
     parse_column_type: DATA_TYPES,
+    parse_type: ("int", " long ", "string", "decimal(10,2)", "TIME", "double precision", 'OBJECT("a)" INT)'),
     returns.parse: DATA_TYPES,
 }
 

@@ -9,6 +9,8 @@ accounts:
       AGGREGATION POLICY: &in_schema [SALES.RAW.OTHER, 'SALES.RAW."it''s ""a.b"", $$; -- \ é"']
       ARTIFACT REPOSITORY: *in_schema
       COMPUTE POOL: &in_account [OTHER, '"it''s ""a.b"", $$; -- \ é"']
+      CATALOG INTEGRATION: *in_account
+      CONTACT: *in_schema
       EXTERNAL VOLUME: *in_account
       INTEGRATION: *in_account
       INTERACTIVE TABLE: *in_schema
@@ -48,6 +50,9 @@ accounts:
 
 # Statements to run after the samples and their twins are created.
 statements:
+  - CREATE CATALOG INTEGRATION DELTA CATALOG_SOURCE = OBJECT_STORE TABLE_FORMAT = DELTA ENABLED = TRUE
+  - CREATE CATALOG INTEGRATION FILES CATALOG_SOURCE = OBJECT_STORE TABLE_FORMAT = ICEBERG ENABLED = TRUE
+  - CREATE CATALOG INTEGRATION REST CATALOG_SOURCE = ICEBERG_REST TABLE_FORMAT = ICEBERG REST_CONFIG = (CATALOG_URI = 'https://c') REST_AUTHENTICATION = (TYPE = BEARER BEARER_TOKEN = 't') ENABLED = TRUE
   - CREATE NETWORK RULE SALES.RAW.EGRESS TYPE = HOST_PORT MODE = EGRESS VALUE_LIST = ('example.com')
   - ALTER USER LOADER SET EMAIL = 'loader@example.com'
   - ALTER VIEW SALES.RAW.REGIONS SET SECURE
@@ -81,6 +86,34 @@ twins:
 
 # Initial specs, as patches of the sample, for kinds in which one edit of the sample cannot reach every field.
 baseSpecs:
+  CatalogIntegration:
+    - {}
+    - &catalog_store {catalogSource: OBJECT_STORE, glueAWSRoleARN: null, glueCatalogID: null}
+    - &catalog_rest
+      <<: *catalog_store
+      catalogSource: ICEBERG_REST
+      restConfig: {catalogURI: "https://c", catalogName: c, catalogAPIType: PUBLIC}
+      restAuthentication: {type: OAUTH, oauthClientID: i, oauthClientSecret: {name: texts, key: benign}, oauthAllowedScopes: [a]}
+    - {<<: *catalog_rest, catalogSource: POLARIS}
+    - {<<: *catalog_rest, restAuthentication: {type: BEARER, bearerToken: {name: texts, key: benign}}}
+    - {<<: *catalog_rest, restAuthentication: {type: SIGV4, sigv4IAMRole: "arn:aws:iam::123456789012:role/a"}}
+  ExternalVolume:
+    - {}
+    - storageLocations:
+        - {name: g, storageProvider: GCS, storageBaseURL: "gcs://b"}
+        - {name: a, storageProvider: AZURE, storageBaseURL: "azure://a/c/", azureTenantID: t}
+        - name: c
+          storageProvider: S3COMPAT
+          storageBaseURL: s3compat://b/
+          storageEndpoint: h
+          credentials: {awsKeyIDRef: {name: texts, key: benign}, awsSecretKeyRef: {name: texts, key: hostile}}
+  IcebergTable:
+    - {}
+    - {icebergVersion: 3}
+    - {<<: &unmanaged {columns: null, baseLocation: null}, catalogType: GLUE, catalogIntegrationRef: {name: glue}, catalogTableName: t}
+    - {<<: *unmanaged, catalogType: REST, catalog: REST, catalogTableName: t, targetFileSize: AUTO, icebergMergeOnReadBehavior: AUTO}
+    - {<<: *unmanaged, catalogType: ICEBERG_FILES, catalog: FILES, metadataFilePath: a.json, autoRefresh: true}
+    - {columns: null, catalogType: DELTA_FILES, catalog: DELTA}
   DynamicTable:
     - {}
     - {targetLag: null, scheduler: DISABLE, columns: [{name: ID}, {name: CUSTOMER, type: VARCHAR(200), comment: c}, {name: PLACED_AT}]}
@@ -177,6 +210,18 @@ baseSpecs:
 
 # Values to draw, by suffix of `<Kind>.<path>`. The first match applies. For a list, these are its items.
 values:
+  # Iceberg tables use the objects of their base specs.
+  IcebergTable.catalog: [SNOWFLAKE]
+  IcebergTable.catalogSync: [REST, GLUE]
+  IcebergTable.columns.type: [INT, long, STRING, DOUBLE, "NUMBER(12, 2)", timestamp_ntz, "OBJECT(time TIME, b ARRAY(INT))"]
+  IcebergTable.columns.default: ["NULL", "1", "2"]
+  IcebergTable.externalVolume: [LAKEHOUSE]
+  IcebergTable.partitionBy: [CUSTOMER, "BUCKET(4, ID)", 'day("PLACED_AT")']
+  contacts.accessApproval: *in_schema
+  contacts.steward: *in_schema
+  contacts.support: *in_schema
+  storageLocations.azureTenantID: [t]
+
   # Apps, containers and search services.
   ComputePool.name: [POOL, _P$1]
   ComputePool.forApplication: [OTHER, APP]
@@ -437,8 +482,8 @@ differences:
   # Columns keep their names, but not their comments and policies.
   - ^View.columns is (?!.*(masking=AttachedPolicy|comment=(?!''))).*, in a new
   # The one or two columns of a dropped primary key stay NOT NULL.
-  - ^Table.columns is (.*)nullable=False(, key=False.*), in a new object \1nullable=True\2$
-  - ^Table.columns is (.*)nullable=False(, key=False.*)nullable=False(, key=False.*), in a new object \1nullable=True\2nullable=True\3$
+  - ^(?:Iceberg)?Table.columns is (.*)nullable=False(, key=False.*), in a new object \1nullable=True\2$
+  - ^(?:Iceberg)?Table.columns is (.*)nullable=False(, key=False.*)nullable=False(, key=False.*), in a new object \1nullable=True\2nullable=True\3$
   # An app that was created with the legacy syntax stays a legacy app.
   - ^Streamlit.\w+ is UNKNOWN, in a new
   # The new object has no database.
@@ -455,7 +500,10 @@ rejections:
     - ^(DynamicTable|MaterializedView) .* is already an argument of a (masking|row access) policy
     - does not match with (masking|row access) policy data type
     - ^(Table|View) .* duplicate column name
+    - ^IcebergTable .* (Snowflake error (000904|002023|002263)|duplicate column name)
   conflict with another object:
+    # The catalog is of another type than catalogType, or the schema has no default catalog.
+    - ^IcebergTable .* (Snowflake error 091361|Missing option|invalid property '(\w+_MERGE_ON_READ\w*|PATH_LAYOUT|STORAGE_SERIALIZATION_POLICY|TARGET_FILE_SIZE)')
     - can have only one masking policy per data type
     - is not an allowed value of tag
     - Integrations do not allow secret
@@ -477,7 +525,7 @@ rejections:
     - is not allowed by integration
     - ^Grant\w+ ResourceAlreadyExists. grant USAGE ON (DATABASE|SCHEMA) .* TO (DATABASE ROLE|SHARE)
     - ^NetworkPolicyAttachment .* cannot be activated
-    - ^Table\w* .* does not match column .* that it refers to
+    - ^(Iceberg)?Table\w* .* does not match column .* that it refers to
     - ^StreamOn\w+ .* (Time travel data is not available|Change tracking is not enabled)
   the installation allows no privileged roles:
     - ^GrantPrivilegesToAccountRole PrivilegedRoleNotAllowed. (IMPERSONATE|MODIFY PROGRAMMATIC [A-Z ]+) ON USER,

@@ -86,10 +86,12 @@ def run_resolver(
 
 def _with_secret_values(model: M) -> M:
     """Return a copy of a spec or nested model with Secret references replaced by values."""
-    updates: dict[str, Model] = {}
+    updates: dict[str, object] = {}
     for name, each in model:
         if isinstance(each, SecretKeyReference):
             updates[name] = build_secret_input(each, each.name, uid=name)
         elif isinstance(each, Model):
             updates[name] = _with_secret_values(each)
+        elif isinstance(each, list):
+            updates[name] = [_with_secret_values(item) if isinstance(item, Model) else item for item in each]
     return model.model_copy(update=updates)

@@ -624,7 +624,8 @@ CONFLICT_ERRORS = (
     ),
     KnownError((98507, 98508), "network policies elsewhere use its network rules", _DETACH_RULE_REMEDY),
     KnownError((391480,), "another index is being built"),
-    KnownError((393926,), "the storage location is active", "Add another location first."),
+    KnownError((393926,), "the storage location is active", "Restore the location in the spec."),
+    by_message(r"active table\(s\) using it", "Iceberg tables use the object", "Drop these tables first."),
     KnownError((393950,), "a related object is in use", unconfirmed=True),
     KnownError((604009,), "an earlier operation is still running"),
     by_message(

@@ -37,6 +37,18 @@ REASONS: Sequence[tuple[str, str, str]] = (
         "oauthAuthorizationEndpoint oauthTokenEndpoint",
         "it cannot be unset",
     ),
+    (
+        "CatalogIntegration",
+        """catalogNamespace catalogSource glueAWSRoleARN glueCatalogID glueRegion restAuthentication.sigv4ExternalID
+        restConfig tableFormat""",
+        _NO_CLAUSE,
+    ),
+    (
+        "IcebergTable",
+        """baseLocation catalog catalogNamespace catalogTableName catalogType externalVolume icebergMergeOnReadBehavior
+        icebergVersion partitionBy pathLayout storageSerializationPolicy transient""",
+        _NO_CLAUSE,
+    ),
     ("Database Schema SecondaryDatabase Table", "transient", _NO_CLAUSE),
     ("ExternalOAuthIntegration", "jwsKeysURL networkPolicy rsaPublicKey rsaPublicKey2", "it cannot be unset"),
     ("DynamicTable", "transient", _NO_CLAUSE),

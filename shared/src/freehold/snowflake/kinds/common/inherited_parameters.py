@@ -5,15 +5,15 @@ from __future__ import annotations
 from functools import partial
 from typing import Annotated, Literal
 
-from freehold.api.common import Name
-from freehold.api.resource import Rule
+from freehold.api.common import Name, Reference
+from freehold.api.resource import Rule, at_most_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import SIZE, ServerlessSize
 from freehold.snowflake.model.capabilities import DropBlocker
 from freehold.snowflake.model.codecs import Choice, Collation, Identifier, IdentifierLiteral
-from freehold.snowflake.model.fields import parameter
+from freehold.snowflake.model.fields import parameter, ref
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import RenamableSpec
 from freehold.snowflake.sql import datatypes, securables
@@ -32,8 +32,12 @@ class ContainerSpec(RenamableSpec):
         "EXTERNAL_VOLUME", codec=Identifier()
     )
     """Default external volume for Iceberg tables."""
+    external_volume_ref: Reference | None = ref("ExternalVolume", resolves_to="external_volume")
+    """Reference to an ExternalVolume. Alternative to externalVolume."""
     catalog: Annotated[Name, Names("INTEGRATION", "use")] | None = parameter("CATALOG", codec=Identifier())
     """Default catalog integration for Iceberg tables. The built-in catalog is SNOWFLAKE."""
+    catalog_ref: Reference | None = ref("CatalogIntegration", resolves_to="catalog")
+    """Reference to a CatalogIntegration. Alternative to catalog."""
     replace_invalid_characters: bool | None = parameter("REPLACE_INVALID_CHARACTERS")
     """Replaces invalid UTF-8 characters instead of rejecting them in Iceberg tables that use an external catalog."""
     default_ddl_collation: Text | None = parameter(
@@ -83,6 +87,9 @@ class ContainerSpec(RenamableSpec):
     enable_console_output: bool | None = parameter("ENABLE_CONSOLE_OUTPUT")
     """Allows procedures to write to the console."""
 
+
+CONTAINER_RULES = (at_most_one("externalVolume", "externalVolumeRef"), at_most_one("catalog", "catalogRef"))
+"""CEL rules for `ContainerSpec`."""
 
 TRANSIENT_RETENTION = Rule(
     "!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || "

@@ -14,6 +14,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import (
     CONTAINER_PRIVILEGES,
+    CONTAINER_RULES,
     TRANSIENT_RETENTION,
     ContainerSpec,
     container_drop_blockers,
@@ -189,6 +190,6 @@ DATABASE = ObjectKind(
         )
     ),
     adoption=Adoption(check=_adoption_blocker, queries=REPLICATION_QUERIES),
-    rules=(TRANSIENT_RETENTION,),
+    rules=(*CONTAINER_RULES, TRANSIENT_RETENTION),
     warnings=telemetry_warnings,
 )

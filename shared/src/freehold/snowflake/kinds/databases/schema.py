@@ -12,6 +12,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import (
     CONTAINER_PRIVILEGES,
+    CONTAINER_RULES,
     TRANSIENT_RETENTION,
     ContainerSpec,
     container_drop_blockers,
@@ -80,6 +81,7 @@ SCHEMA = ObjectKind(
         builtin_names={"PUBLIC"}
     ),
     rules=(
+        *CONTAINER_RULES,
         exactly_one("databaseRef", "databaseName"),
         Rule("self.name != 'INFORMATION_SCHEMA'", "INFORMATION_SCHEMA is reserved by Snowflake", "name"),
         TRANSIENT_RETENTION,

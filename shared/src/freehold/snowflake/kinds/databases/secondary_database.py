@@ -11,6 +11,7 @@ from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.snowflake.kinds.common.inherited_parameters import (
     CONTAINER_PRIVILEGES,
+    CONTAINER_RULES,
     TRANSIENT_RETENTION,
     ContainerSpec,
     telemetry_warnings,
@@ -127,6 +128,6 @@ SECONDARY_DATABASE = ObjectKind(
     drop=DropOptions(blockers=database.DATABASE.drop.blockers, veto=_drop_veto),
     adoption=Adoption(check=_adoption_blocker, queries=REPLICATION_QUERIES),
     health=Health(check=_check_health, queries=REPLICATION_QUERIES),
-    rules=(TRANSIENT_RETENTION,),
+    rules=(*CONTAINER_RULES, TRANSIENT_RETENTION),
     warnings=_warnings,
 )

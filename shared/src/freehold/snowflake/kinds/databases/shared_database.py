@@ -13,7 +13,7 @@ from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split, split_exact
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, ContainerSpec
+from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, CONTAINER_RULES, ContainerSpec
 from freehold.snowflake.model.capabilities import Adoption, AlterOptions, Health, ObjectType, Pending, ShowOptions
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import comment, object_name, prop
@@ -146,6 +146,6 @@ SHARED_DATABASE = ObjectKind(
     adoption=Adoption(check=_adoption_blocker),
     health=Health(check=_check_health),
     write_only={"fromListing": (lambda spec: spec.from_listing, None)},
-    rules=(exactly_one("fromShare", "fromListing"),),
+    rules=(*CONTAINER_RULES, exactly_one("fromShare", "fromListing")),
     validate=_validate,
 )

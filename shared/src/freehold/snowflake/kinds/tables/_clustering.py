@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Annotated, Any
+from typing import Annotated, Any, Unpack
 
 from pydantic import Field
 
@@ -11,7 +11,7 @@ from freehold.api.text import SqlText
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import custom
+from freehold.snowflake.model.fields import Options, custom
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.sql import lexer
@@ -43,15 +43,15 @@ def alter_clustering(target: Target, desired: Sequence[str] | None, observed: ob
     return (target.alter(sql.keywords("DROP CLUSTERING KEY")),) if observed is not None else ()
 
 
-def clustering_key() -> Any:
-    """Declare the clusterBy field."""
-    return custom(
-        alter=alter_clustering,
-        observe=column("cluster_by"),
-        source="show.cluster_by",
-        codec=ClusteringKeyCodec(),
-        clause=_cluster_by_clause,
-        check=lexer.check_expression,
-        min_length=1,
-        max_length=50,
-    )
+def clustering_key(**options: Unpack[Options]) -> Any:
+    """Declare the clusterBy field. By default, it is read from the SHOW row."""
+    defaults: Options = {
+        "observe": column("cluster_by"),
+        "source": "show.cluster_by",
+        "codec": ClusteringKeyCodec(),
+        "clause": _cluster_by_clause,
+        "check": lexer.check_expression,
+        "min_length": 1,
+        "max_length": 50,
+    }
+    return custom(alter=alter_clustering, **(defaults | options))

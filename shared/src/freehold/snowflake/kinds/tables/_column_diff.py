@@ -347,16 +347,18 @@ def _diff_undeclared(
 
 
 def _diff_type(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
-    desired, observed = datatypes.parse(pair.column.type), pair.observed.type
+    desired, observed = pair.column.data_type, pair.observed.type
     if datatypes.matches(desired, observed):
         return
     values = (str(desired), str(observed))
     if datatypes.is_widening(observed, desired):
-        yield pair.alter_diff("type", *values, sql.keywords(f"SET DATA TYPE {desired.ddl}"))
+        yield pair.alter_diff("type", *values, sql.keywords(f"SET DATA TYPE {pair.column.type_ddl}"))
     elif desired.base == "NUMBER" and datatypes.is_widening(desired, observed):
         # Snowflake rejects a lower precision if a stored value does not fit.
         clause = sql.sql(
-            "COLUMN {name} SET DATA TYPE {type}", name=sql.identifier(pair.column.name), type=sql.keywords(desired.ddl)
+            "COLUMN {name} SET DATA TYPE {type}",
+            name=sql.identifier(pair.column.name),
+            type=sql.keywords(pair.column.type_ddl),
         )
         action = AlterAction(ALTER, clause, separate_statement=True, phase=Phase.LAST)
         yield ItemDiff(pair.path("type"), *values, actions=(action,))

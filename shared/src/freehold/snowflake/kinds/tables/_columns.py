@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import Annotated
+from typing import Annotated, ClassVar
 
 from pydantic import ConfigDict
 
@@ -110,6 +110,8 @@ class TableColumn(ColumnWithPolicies):
         )
     )
 
+    DEFAULT_PRECEDES_NOT_NULL: ClassVar[bool] = False
+
     name: PartName
     """Name of the column in Snowflake. Case-sensitive."""
     type: Text = checked(parse_column_type, min_length=1, max_length=16_384)
@@ -150,6 +152,16 @@ class TableColumn(ColumnWithPolicies):
     """Former name of the column. A column with this name is renamed and keeps its data. The field has no effect after
     the rename.
     """
+
+    @property
+    def data_type(self) -> DataType:
+        """The type as DESCRIBE reports it. Raises InvalidDataType."""
+        return parse_column_type(self.type)
+
+    @property
+    def type_ddl(self) -> str:
+        """The type in a statement. Raises InvalidDataType."""
+        return self.data_type.ddl
 
     @property
     def default_sql(self) -> str | None:
@@ -197,9 +209,7 @@ class ColumnsCodec(Codec):
         return tuple(
             ObservedColumn(
                 each.name,
-                datatypes.parse_observed(
-                    f"{each.type} COLLATE {sql.literal(each.collate).text}" if each.collate else each.type
-                ),
+                replace(each.data_type, collation=each.collate or None),
                 each.nullable is not False,
                 default=each.default_sql,
                 expression=each.expression,
@@ -256,9 +266,7 @@ def _optional_str(value: object) -> str | None:
 
 def column_definition(column: TableColumn) -> Sql:
     """Build a column definition for CREATE TABLE or ADD COLUMN."""
-    return sql.join(
-        (sql.identifier(column.name), sql.keywords(parse_column_type(column.type).ddl), *_attribute_clauses(column))
-    )
+    return sql.join((sql.identifier(column.name), sql.keywords(column.type_ddl), *_attribute_clauses(column)))
 
 
 def column_definitions(columns: Sequence[TableColumn]) -> Sql:
@@ -269,14 +277,15 @@ def column_definitions(columns: Sequence[TableColumn]) -> Sql:
 def _attribute_clauses(column: TableColumn) -> Iterator[Sql]:
     if column.expression is not None:
         yield sql.sql("AS ({expression})", expression=lexer.to_sql(column.expression))
-    if column.nullable is False:
-        yield sql.keywords("NOT NULL")
+    not_null = [sql.keywords("NOT NULL")] if column.nullable is False else []
+    yield from () if column.DEFAULT_PRECEDES_NOT_NULL else not_null
     if column.collate is not None:
         yield sql.sql("COLLATE {collation}", collation=sql.literal(column.collate))
     if column.identity is not None:
         yield sql.keywords(str(column.identity))
     elif column.default_sql is not None:
         yield sql.sql("DEFAULT {source}", source=lexer.to_sql(column.default_sql))
+    yield from not_null if column.DEFAULT_PRECEDES_NOT_NULL else ()
     for sql_type, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
         # An unresolved reference has no name yet.
         if policy is not None and policy.parts:

@@ -234,7 +234,7 @@ def diff_constraints(
     constraints: Sequence[Constraint] = spec.constraints or ()
     declared = {canonical_constraint(each): each for each in constraints if each.type != CHECK}
     table_parts = (spec.database_name, spec.schema_name, spec.name)
-    renamed = {each.previous_name: each.name for each in spec.columns if each.previous_name}
+    renamed = {each.previous_name: each.name for each in spec.columns or () if each.previous_name}
     reverted = {new: old for old, new in renamed.items()}
     matched: dict[CanonicalConstraint, CanonicalConstraint] = {}
     foreign: list[CanonicalConstraint] = []

@@ -70,7 +70,7 @@ def observe(observation: Observation) -> object:
 def diff(spec: Any, observed: frozenset[str], tracked: Collection[str]) -> Iterator[ItemDiff]:
     """Yield a diff that adds missing entries, then drops extra entries. An entry follows the rename of its column."""
     declared: Sequence[str] | None = spec.search_optimization
-    renamed = {_token(each.previous_name): _token(each.name) for each in spec.columns if each.previous_name}
+    renamed = {_token(each.previous_name): _token(each.name) for each in spec.columns or () if each.previous_name}
     current = frozenset(_with_renamed_column(each, renamed) for each in observed)
     entries = {_normalize(each): each for each in declared or ()}
     if declared:

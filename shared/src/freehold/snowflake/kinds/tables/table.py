@@ -186,7 +186,7 @@ def _parsed_types(spec: TableSpec) -> Iterator[tuple[str, TableColumn, DataType]
     """Yield the field path, column and parsed type of each column. Invalid types are reported by the field check."""
     for index, each in enumerate(spec.columns):
         with suppress(InvalidDataType):
-            yield f"spec.columns[{index}]", each, datatypes.parse(each.type)
+            yield f"spec.columns[{index}]", each, each.data_type
 
 
 def _warnings(spec: TableSpec) -> tuple[str, ...]:

@@ -35,6 +35,7 @@ NOT_RENAMABLE = {
     **dict.fromkeys(
         (
             "Alert",
+            "ExternalVolume",
             "GitRepository",
             "NetworkRule",
             "Pipe",
@@ -70,6 +71,7 @@ RENAMABLE = (
     "FunctionPython",
     "FunctionSQL",
     "FunctionScala",
+    "IcebergTable",
     "InternalStage",
     "MaskingPolicy",
     "MaterializedView",

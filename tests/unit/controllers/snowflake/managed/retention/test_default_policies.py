@@ -11,11 +11,14 @@ from tests.harness.fakes.reconciler import new_env
 ORPHANED = """
     APIIntegration
     AuthenticationPolicyAttachment
+    CatalogIntegration
     Database
     DynamicTable
     ExternalStage
     ExternalTable
+    ExternalVolume
     FailoverGroup
+    IcebergTable
     ImageRepository
     InternalStage
     MaskingPolicyApplication

@@ -1,4 +1,4 @@
-"""Tags on Iceberg tables. They have no golden cases because the emulator does not support Iceberg tables."""
+"""Tags on Iceberg tables."""
 
 from __future__ import annotations
 

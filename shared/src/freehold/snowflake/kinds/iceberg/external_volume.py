@@ -1,0 +1,101 @@
+"""The ExternalVolume kind.
+
+SHOW EXTERNAL VOLUMES has no `created_on`, so the time of the OWNERSHIP grant proves ownership. A replaced volume has a
+later grant. So has a volume whose ownership was transferred, which then counts as replaced and is left unchanged.
+
+Source: "CREATE EXTERNAL VOLUME", "ALTER EXTERNAL VOLUME" and "DESCRIBE EXTERNAL VOLUME" in the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from freehold.api.common import OwnName
+from freehold.api.resource import Domain
+from freehold.api.text import Text
+from freehold.base import sql
+from freehold.snowflake.kinds.iceberg import _storage_locations
+from freehold.snowflake.kinds.iceberg._storage_locations import StorageLocation, output
+from freehold.snowflake.model.capabilities import (
+    DESCRIBE,
+    AlterOptions,
+    CreationTime,
+    ObjectType,
+    Query,
+    ShowOptions,
+    StatusOptions,
+)
+from freehold.snowflake.model.fields import comment, items, object_name, prop
+from freehold.snowflake.model.kind import ObjectKind
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, Observation
+from freehold.snowflake.model.property import ClausePosition, set_to
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.spec import SnowflakeSpec
+
+
+class ExternalVolumeSpec(SnowflakeSpec):
+    """A Snowflake external volume: the cloud storage of Iceberg tables. Snowflake reports no creation time for it, so
+    the time of its OWNERSHIP grant proves ownership. After a transfer of ownership, the volume is neither changed nor
+    dropped until it is adopted again.
+    """
+
+    name: OwnName = object_name()
+    """Name of the volume in Snowflake. Case-sensitive."""
+    storage_locations: list[StorageLocation] = items(
+        StorageLocation,
+        diff=_storage_locations.diff,
+        observe=_storage_locations.observe,
+        source="describe",
+        details=(DESCRIBE_QUERY,),
+        codec=_storage_locations.LocationsCodec(),
+        clause=_storage_locations.clause,
+        position=ClausePosition.PROPERTIES,
+        min_length=1,
+        max_length=20,
+    )
+    """Storage locations. When the first table is created, the first location in the account's region becomes active.
+    It then cannot be changed or removed, and the order is ignored. Another location is changed by adding it again,
+    which can change its generated external ID.
+    """
+    allow_writes: bool | None = prop("ALLOW_WRITES", show="allow_writes", reset=set_to(True))
+    """Allows writes, which Snowflake-managed tables require. Defaults to true."""
+    comment: Text | None = comment(reset=set_to(""))
+    """Comment on the volume."""
+
+
+_GRANTS = Query("grants", lambda target: sql.sql("SHOW GRANTS ON EXTERNAL VOLUME {name}", name=target.name))
+
+
+def _owned_since(observation: Observation) -> datetime | None:
+    times = [row.get("created_on") for row in _GRANTS.rows(observation) if row.get("privilege") == "OWNERSHIP"]
+    return times[0] if len(times) == 1 and isinstance(times[0], datetime) else None
+
+
+def _validate(spec: ExternalVolumeSpec) -> Iterator[str]:
+    if len(tenants := sorted({each.azure_tenant_id for each in spec.storage_locations if each.azure_tenant_id})) > 1:
+        yield f"spec.storageLocations: azureTenantID is {' and '.join(tenants)}; use one volume for each tenant"
+
+
+EXTERNAL_VOLUME = ObjectKind(
+    spec=ExternalVolumeSpec,
+    domain=Domain.ACCOUNT,
+    type=ObjectType("EXTERNAL VOLUME", Scope.ACCOUNT),
+    holds_data=False,
+    orphan_by_default=True,
+    recreation_cost="Snowflake generates new external IDs, which the trust policies must name",
+    queries=(DESCRIBE,),
+    show=ShowOptions(paginated=False, created_on=CreationTime(query=_GRANTS, read=_owned_since)),
+    status=StatusOptions(
+        outputs={
+            "storageAWSIAMUserARN": output("STORAGE_AWS_IAM_USER_ARN"),
+            "storageAWSExternalID": output("STORAGE_AWS_EXTERNAL_ID"),
+            "azureConsentURL": output("AZURE_CONSENT_URL"),
+            "azureMultiTenantAppName": output("AZURE_MULTI_TENANT_APP_NAME"),
+            "gcpServiceAccount": output("STORAGE_GCP_SERVICE_ACCOUNT"),
+            "active": _storage_locations.active_name,
+        }
+    ),
+    alter=AlterOptions(separator=" "),
+    validate=_validate,
+)

@@ -34,7 +34,8 @@ def _goals(kind: Kind) -> Iterator[tuple[str, str]]:
         and not each.property.recreate_when
     }
     for name in root.fields:
-        yield "set", name
+        if f"{kind.name}.{name}" not in prerequisites.NEVER_SET:
+            yield "set", name
         if name not in altered or f"{kind.name}.{name}" in prerequisites.ONLY_SET:
             continue
         if name in mutable_fields(kind.name):

@@ -420,6 +420,9 @@ values:
 # Fields that are only set, because the rules of their kinds rarely allow a change or removal.
 onlySet: [FunctionPython.body, MaskingPolicyApplication.policyName, StorageIntegrationAWS.storageProvider]
 
+# Fields that this account rejects, because it is hosted on AWS. test_integrations.py sets them in other clouds.
+neverSet: [QueueNotificationIntegration.azureEventGridTopicEndpoint, QueueNotificationIntegration.gcpPubSubTopicName]
+
 # Fields whose values Snowflake does not return.
 unobserved:
   - APIAuthenticationIntegrationWithAuthorizationCodeGrant.oauthClientSecretRef
@@ -523,6 +526,7 @@ rejections:
     - ^(Table|View) .* is already an argument of a (masking|row access) policy
     - roles would form a cycle
     - is not allowed by integration
+    - ^ExternalStage .* is not in the cloud of the stage
     - ^Grant\w+ ResourceAlreadyExists. grant USAGE ON (DATABASE|SCHEMA) .* TO (DATABASE ROLE|SHARE)
     - ^NetworkPolicyAttachment .* cannot be activated
     - ^(Iceberg)?Table\w* .* does not match column .* that it refers to

@@ -14,15 +14,6 @@ class StorageIntegrationReference(ReferenceWithKind):
     """Kind of the resource."""
 
 
-class NotificationIntegrationReference(ReferenceWithKind):
-    """Reference to a notification integration resource."""
-
-    kind: Literal["QueueNotificationIntegration", "EmailNotificationIntegration", "WebhookNotificationIntegration"] = (
-        "QueueNotificationIntegration"
-    )
-    """Kind of the resource."""
-
-
 class StageReference(ReferenceWithKind):
     """Reference to a stage resource."""
 

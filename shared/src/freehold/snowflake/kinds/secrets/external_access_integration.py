@@ -24,6 +24,7 @@ from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions
 from freehold.snowflake.model.codecs import Codec, QualifiedNameSet
 from freehold.snowflake.model.fields import comment, described, ref
 from freehold.snowflake.model.kind import ObjectKind
+from freehold.snowflake.model.property import KEEP
 
 _MAX_ITEMS = 100
 
@@ -57,7 +58,12 @@ class ExternalAccessIntegrationSpec(IntegrationSpec):
     """
 
     allowed_network_rules: list[RuleName] | None = described(
-        "ALLOWED_NETWORK_RULES", codec=QualifiedNameSet(), check=split_in_schema, min_length=1, max_length=_MAX_ITEMS
+        "ALLOWED_NETWORK_RULES",
+        codec=QualifiedNameSet(),
+        reset=KEEP,
+        check=split_in_schema,
+        min_length=1,
+        max_length=_MAX_ITEMS,
     )
     """Network rules with the mode EGRESS, as DATABASE.SCHEMA.NAME."""
     allowed_network_rule_refs: list[Reference] | None = ref(

@@ -8,6 +8,7 @@ import pytest
 
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
+from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.sample_manifests import create_statement, load_sample
 
@@ -104,6 +105,23 @@ async def test_references_resolve_to_the_integrations_of_each_cloud(
     assert pipe_row["error_integration"] == task_row["error_integration"] == "LOAD_ERRORS"
     assert task_row["success_integration"] == "LOAD_ERRORS"
     assert await rig.reconcile(*keys) == []
+
+
+@pytest.mark.parametrize(
+    ("region", "queue"),
+    [
+        ("GCP_US_CENTRAL1", {"notificationProvider": "GCP_PUBSUB", "gcpPubSubTopicName": "t"}),
+        (
+            "AZURE_WESTEUROPE",
+            {"notificationProvider": "AZURE_EVENT_GRID", "azureEventGridTopicEndpoint": "e", "azureTenantID": "t"},
+        ),
+    ],
+)
+async def test_outbound_queue_is_created_in_the_cloud_of_the_account(region: str, queue: dict[str, str]) -> None:
+    rig = ReconcilerRig(["CREATE ROLE R", "GRANT CREATE INTEGRATION ON ACCOUNT TO ROLE R"], SeedAccount(region=region))
+    key = rig.apply("QueueNotificationIntegration", "q", {"name": "Q", **queue})
+    assert len(await rig.reconcile(key, key)) == 1
+    assert rig.sync_error(key) == ""
 
 
 async def test_task_with_an_inbound_queue_is_rejected(rig: ReconcilerRig) -> None:

@@ -57,6 +57,7 @@ nav:
       - scenarios/account-security/README.md
       - scenarios/analytics-platform/README.md
       - scenarios/iceberg-lakehouse/README.md
+      - scenarios/ingestion/README.md
   - Operations:
       - operations/troubleshooting.md
       - operations/doctor.md

@@ -14,7 +14,6 @@ from freehold_devstack.snowflake.catalog.user_policies import Attachment
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name, plural_of
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet, text
-from freehold_devstack.snowflake.sql.values import Scalar
 
 
 def _require_apply(context: Context, kind: str, holder: CatalogObject) -> None:
@@ -97,7 +96,7 @@ class ShowAttached:
         else:
             found = list(user_policies.attachments_on(catalog, holder, self.kind))
         table = tabulate(context, columns, {each.policy.id: each.policy for each in found}.values())
-        rows: list[tuple[Scalar, ...]] = [
+        rows = [
             (*row[:-1], self._options([each for each in found if each.policy.id == policy]), found[0].holder.kind)
             for policy, row in zip(dict.fromkeys(each.policy.id for each in found), table.rows, strict=True)
         ]

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, get_args
 
-from pydantic import ConfigDict, Field, StringConstraints
+from pydantic import ConfigDict, Field, StringConstraints, WithJsonSchema
 
 from freehold.api.common import Name, ReferenceWithKind
 from freehold.api.model import Model
@@ -120,6 +120,8 @@ Driver = Literal[
     "PY_CORE", "PYTHON_DRIVER", "PYTHON_SNOWPARK", "SNOWFLAKE_CLIENT", "SNOWPARK", "SNOWPIPE_STREAMING_CLIENT_SDK",
     "SPROC_PYTHON", "SQL_ALCHEMY", "SQL_API",
 ]  # fmt: skip
+_DriverKey = Annotated[Driver, WithJsonSchema({"type": "string"})]
+"""A CRD schema cannot restrict the keys of a map, so a CEL rule does."""
 Method = Literal["ALL", "SAML", "PASSWORD", "OAUTH", "KEYPAIR", "PROGRAMMATIC_ACCESS_TOKEN", "WORKLOAD_IDENTITY"]
 ClientType = Literal["ALL", "SNOWFLAKE_UI", "DRIVERS", "SNOWFLAKE_CLI", "SNOWSQL"]
 Evaluation = Literal["NOT_ENFORCED", "ENFORCED_NOT_REQUIRED", "ENFORCED_REQUIRED"]
@@ -221,7 +223,7 @@ class AuthenticationPolicySpec(RenamableSpec, InSchemaSpec):
     """Settings for multi-factor authentication."""
     client_types: list[ClientType] | None = _set_of("CLIENT_TYPES", 5)
     """Allowed clients. Defaults to [ALL]."""
-    client_policy: dict[Driver, DriverPolicy] | None = setting(
+    client_policy: dict[_DriverKey, DriverPolicy] | None = setting(
         "CLIENT_POLICY", codec=_ClientPolicyCodec(), min_length=1, max_length=16
     )
     """Minimum versions by driver, such as JDBC_DRIVER."""
@@ -344,6 +346,11 @@ AUTHENTICATION_POLICY = policy_kind(
     rules=(
         at_most_one("securityIntegrations", "securityIntegrationRefs"),
         *map(all_is_alone, ("authenticationMethods", "clientTypes", "securityIntegrations")),
+        Rule(
+            f"!has(self.clientPolicy) || self.clientPolicy.all(key, key in {list(get_args(Driver))})",
+            "clientPolicy contains an unknown driver; use a name such as JDBC_DRIVER",
+            "clientPolicy",
+        ),
         _requires_client("DRIVERS", "!has(self.clientPolicy)", "clientPolicy", "clientPolicy"),
         _requires_client(
             "SNOWFLAKE_UI",

@@ -88,6 +88,10 @@ class PackageSet(StringSet):
         )
 
 
+def _is_procedure(spec: RoutineSpec) -> bool:
+    return isinstance(spec, ProcedureSpec)
+
+
 @dataclass(frozen=True)
 class _Snowpark:
     """The Snowpark package of a language: a regular expression for it, and its form for messages."""
@@ -102,7 +106,7 @@ class _Snowpark:
     def errors(self, spec: HandlerSpec) -> Iterator[str]:
         """Yield an error if a procedure lacks the package."""
         listed = any(re.fullmatch(self.pattern, each) for each in spec.packages or ())
-        if isinstance(spec, ProcedureSpec) and not (spec.snowpark_package or listed):
+        if _is_procedure(spec) and not (spec.snowpark_package or listed):
             yield f"spec.snowparkPackage: required for a procedure; set it to {self.form}"
 
 

@@ -84,7 +84,7 @@ def unquoted_name_errors(spec: Any, *fields: str) -> Iterator[str]:
 
 
 def suspended(
-    observe: FieldReader, source: str, is_idle: Callable[[Any, Any], bool], **options: Unpack[Options]
+    observe: FieldReader, source: str, is_idle: Callable[[Any, Any], bool], *, details: tuple[str, ...] = ()
 ) -> Any:
     """Declare the suspended field of an object that Snowflake can also suspend when it is idle.
 
@@ -100,8 +100,7 @@ def suspended(
             idle = not desired and is_idle(spec, observed)
             yield ItemDiff("", desired, not desired, actions=(action,), on_change=idle)
 
-    options |= {"observe": observe, "source": source, "codec": _FlagsCodec(), "reset": KEEP}
-    return diffed(diff, **options)
+    return diffed(diff, observe=observe, source=source, codec=_FlagsCodec(), reset=KEEP, details=details)
 
 
 def _state_change(suspend: bool) -> Sql:

@@ -138,13 +138,17 @@ rateLimit:
     # Maximum number of statements in a burst.
     burst: 100
 
-# Login to Snowflake with each controller's service account token instead of a Secret.
+# Login to Snowflake with each controller's service account token or cloud identity instead of a Secret.
 workloadIdentity:
   # Project a service account token into the pods of the Snowflake controllers.
   enabled: false
   # Audience of the token. Snowflake expects the default unless the user's OIDC_AUDIENCE_LIST is set.
   audience: snowflakecomputing.com
-  # Namespaces whose ProviderConfigs can log in with the token. Defaults to the release namespace.
+  # Cloud whose identity of the Snowflake controllers' pods can be used to log in. It does not require `enabled`. Bind
+  # the identity with `account.serviceAccount.annotations` and `schema.serviceAccount.annotations`. One of ``, `AWS`,
+  # `GCP`, `Azure`.
+  cloudProvider: ''
+  # Namespaces whose ProviderConfigs can log in with the token or the cloud identity. Defaults to the release namespace.
   namespaces: []
 
 # FieldExports, which copy status values to ConfigMaps and Secrets.
@@ -207,8 +211,8 @@ monitoring:
 # NetworkPolicies that allow only the ports that each component needs.
 networkPolicy:
   # Create a NetworkPolicy for each component. It allows egress to DNS, the API server and the trace collector (4318).
-  # The Snowflake controllers can also reach 443, 80 (certificate revocation) and the ports in `allowedHosts`. The
-  # PostgreSQL controller can also reach 5432.
+  # The Snowflake controllers can also reach 443, 80 (certificate revocation and cloud metadata), the ports in
+  # `allowedHosts`, and 988 if they use a GCP identity. The PostgreSQL controller can also reach 5432.
   enabled: false
   # Ports of the API server, as shown by `kubectl get endpointslice kubernetes --namespace default`.
   apiServerPorts:

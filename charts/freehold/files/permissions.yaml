@@ -14,12 +14,21 @@ admission:
   scope: Namespaced
 - apiGroups: [snowflake.freehold.dev]
   apiVersions: [v1alpha1]
-  resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
-    fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
-    grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
-    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
-    tables, tagassociations, tags, tasks, users, views, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, alerts, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicies,
+    authenticationpolicyattachments, catalogintegrations, computepools, cortexsearchservices, databaseroleassignments, databaseroles,
+    databases, dynamictables, emailnotificationintegrations, externalaccessintegrations, externalfunctions, externaloauthintegrations,
+    externalstages, externaltables, externalvolumes, failovergroups, fileformats, functionjavas, functionjavascripts, functionpythons,
+    functionscalas, functionsqls, gitrepositories, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, icebergtables, imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications,
+    materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
+    oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
+    procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
+    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
+    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
+    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
+    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   scope: Namespaced
 webhook:
 - apiGroups: [freehold.dev]
@@ -29,12 +38,21 @@ webhook:
   resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
   verbs: [get]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
-    fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
-    grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
-    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
-    tables, tagassociations, tags, tasks, users, views, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, alerts, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicies,
+    authenticationpolicyattachments, catalogintegrations, computepools, cortexsearchservices, databaseroleassignments, databaseroles,
+    databases, dynamictables, emailnotificationintegrations, externalaccessintegrations, externalfunctions, externaloauthintegrations,
+    externalstages, externaltables, externalvolumes, failovergroups, fileformats, functionjavas, functionjavascripts, functionpythons,
+    functionscalas, functionsqls, gitrepositories, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, icebergtables, imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications,
+    materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
+    oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
+    procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
+    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
+    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
+    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
+    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [get]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountroles, databaseroles, databases, providerconfigs, schemas, shares, tables, tags, users, views]
@@ -50,40 +68,78 @@ account:
   resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
-    fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
-    grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
-    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
-    tables, tagassociations, tags, tasks, users, views, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, alerts, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicies,
+    authenticationpolicyattachments, catalogintegrations, computepools, cortexsearchservices, databaseroleassignments, databaseroles,
+    databases, dynamictables, emailnotificationintegrations, externalaccessintegrations, externalfunctions, externaloauthintegrations,
+    externalstages, externaltables, externalvolumes, failovergroups, fileformats, functionjavas, functionjavascripts, functionpythons,
+    functionscalas, functionsqls, gitrepositories, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, icebergtables, imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications,
+    materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
+    oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
+    procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
+    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
+    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
+    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
+    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments, accountroles, databaseroleassignments, databaseroles, databases, grantownerships, grantprivilegestoaccountroles,
-    grantprivilegestodatabaseroles, grantprivilegestoshares, networkpolicies, networkpolicyattachments, providerconfigs, resourcemonitors,
-    secondarydatabases, shareddatabases, shares, storageintegrationawses, users, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicyattachments,
+    catalogintegrations, computepools, databaseroleassignments, databaseroles, databases, emailnotificationintegrations, externalaccessintegrations,
+    externaloauthintegrations, externalvolumes, failovergroups, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, networkpolicies, networkpolicyattachments, oauthintegrationforcustomclients, oauthintegrationforpartnerapplications,
+    passwordpolicyattachments, primaryconnections, providerconfigs, queuenotificationintegrations, resourcemonitors, saml2integrations,
+    scimintegrations, secondaryconnections, secondarydatabases, sessionpolicyattachments, shareddatabases, shares, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, users, warehouses, webhooknotificationintegrations]
   verbs: [patch]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments/status, accountroles/status, databaseroleassignments/status, databaseroles/status, databases/status,
-    grantownerships/status, grantprivilegestoaccountroles/status, grantprivilegestodatabaseroles/status, grantprivilegestoshares/status,
-    networkpolicies/status, networkpolicyattachments/status, providerconfigs/status, resourcemonitors/status, secondarydatabases/status,
-    shareddatabases/status, shares/status, storageintegrationawses/status, users/status, warehouses/status]
+  resources: [accountparameters/status, accountroleassignments/status, accountroles/status, apiauthenticationintegrationwithauthorizationcodegrants/status,
+    apiauthenticationintegrationwithclientcredentials/status, apiauthenticationintegrationwithjwtbearers/status, apiintegrations/status,
+    authenticationpolicyattachments/status, catalogintegrations/status, computepools/status, databaseroleassignments/status,
+    databaseroles/status, databases/status, emailnotificationintegrations/status, externalaccessintegrations/status, externaloauthintegrations/status,
+    externalvolumes/status, failovergroups/status, grantownerships/status, grantprivilegestoaccountroles/status, grantprivilegestodatabaseroles/status,
+    grantprivilegestoshares/status, networkpolicies/status, networkpolicyattachments/status, oauthintegrationforcustomclients/status,
+    oauthintegrationforpartnerapplications/status, passwordpolicyattachments/status, primaryconnections/status, providerconfigs/status,
+    queuenotificationintegrations/status, resourcemonitors/status, saml2integrations/status, scimintegrations/status, secondaryconnections/status,
+    secondarydatabases/status, sessionpolicyattachments/status, shareddatabases/status, shares/status, storageintegrationawses/status,
+    storageintegrationazures/status, storageintegrationgcses/status, users/status, warehouses/status, webhooknotificationintegrations/status]
   verbs: [patch]
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [accountroleassignments.snowflake.freehold.dev, accountroles.snowflake.freehold.dev, alerts.snowflake.freehold.dev,
-    claims.freehold.dev, databaseroleassignments.snowflake.freehold.dev, databaseroles.snowflake.freehold.dev, databases.snowflake.freehold.dev,
-    externalstages.snowflake.freehold.dev, fieldexports.freehold.dev, fileformats.snowflake.freehold.dev, functionjavascripts.snowflake.freehold.dev,
-    functionpythons.snowflake.freehold.dev, functionsqls.snowflake.freehold.dev, grantownerships.snowflake.freehold.dev, grantprivilegestoaccountroles.snowflake.freehold.dev,
-    grantprivilegestodatabaseroles.snowflake.freehold.dev, grantprivilegestoshares.snowflake.freehold.dev, internalstages.snowflake.freehold.dev,
-    maskingpolicies.snowflake.freehold.dev, maskingpolicyapplications.snowflake.freehold.dev, networkpolicies.snowflake.freehold.dev,
-    networkpolicyattachments.snowflake.freehold.dev, networkrules.snowflake.freehold.dev, pipes.snowflake.freehold.dev, postgresclusterclasses.postgres.freehold.dev,
-    postgresclusters.postgres.freehold.dev, postgresdatabases.postgres.freehold.dev, proceduresqls.snowflake.freehold.dev,
-    providerconfigs.snowflake.freehold.dev, resourcemonitors.snowflake.freehold.dev, rowaccesspolicies.snowflake.freehold.dev,
-    schemas.snowflake.freehold.dev, secondarydatabases.snowflake.freehold.dev, sequences.snowflake.freehold.dev, shareddatabases.snowflake.freehold.dev,
-    shares.snowflake.freehold.dev, sqlstatements.snowflake.freehold.dev, storageintegrationawses.snowflake.freehold.dev, streamlits.snowflake.freehold.dev,
-    streamontables.snowflake.freehold.dev, tableconstraints.snowflake.freehold.dev, tables.snowflake.freehold.dev, tagassociations.snowflake.freehold.dev,
-    tags.snowflake.freehold.dev, tasks.snowflake.freehold.dev, users.snowflake.freehold.dev, views.snowflake.freehold.dev,
-    warehouses.snowflake.freehold.dev]
+  resourceNames: [accountparameters.snowflake.freehold.dev, accountroleassignments.snowflake.freehold.dev, accountroles.snowflake.freehold.dev,
+    alerts.snowflake.freehold.dev, apiauthenticationintegrationwithauthorizationcodegrants.snowflake.freehold.dev, apiauthenticationintegrationwithclientcredentials.snowflake.freehold.dev,
+    apiauthenticationintegrationwithjwtbearers.snowflake.freehold.dev, apiintegrations.snowflake.freehold.dev, authenticationpolicies.snowflake.freehold.dev,
+    authenticationpolicyattachments.snowflake.freehold.dev, catalogintegrations.snowflake.freehold.dev, claims.freehold.dev,
+    computepools.snowflake.freehold.dev, cortexsearchservices.snowflake.freehold.dev, databaseroleassignments.snowflake.freehold.dev,
+    databaseroles.snowflake.freehold.dev, databases.snowflake.freehold.dev, dynamictables.snowflake.freehold.dev, emailnotificationintegrations.snowflake.freehold.dev,
+    externalaccessintegrations.snowflake.freehold.dev, externalfunctions.snowflake.freehold.dev, externaloauthintegrations.snowflake.freehold.dev,
+    externalstages.snowflake.freehold.dev, externaltables.snowflake.freehold.dev, externalvolumes.snowflake.freehold.dev,
+    failovergroups.snowflake.freehold.dev, fieldexports.freehold.dev, fileformats.snowflake.freehold.dev, functionjavas.snowflake.freehold.dev,
+    functionjavascripts.snowflake.freehold.dev, functionpythons.snowflake.freehold.dev, functionscalas.snowflake.freehold.dev,
+    functionsqls.snowflake.freehold.dev, gitrepositories.snowflake.freehold.dev, grantownerships.snowflake.freehold.dev, grantprivilegestoaccountroles.snowflake.freehold.dev,
+    grantprivilegestodatabaseroles.snowflake.freehold.dev, grantprivilegestoshares.snowflake.freehold.dev, icebergtables.snowflake.freehold.dev,
+    imagerepositories.snowflake.freehold.dev, internalstages.snowflake.freehold.dev, maskingpolicies.snowflake.freehold.dev,
+    maskingpolicyapplications.snowflake.freehold.dev, materializedviews.snowflake.freehold.dev, networkpolicies.snowflake.freehold.dev,
+    networkpolicyattachments.snowflake.freehold.dev, networkrules.snowflake.freehold.dev, notebooks.snowflake.freehold.dev,
+    oauthintegrationforcustomclients.snowflake.freehold.dev, oauthintegrationforpartnerapplications.snowflake.freehold.dev,
+    passwordpolicies.snowflake.freehold.dev, passwordpolicyattachments.snowflake.freehold.dev, pipes.snowflake.freehold.dev,
+    postgresclusterclasses.postgres.freehold.dev, postgresclusters.postgres.freehold.dev, postgresdatabases.postgres.freehold.dev,
+    primaryconnections.snowflake.freehold.dev, procedurejavas.snowflake.freehold.dev, procedurejavascripts.snowflake.freehold.dev,
+    procedurepythons.snowflake.freehold.dev, procedurescalas.snowflake.freehold.dev, proceduresqls.snowflake.freehold.dev,
+    providerconfigs.snowflake.freehold.dev, queuenotificationintegrations.snowflake.freehold.dev, resourcemonitors.snowflake.freehold.dev,
+    rowaccesspolicies.snowflake.freehold.dev, rowaccesspolicyapplications.snowflake.freehold.dev, saml2integrations.snowflake.freehold.dev,
+    schemas.snowflake.freehold.dev, scimintegrations.snowflake.freehold.dev, secondaryconnections.snowflake.freehold.dev,
+    secondarydatabases.snowflake.freehold.dev, secretwithauthorizationcodegrants.snowflake.freehold.dev, secretwithbasicauthentications.snowflake.freehold.dev,
+    secretwithclientcredentials.snowflake.freehold.dev, secretwithgenericstrings.snowflake.freehold.dev, sequences.snowflake.freehold.dev,
+    services.snowflake.freehold.dev, sessionpolicies.snowflake.freehold.dev, sessionpolicyattachments.snowflake.freehold.dev,
+    shareddatabases.snowflake.freehold.dev, shares.snowflake.freehold.dev, sqlstatements.snowflake.freehold.dev, storageintegrationawses.snowflake.freehold.dev,
+    storageintegrationazures.snowflake.freehold.dev, storageintegrationgcses.snowflake.freehold.dev, streamlits.snowflake.freehold.dev,
+    streamondirectorytables.snowflake.freehold.dev, streamondynamictables.snowflake.freehold.dev, streamonexternaltables.snowflake.freehold.dev,
+    streamontables.snowflake.freehold.dev, streamonviews.snowflake.freehold.dev, tableconstraints.snowflake.freehold.dev,
+    tables.snowflake.freehold.dev, tagassociations.snowflake.freehold.dev, tags.snowflake.freehold.dev, tasks.snowflake.freehold.dev,
+    users.snowflake.freehold.dev, views.snowflake.freehold.dev, warehouses.snowflake.freehold.dev, webhooknotificationintegrations.snowflake.freehold.dev]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [claims]
@@ -114,46 +170,82 @@ schema:
   resources: [fieldexports]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
-    fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
-    grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
-    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
-    tables, tagassociations, tags, tasks, users, views, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, alerts, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicies,
+    authenticationpolicyattachments, catalogintegrations, computepools, cortexsearchservices, databaseroleassignments, databaseroles,
+    databases, dynamictables, emailnotificationintegrations, externalaccessintegrations, externalfunctions, externaloauthintegrations,
+    externalstages, externaltables, externalvolumes, failovergroups, fileformats, functionjavas, functionjavascripts, functionpythons,
+    functionscalas, functionsqls, gitrepositories, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, icebergtables, imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications,
+    materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
+    oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
+    procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
+    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
+    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
+    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
+    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports]
   verbs: [patch]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [alerts, externalstages, fileformats, functionjavascripts, functionpythons, functionsqls, internalstages, maskingpolicies,
-    maskingpolicyapplications, networkrules, pipes, proceduresqls, rowaccesspolicies, schemas, sequences, sqlstatements, streamlits,
-    streamontables, tableconstraints, tables, tagassociations, tags, tasks, views]
+  resources: [alerts, authenticationpolicies, cortexsearchservices, dynamictables, externalfunctions, externalstages, externaltables,
+    fileformats, functionjavas, functionjavascripts, functionpythons, functionscalas, functionsqls, gitrepositories, icebergtables,
+    imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications, materializedviews, networkrules, notebooks,
+    passwordpolicies, pipes, procedurejavas, procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, rowaccesspolicies,
+    rowaccesspolicyapplications, schemas, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sqlstatements, streamlits, streamondirectorytables, streamondynamictables,
+    streamonexternaltables, streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, views]
   verbs: [patch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports/status]
   verbs: [patch]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [alerts/status, externalstages/status, fileformats/status, functionjavascripts/status, functionpythons/status,
-    functionsqls/status, internalstages/status, maskingpolicies/status, maskingpolicyapplications/status, networkrules/status,
-    pipes/status, proceduresqls/status, providerconfigs/status, rowaccesspolicies/status, schemas/status, sequences/status,
-    sqlstatements/status, streamlits/status, streamontables/status, tableconstraints/status, tables/status, tagassociations/status,
-    tags/status, tasks/status, views/status]
+  resources: [alerts/status, authenticationpolicies/status, cortexsearchservices/status, dynamictables/status, externalfunctions/status,
+    externalstages/status, externaltables/status, fileformats/status, functionjavas/status, functionjavascripts/status, functionpythons/status,
+    functionscalas/status, functionsqls/status, gitrepositories/status, icebergtables/status, imagerepositories/status, internalstages/status,
+    maskingpolicies/status, maskingpolicyapplications/status, materializedviews/status, networkrules/status, notebooks/status,
+    passwordpolicies/status, pipes/status, procedurejavas/status, procedurejavascripts/status, procedurepythons/status, procedurescalas/status,
+    proceduresqls/status, providerconfigs/status, rowaccesspolicies/status, rowaccesspolicyapplications/status, schemas/status,
+    secretwithauthorizationcodegrants/status, secretwithbasicauthentications/status, secretwithclientcredentials/status, secretwithgenericstrings/status,
+    sequences/status, services/status, sessionpolicies/status, sqlstatements/status, streamlits/status, streamondirectorytables/status,
+    streamondynamictables/status, streamonexternaltables/status, streamontables/status, streamonviews/status, tableconstraints/status,
+    tables/status, tagassociations/status, tags/status, tasks/status, views/status]
   verbs: [patch]
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [accountroleassignments.snowflake.freehold.dev, accountroles.snowflake.freehold.dev, alerts.snowflake.freehold.dev,
-    claims.freehold.dev, databaseroleassignments.snowflake.freehold.dev, databaseroles.snowflake.freehold.dev, databases.snowflake.freehold.dev,
-    externalstages.snowflake.freehold.dev, fieldexports.freehold.dev, fileformats.snowflake.freehold.dev, functionjavascripts.snowflake.freehold.dev,
-    functionpythons.snowflake.freehold.dev, functionsqls.snowflake.freehold.dev, grantownerships.snowflake.freehold.dev, grantprivilegestoaccountroles.snowflake.freehold.dev,
-    grantprivilegestodatabaseroles.snowflake.freehold.dev, grantprivilegestoshares.snowflake.freehold.dev, internalstages.snowflake.freehold.dev,
-    maskingpolicies.snowflake.freehold.dev, maskingpolicyapplications.snowflake.freehold.dev, networkpolicies.snowflake.freehold.dev,
-    networkpolicyattachments.snowflake.freehold.dev, networkrules.snowflake.freehold.dev, pipes.snowflake.freehold.dev, proceduresqls.snowflake.freehold.dev,
-    providerconfigs.snowflake.freehold.dev, resourcemonitors.snowflake.freehold.dev, rowaccesspolicies.snowflake.freehold.dev,
-    schemas.snowflake.freehold.dev, secondarydatabases.snowflake.freehold.dev, sequences.snowflake.freehold.dev, shareddatabases.snowflake.freehold.dev,
-    shares.snowflake.freehold.dev, sqlstatements.snowflake.freehold.dev, storageintegrationawses.snowflake.freehold.dev, streamlits.snowflake.freehold.dev,
-    streamontables.snowflake.freehold.dev, tableconstraints.snowflake.freehold.dev, tables.snowflake.freehold.dev, tagassociations.snowflake.freehold.dev,
-    tags.snowflake.freehold.dev, tasks.snowflake.freehold.dev, users.snowflake.freehold.dev, views.snowflake.freehold.dev,
-    warehouses.snowflake.freehold.dev]
+  resourceNames: [accountparameters.snowflake.freehold.dev, accountroleassignments.snowflake.freehold.dev, accountroles.snowflake.freehold.dev,
+    alerts.snowflake.freehold.dev, apiauthenticationintegrationwithauthorizationcodegrants.snowflake.freehold.dev, apiauthenticationintegrationwithclientcredentials.snowflake.freehold.dev,
+    apiauthenticationintegrationwithjwtbearers.snowflake.freehold.dev, apiintegrations.snowflake.freehold.dev, authenticationpolicies.snowflake.freehold.dev,
+    authenticationpolicyattachments.snowflake.freehold.dev, catalogintegrations.snowflake.freehold.dev, claims.freehold.dev,
+    computepools.snowflake.freehold.dev, cortexsearchservices.snowflake.freehold.dev, databaseroleassignments.snowflake.freehold.dev,
+    databaseroles.snowflake.freehold.dev, databases.snowflake.freehold.dev, dynamictables.snowflake.freehold.dev, emailnotificationintegrations.snowflake.freehold.dev,
+    externalaccessintegrations.snowflake.freehold.dev, externalfunctions.snowflake.freehold.dev, externaloauthintegrations.snowflake.freehold.dev,
+    externalstages.snowflake.freehold.dev, externaltables.snowflake.freehold.dev, externalvolumes.snowflake.freehold.dev,
+    failovergroups.snowflake.freehold.dev, fieldexports.freehold.dev, fileformats.snowflake.freehold.dev, functionjavas.snowflake.freehold.dev,
+    functionjavascripts.snowflake.freehold.dev, functionpythons.snowflake.freehold.dev, functionscalas.snowflake.freehold.dev,
+    functionsqls.snowflake.freehold.dev, gitrepositories.snowflake.freehold.dev, grantownerships.snowflake.freehold.dev, grantprivilegestoaccountroles.snowflake.freehold.dev,
+    grantprivilegestodatabaseroles.snowflake.freehold.dev, grantprivilegestoshares.snowflake.freehold.dev, icebergtables.snowflake.freehold.dev,
+    imagerepositories.snowflake.freehold.dev, internalstages.snowflake.freehold.dev, maskingpolicies.snowflake.freehold.dev,
+    maskingpolicyapplications.snowflake.freehold.dev, materializedviews.snowflake.freehold.dev, networkpolicies.snowflake.freehold.dev,
+    networkpolicyattachments.snowflake.freehold.dev, networkrules.snowflake.freehold.dev, notebooks.snowflake.freehold.dev,
+    oauthintegrationforcustomclients.snowflake.freehold.dev, oauthintegrationforpartnerapplications.snowflake.freehold.dev,
+    passwordpolicies.snowflake.freehold.dev, passwordpolicyattachments.snowflake.freehold.dev, pipes.snowflake.freehold.dev,
+    primaryconnections.snowflake.freehold.dev, procedurejavas.snowflake.freehold.dev, procedurejavascripts.snowflake.freehold.dev,
+    procedurepythons.snowflake.freehold.dev, procedurescalas.snowflake.freehold.dev, proceduresqls.snowflake.freehold.dev,
+    providerconfigs.snowflake.freehold.dev, queuenotificationintegrations.snowflake.freehold.dev, resourcemonitors.snowflake.freehold.dev,
+    rowaccesspolicies.snowflake.freehold.dev, rowaccesspolicyapplications.snowflake.freehold.dev, saml2integrations.snowflake.freehold.dev,
+    schemas.snowflake.freehold.dev, scimintegrations.snowflake.freehold.dev, secondaryconnections.snowflake.freehold.dev,
+    secondarydatabases.snowflake.freehold.dev, secretwithauthorizationcodegrants.snowflake.freehold.dev, secretwithbasicauthentications.snowflake.freehold.dev,
+    secretwithclientcredentials.snowflake.freehold.dev, secretwithgenericstrings.snowflake.freehold.dev, sequences.snowflake.freehold.dev,
+    services.snowflake.freehold.dev, sessionpolicies.snowflake.freehold.dev, sessionpolicyattachments.snowflake.freehold.dev,
+    shareddatabases.snowflake.freehold.dev, shares.snowflake.freehold.dev, sqlstatements.snowflake.freehold.dev, storageintegrationawses.snowflake.freehold.dev,
+    storageintegrationazures.snowflake.freehold.dev, storageintegrationgcses.snowflake.freehold.dev, streamlits.snowflake.freehold.dev,
+    streamondirectorytables.snowflake.freehold.dev, streamondynamictables.snowflake.freehold.dev, streamonexternaltables.snowflake.freehold.dev,
+    streamontables.snowflake.freehold.dev, streamonviews.snowflake.freehold.dev, tableconstraints.snowflake.freehold.dev,
+    tables.snowflake.freehold.dev, tagassociations.snowflake.freehold.dev, tags.snowflake.freehold.dev, tasks.snowflake.freehold.dev,
+    users.snowflake.freehold.dev, views.snowflake.freehold.dev, warehouses.snowflake.freehold.dev, webhooknotificationintegrations.snowflake.freehold.dev]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [claims]
@@ -173,12 +265,21 @@ view:
   resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
-    fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
-    grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
-    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
-    tables, tagassociations, tags, tasks, users, views, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, alerts, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicies,
+    authenticationpolicyattachments, catalogintegrations, computepools, cortexsearchservices, databaseroleassignments, databaseroles,
+    databases, dynamictables, emailnotificationintegrations, externalaccessintegrations, externalfunctions, externaloauthintegrations,
+    externalstages, externaltables, externalvolumes, failovergroups, fileformats, functionjavas, functionjavascripts, functionpythons,
+    functionscalas, functionsqls, gitrepositories, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, icebergtables, imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications,
+    materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
+    oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
+    procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
+    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
+    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
+    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
+    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 edit:
 - apiGroups: [freehold.dev]
@@ -188,12 +289,21 @@ edit:
   resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
-    fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
-    grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
-    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
-    tables, tagassociations, tags, tasks, users, views, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, alerts, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicies,
+    authenticationpolicyattachments, catalogintegrations, computepools, cortexsearchservices, databaseroleassignments, databaseroles,
+    databases, dynamictables, emailnotificationintegrations, externalaccessintegrations, externalfunctions, externaloauthintegrations,
+    externalstages, externaltables, externalvolumes, failovergroups, fileformats, functionjavas, functionjavascripts, functionpythons,
+    functionscalas, functionsqls, gitrepositories, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, icebergtables, imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications,
+    materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
+    oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
+    procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
+    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
+    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
+    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
+    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports]
@@ -202,12 +312,21 @@ edit:
   resources: [postgresclusters, postgresdatabases]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
-    fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
-    grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
-    sequences, shareddatabases, shares, storageintegrationawses, streamlits, streamontables, tableconstraints, tables, tagassociations,
-    tags, tasks, users, views, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, alerts, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicies,
+    authenticationpolicyattachments, catalogintegrations, computepools, cortexsearchservices, databaseroleassignments, databaseroles,
+    databases, dynamictables, emailnotificationintegrations, externalaccessintegrations, externalfunctions, externaloauthintegrations,
+    externalstages, externaltables, externalvolumes, failovergroups, fileformats, functionjavas, functionjavascripts, functionpythons,
+    functionscalas, functionsqls, gitrepositories, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, icebergtables, imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications,
+    materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
+    oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
+    procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
+    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
+    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
+    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, storageintegrationawses, storageintegrationazures,
+    storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables, streamontables,
+    streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [create, update, patch, delete, deletecollection]
 admin:
 - apiGroups: [freehold.dev]
@@ -217,12 +336,21 @@ admin:
   resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
-    fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
-    grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
-    sequences, shareddatabases, shares, sqlstatements, storageintegrationawses, streamlits, streamontables, tableconstraints,
-    tables, tagassociations, tags, tasks, users, views, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, alerts, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicies,
+    authenticationpolicyattachments, catalogintegrations, computepools, cortexsearchservices, databaseroleassignments, databaseroles,
+    databases, dynamictables, emailnotificationintegrations, externalaccessintegrations, externalfunctions, externaloauthintegrations,
+    externalstages, externaltables, externalvolumes, failovergroups, fileformats, functionjavas, functionjavascripts, functionpythons,
+    functionscalas, functionsqls, gitrepositories, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, icebergtables, imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications,
+    materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
+    oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
+    procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
+    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
+    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
+    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
+    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports]
@@ -231,12 +359,21 @@ admin:
   resources: [postgresclusters, postgresdatabases]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [snowflake.freehold.dev]
-  resources: [accountroleassignments, accountroles, alerts, databaseroleassignments, databaseroles, databases, externalstages,
-    fileformats, functionjavascripts, functionpythons, functionsqls, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
-    grantprivilegestoshares, internalstages, maskingpolicies, maskingpolicyapplications, networkpolicies, networkpolicyattachments,
-    networkrules, pipes, proceduresqls, providerconfigs, resourcemonitors, rowaccesspolicies, schemas, secondarydatabases,
-    sequences, shareddatabases, shares, storageintegrationawses, streamlits, streamontables, tableconstraints, tables, tagassociations,
-    tags, tasks, users, views, warehouses]
+  resources: [accountparameters, accountroleassignments, accountroles, alerts, apiauthenticationintegrationwithauthorizationcodegrants,
+    apiauthenticationintegrationwithclientcredentials, apiauthenticationintegrationwithjwtbearers, apiintegrations, authenticationpolicies,
+    authenticationpolicyattachments, catalogintegrations, computepools, cortexsearchservices, databaseroleassignments, databaseroles,
+    databases, dynamictables, emailnotificationintegrations, externalaccessintegrations, externalfunctions, externaloauthintegrations,
+    externalstages, externaltables, externalvolumes, failovergroups, fileformats, functionjavas, functionjavascripts, functionpythons,
+    functionscalas, functionsqls, gitrepositories, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
+    grantprivilegestoshares, icebergtables, imagerepositories, internalstages, maskingpolicies, maskingpolicyapplications,
+    materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
+    oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
+    procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
+    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
+    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
+    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, storageintegrationawses, storageintegrationazures,
+    storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables, streamontables,
+    streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [create, update, patch, delete, deletecollection]
 postgresclusterclasses-edit:
 - apiGroups: [postgres.freehold.dev]

@@ -73,38 +73,90 @@ spec:
                       kind:
                         description: Kind of the source resource.
                         enum:
+                        - APIAuthenticationIntegrationWithAuthorizationCodeGrant
+                        - APIAuthenticationIntegrationWithClientCredentials
+                        - APIAuthenticationIntegrationWithJWTBearer
+                        - APIIntegration
+                        - AccountParameter
                         - AccountRole
                         - AccountRoleAssignment
                         - Alert
+                        - AuthenticationPolicy
+                        - AuthenticationPolicyAttachment
+                        - CatalogIntegration
+                        - ComputePool
+                        - CortexSearchService
                         - Database
                         - DatabaseRole
                         - DatabaseRoleAssignment
+                        - DynamicTable
+                        - EmailNotificationIntegration
+                        - ExternalAccessIntegration
+                        - ExternalFunction
+                        - ExternalOAuthIntegration
                         - ExternalStage
+                        - ExternalTable
+                        - ExternalVolume
+                        - FailoverGroup
                         - FileFormat
+                        - FunctionJava
                         - FunctionJavascript
                         - FunctionPython
                         - FunctionSQL
+                        - FunctionScala
+                        - GitRepository
                         - GrantOwnership
                         - GrantPrivilegesToAccountRole
                         - GrantPrivilegesToDatabaseRole
                         - GrantPrivilegesToShare
+                        - IcebergTable
+                        - ImageRepository
                         - InternalStage
                         - MaskingPolicy
                         - MaskingPolicyApplication
+                        - MaterializedView
                         - NetworkPolicy
                         - NetworkPolicyAttachment
                         - NetworkRule
+                        - Notebook
+                        - OAuthIntegrationForCustomClients
+                        - OAuthIntegrationForPartnerApplications
+                        - PasswordPolicy
+                        - PasswordPolicyAttachment
                         - Pipe
+                        - PrimaryConnection
+                        - ProcedureJava
+                        - ProcedureJavascript
+                        - ProcedurePython
                         - ProcedureSQL
+                        - ProcedureScala
+                        - QueueNotificationIntegration
                         - ResourceMonitor
                         - RowAccessPolicy
+                        - RowAccessPolicyApplication
+                        - SAML2Integration
+                        - SCIMIntegration
                         - Schema
+                        - SecondaryConnection
                         - SecondaryDatabase
+                        - SecretWithAuthorizationCodeGrant
+                        - SecretWithBasicAuthentication
+                        - SecretWithClientCredentials
+                        - SecretWithGenericString
                         - Sequence
+                        - Service
+                        - SessionPolicy
+                        - SessionPolicyAttachment
                         - Share
                         - SharedDatabase
                         - StorageIntegrationAWS
+                        - StorageIntegrationAzure
+                        - StorageIntegrationGCS
+                        - StreamOnDirectoryTable
+                        - StreamOnDynamicTable
+                        - StreamOnExternalTable
                         - StreamOnTable
+                        - StreamOnView
                         - Streamlit
                         - Table
                         - TableConstraint
@@ -114,6 +166,7 @@ spec:
                         - User
                         - View
                         - Warehouse
+                        - WebhookNotificationIntegration
                         type: string
                       name:
                         description: Name of the resource.
@@ -126,9 +179,10 @@ spec:
                     type: object
                   path:
                     description: Dot-separated path of the status field, such as `.status.showOutput.name`. Values other than
-                      strings are exported as JSON. List indexes are not supported.
+                      strings are exported as JSON. List indexes are not supported. A path such as `.secretOutputs.oauthClientSecret`
+                      names a secret that Snowflake generates.
                     maxLength: 255
-                    pattern: ^\.status\.[^.\[]+(\.[^.\[]+)*$
+                    pattern: ^\.(status|secretOutputs)(\.[^.\[]+)+$
                     type: string
                 required:
                 - resource
@@ -239,7 +293,21 @@ spec:
                 x-kubernetes-list-type: map
               lastExportedValueHash:
                 type: string
-                description: Hex-encoded SHA-256 hash of the last exported value.
+                description: Hex-encoded SHA-256 hash of the last exported value. Not set for a secret output.
+              lastGeneration:
+                description: The last request for a new secret, such as a SCIM token. It limits the rate of such requests.
+                properties:
+                  origin:
+                    description: The secret output, and the instance of the object that it belongs to.
+                    type: string
+                  time:
+                    description: Time of the call.
+                    format: date-time
+                    type: string
+                required:
+                - origin
+                - time
+                type: object
               target:
                 type: string
                 description: Kind, name and key of the target. Set once there is a value to write.

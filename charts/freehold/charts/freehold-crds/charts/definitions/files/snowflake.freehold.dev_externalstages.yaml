@@ -234,7 +234,7 @@ spec:
                 type: string
                 description: Storage integration that provides access to the files. Removal uses CREATE OR ALTER.
               storageIntegrationRef:
-                description: Reference to a StorageIntegrationAWS resource. Alternative to storageIntegration.
+                description: Reference to a storage integration resource for the cloud of the url. Alternative to storageIntegration.
                 properties:
                   name:
                     description: Name of the resource.
@@ -246,6 +246,14 @@ spec:
                     minLength: 1
                     type: string
                     description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                  kind:
+                    description: Kind of the resource.
+                    enum:
+                    - StorageIntegrationAWS
+                    - StorageIntegrationAzure
+                    - StorageIntegrationGCS
+                    type: string
+                    default: StorageIntegrationAWS
                 required:
                 - name
                 type: object
@@ -405,6 +413,22 @@ spec:
                     type: string
                     description: Name of the notification integration that reports changes on Google Cloud or Azure. Case-sensitive.
                       Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  notificationIntegrationRef:
+                    description: Reference to an inbound QueueNotificationIntegration resource. Alternative to notificationIntegration.
+                    properties:
+                      name:
+                        description: Name of the resource.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                    required:
+                    - name
+                    type: object
                   awsSnsTopic:
                     maxLength: 2048
                     pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
@@ -416,9 +440,12 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .enable
-                  message: enable must be true to set any of autoRefresh, refreshOnCreate, notificationIntegration, awsSnsTopic
+                  message: enable must be true to set any of autoRefresh, refreshOnCreate, notificationIntegration, notificationIntegrationRef,
+                    awsSnsTopic
                   rule: self.enable || (!has(self.autoRefresh) && !has(self.refreshOnCreate) && !has(self.notificationIntegration)
-                    && !has(self.awsSnsTopic))
+                    && !has(self.notificationIntegrationRef) && !has(self.awsSnsTopic))
+                - message: at most one of notificationIntegration and notificationIntegrationRef may be set
+                  rule: '(has(self.notificationIntegration) ? 1 : 0) + (has(self.notificationIntegrationRef) ? 1 : 0) <= 1'
               fileFormat:
                 description: File format of the staged files.
                 properties:
@@ -782,6 +809,10 @@ spec:
             - rule: '(has(self.storageIntegration) ? 1 : 0) + (has(self.storageIntegrationRef) ? 1 : 0) + (has(self.credentials)
                 ? 1 : 0) <= 1'
               message: at most one of storageIntegration, storageIntegrationRef and credentials may be set
+            - rule: '!has(self.storageIntegrationRef) || self.storageIntegrationRef.kind == (self.url.startsWith(''gcs'')
+                ? ''StorageIntegrationGCS'' : self.url.startsWith(''azure'') ? ''StorageIntegrationAzure'' : ''StorageIntegrationAWS'')'
+              message: 'storageIntegrationRef.kind must match the url: StorageIntegrationAWS, StorageIntegrationAzure or StorageIntegrationGCS'
+              fieldPath: .storageIntegrationRef
             - rule: '!(has(self.storageIntegration) || has(self.storageIntegrationRef)) || !has(self.usePrivatelinkEndpoint)'
               message: usePrivatelinkEndpoint cannot be set with a storage integration; set it on the integration
               fieldPath: .usePrivatelinkEndpoint
@@ -811,13 +842,13 @@ spec:
             - rule: '!has(self.directory) || !has(self.directory.awsSnsTopic) || (self.url.startsWith(''s3'') && !self.url.startsWith(''s3compat://''))'
               message: awsSnsTopic requires an Amazon S3 url
               fieldPath: .directory
-            - rule: '!has(self.directory) || !has(self.directory.notificationIntegration) || self.url.startsWith(''gcs'')
-                || self.url.startsWith(''azure'')'
+            - rule: '!has(self.directory) || !(has(self.directory.notificationIntegration) || has(self.directory.notificationIntegrationRef))
+                || self.url.startsWith(''gcs'') || self.url.startsWith(''azure'')'
               message: notificationIntegration requires a Google Cloud or Azure url; for Amazon S3, use awsSnsTopic
               fieldPath: .directory
             - rule: '!has(self.directory) || !has(self.directory.autoRefresh) || !self.directory.autoRefresh || self.url.startsWith(''s3'')
-                || has(self.directory.notificationIntegration)'
-              message: autoRefresh on Google Cloud or Azure requires notificationIntegration
+                || has(self.directory.notificationIntegration) || has(self.directory.notificationIntegrationRef)'
+              message: autoRefresh on Google Cloud or Azure requires notificationIntegration or notificationIntegrationRef
               fieldPath: .directory
           status:
             description: Most recently observed state of the object.

@@ -308,19 +308,21 @@ spec:
               secure:
                 type: boolean
                 description: Hides the function's definition from all roles except its owner.
-              isAggregate:
-                type: boolean
-                description: Creates an aggregate function, which returns one value for many rows. The handler must then be
-                  a class. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the function.
               runtimeVersion:
                 description: Python version, such as "3.12". Quote it so that YAML does not read 3.10 as 3.1.
                 maxLength: 16
                 pattern: ^[0-9]+(\.[0-9]+)*$
                 type: string
-              comment:
-                maxLength: 1000000
+              snowparkPackage:
+                maxLength: 256
+                minLength: 1
                 type: string
-                description: Comment on the function.
+                description: 'Snowpark package: snowflake-snowpark-python, with or without ==VERSION. Overrides an entry for
+                  it in packages. A procedure needs one of the two.'
               imports:
                 items:
                   maxLength: 2048
@@ -328,8 +330,55 @@ spec:
                   type: string
                 maxItems: 500
                 type: array
-                description: Staged files that the code can import, such as @DB.SCHEMA.STAGE/code.zip. They are read when
-                  the function is created, so replacing a file later has no effect.
+                description: Staged files that the code can read, such as @DB.SCHEMA.STAGE/code.zip. A replaced file is not
+                  detected.
+              stagedImports:
+                items:
+                  description: A file on a stage.
+                  properties:
+                    stageName:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      description: Fully qualified name of the stage.
+                    stageRef:
+                      description: Reference to the resource of the stage. Alternative to stageName.
+                      properties:
+                        name:
+                          description: Name of the resource.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                          description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                        kind:
+                          description: Kind of the resource.
+                          enum:
+                          - InternalStage
+                          - ExternalStage
+                          type: string
+                          default: InternalStage
+                      required:
+                      - name
+                      type: object
+                    path:
+                      description: Path of the file on the stage.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[^/]
+                      type: string
+                  required:
+                  - path
+                  type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of stageName and stageRef must be set
+                    rule: '(has(self.stageName) ? 1 : 0) + (has(self.stageRef) ? 1 : 0) == 1'
+                maxItems: 100
+                type: array
+                description: Additional imports, whose stage can be a reference.
               packages:
                 items:
                   maxLength: 256
@@ -338,19 +387,10 @@ spec:
                   type: string
                 maxItems: 500
                 type: array
-                description: Required packages from artifactRepository or the account's default source, such as numpy or pandas==2.2.3.
-              snowparkPackage:
-                maxLength: 256
-                minLength: 1
-                type: string
-                description: 'Optional Snowpark package: snowflake-snowpark-python, with or without ==VERSION. Overrides an
-                  entry for it in packages.'
-              artifactRepository:
-                type: string
-                description: Fully qualified name of the repository that provides the packages. Drift is not detected.
+                description: Required packages, such as numpy or pandas==2.2.3 for Python, or com.snowflake:telemetry:latest.
               handler:
-                description: Handler function or class, such as `run`, `module.run` or `Table`. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Function, method or class to call, such as `run`, `module.run` or `Class.method`. Changing it
+                  requires the freehold.dev/force-new annotation, which drops and recreates the object.
                 maxLength: 1024
                 minLength: 1
                 type: string
@@ -362,7 +402,27 @@ spec:
                   type: string
                 maxItems: 100
                 type: array
-                description: External access integrations that allow the function to reach hosts outside Snowflake.
+                description: External access integrations that allow the code to reach hosts outside Snowflake.
+              externalAccessIntegrationRefs:
+                items:
+                  description: Reference to another Freehold resource.
+                  properties:
+                    name:
+                      description: Name of the resource.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                  required:
+                  - name
+                  type: object
+                maxItems: 100
+                type: array
+                description: References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations.
               secrets:
                 items:
                   description: A Snowflake secret that the handler code can read.
@@ -373,22 +433,57 @@ spec:
                       minLength: 1
                       type: string
                     secretName:
-                      description: Fully qualified name of the secret.
                       maxLength: 1024
                       minLength: 1
                       type: string
+                      description: Fully qualified name of the secret.
+                    secretRef:
+                      description: Reference to the resource of the secret. Alternative to secretName.
+                      properties:
+                        name:
+                          description: Name of the resource.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                          description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                        kind:
+                          description: Kind of the resource.
+                          enum:
+                          - SecretWithGenericString
+                          - SecretWithBasicAuthentication
+                          - SecretWithClientCredentials
+                          - SecretWithAuthorizationCodeGrant
+                          type: string
+                          default: SecretWithGenericString
+                      required:
+                      - name
+                      type: object
                   required:
                   - variableName
-                  - secretName
                   type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of secretName and secretRef must be set
+                    rule: '(has(self.secretName) ? 1 : 0) + (has(self.secretRef) ? 1 : 0) == 1'
                 maxItems: 100
                 type: array
-                description: Snowflake secrets that the function can read. Each must be allowed by one of the externalAccessIntegrations.
+                description: Snowflake secrets that the code can read. One of the external access integrations must allow
+                  each.
               body:
                 maxLength: 1000000
                 minLength: 1
                 type: string
-                description: Python source code. If unset, the handler must be in one of the imports.
+                description: Source code. If unset, the handler must be in one of the imports.
+              artifactRepository:
+                type: string
+                description: Fully qualified name of the repository that provides the packages. Drift is not detected.
+              isAggregate:
+                type: boolean
+                description: Creates an aggregate function, which returns one value for many rows. The handler must then be
+                  a class. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
             required:
             - name
             - returns
@@ -403,8 +498,16 @@ spec:
             - rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))
               message: schemaName requires databaseRef or databaseName
               fieldPath: .schemaName
-            - rule: has(self.body) || (has(self.imports) && size(self.imports) > 0)
-              message: body is required unless imports contains the handler's file
+            - rule: has(self.body) || (has(self.imports) && size(self.imports) > 0) || (has(self.stagedImports) && size(self.stagedImports)
+                > 0)
+              message: body is required unless imports or stagedImports contains the handler's file
+            - rule: '(has(self.externalAccessIntegrations) ? 1 : 0) + (has(self.externalAccessIntegrationRefs) ? 1 : 0) <=
+                1'
+              message: at most one of externalAccessIntegrations and externalAccessIntegrationRefs may be set
+            - rule: '!(has(self.secrets) && size(self.secrets) > 0) || (has(self.externalAccessIntegrations) && size(self.externalAccessIntegrations)
+                > 0) || (has(self.externalAccessIntegrationRefs) && size(self.externalAccessIntegrationRefs) > 0)'
+              message: secrets require externalAccessIntegrations or externalAccessIntegrationRefs
+              fieldPath: .secrets
             - rule: '!has(self.isAggregate) || !self.isAggregate || !has(self.volatility) || self.volatility == ''VOLATILE'''
               message: an aggregate function cannot be IMMUTABLE; remove volatility
               fieldPath: .volatility

@@ -306,14 +306,14 @@ spec:
               secure:
                 type: boolean
                 description: Hides the function's definition from all roles except its owner.
-              memoizable:
-                type: boolean
-                description: Caches the results for identical arguments. Changing it requires the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
               comment:
                 maxLength: 1000000
                 type: string
                 description: Comment on the function.
+              memoizable:
+                type: boolean
+                description: Caches the results for identical arguments. Changing it requires the freehold.dev/force-new annotation,
+                  which drops and recreates the object.
               body:
                 description: SQL expression or query. A table function requires a query.
                 maxLength: 1000000

@@ -237,35 +237,80 @@ spec:
                   kind:
                     description: Kind of the referenced resource.
                     enum:
+                    - APIAuthenticationIntegrationWithAuthorizationCodeGrant
+                    - APIAuthenticationIntegrationWithClientCredentials
+                    - APIAuthenticationIntegrationWithJWTBearer
+                    - APIIntegration
                     - AccountRole
                     - Alert
+                    - AuthenticationPolicy
+                    - CatalogIntegration
+                    - ComputePool
+                    - CortexSearchService
                     - Database
                     - DatabaseRole
+                    - DynamicTable
+                    - EmailNotificationIntegration
+                    - ExternalAccessIntegration
+                    - ExternalFunction
+                    - ExternalOAuthIntegration
                     - ExternalStage
+                    - ExternalTable
+                    - ExternalVolume
+                    - FailoverGroup
                     - FileFormat
+                    - FunctionJava
                     - FunctionJavascript
                     - FunctionPython
                     - FunctionSQL
+                    - FunctionScala
+                    - GitRepository
+                    - IcebergTable
+                    - ImageRepository
                     - InternalStage
                     - MaskingPolicy
+                    - MaterializedView
                     - NetworkPolicy
                     - NetworkRule
+                    - Notebook
+                    - OAuthIntegrationForCustomClients
+                    - OAuthIntegrationForPartnerApplications
+                    - PasswordPolicy
                     - Pipe
+                    - ProcedureJava
+                    - ProcedureJavascript
+                    - ProcedurePython
                     - ProcedureSQL
+                    - ProcedureScala
+                    - QueueNotificationIntegration
                     - ResourceMonitor
                     - RowAccessPolicy
+                    - SAML2Integration
+                    - SCIMIntegration
                     - Schema
                     - SecondaryDatabase
+                    - SecretWithAuthorizationCodeGrant
+                    - SecretWithBasicAuthentication
+                    - SecretWithClientCredentials
+                    - SecretWithGenericString
                     - Sequence
+                    - SessionPolicy
                     - SharedDatabase
                     - StorageIntegrationAWS
+                    - StorageIntegrationAzure
+                    - StorageIntegrationGCS
+                    - StreamOnDirectoryTable
+                    - StreamOnDynamicTable
+                    - StreamOnExternalTable
                     - StreamOnTable
+                    - StreamOnView
                     - Table
                     - Tag
                     - Task
                     - User
                     - View
                     - Warehouse
+                    - WebhookNotificationIntegration
                     type: string
                 required:
                 - name

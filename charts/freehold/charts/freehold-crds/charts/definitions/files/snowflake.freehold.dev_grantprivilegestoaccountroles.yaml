@@ -230,13 +230,34 @@ spec:
                       kind:
                         description: Kind of the referenced resource.
                         enum:
+                        - APIAuthenticationIntegrationWithAuthorizationCodeGrant
+                        - APIAuthenticationIntegrationWithClientCredentials
+                        - APIAuthenticationIntegrationWithJWTBearer
+                        - APIIntegration
+                        - CatalogIntegration
+                        - ComputePool
                         - Database
+                        - EmailNotificationIntegration
+                        - ExternalAccessIntegration
+                        - ExternalOAuthIntegration
+                        - ExternalVolume
+                        - FailoverGroup
+                        - OAuthIntegrationForCustomClients
+                        - OAuthIntegrationForPartnerApplications
+                        - PrimaryConnection
+                        - QueueNotificationIntegration
                         - ResourceMonitor
+                        - SAML2Integration
+                        - SCIMIntegration
+                        - SecondaryConnection
                         - SecondaryDatabase
                         - SharedDatabase
                         - StorageIntegrationAWS
+                        - StorageIntegrationAzure
+                        - StorageIntegrationGCS
                         - User
                         - Warehouse
+                        - WebhookNotificationIntegration
                         type: string
                     required:
                     - name
@@ -419,19 +440,46 @@ spec:
                         description: Kind of the referenced resource.
                         enum:
                         - Alert
+                        - AuthenticationPolicy
+                        - CortexSearchService
+                        - DynamicTable
+                        - ExternalFunction
                         - ExternalStage
+                        - ExternalTable
                         - FileFormat
+                        - FunctionJava
                         - FunctionJavascript
                         - FunctionPython
                         - FunctionSQL
+                        - FunctionScala
+                        - GitRepository
+                        - IcebergTable
+                        - ImageRepository
                         - InternalStage
                         - MaskingPolicy
+                        - MaterializedView
                         - NetworkRule
+                        - Notebook
+                        - PasswordPolicy
                         - Pipe
+                        - ProcedureJava
+                        - ProcedureJavascript
+                        - ProcedurePython
                         - ProcedureSQL
+                        - ProcedureScala
                         - RowAccessPolicy
+                        - SecretWithAuthorizationCodeGrant
+                        - SecretWithBasicAuthentication
+                        - SecretWithClientCredentials
+                        - SecretWithGenericString
                         - Sequence
+                        - Service
+                        - SessionPolicy
+                        - StreamOnDirectoryTable
+                        - StreamOnDynamicTable
+                        - StreamOnExternalTable
                         - StreamOnTable
+                        - StreamOnView
                         - Streamlit
                         - Table
                         - Tag

@@ -379,19 +379,46 @@ spec:
                         description: Kind of the referenced resource.
                         enum:
                         - Alert
+                        - AuthenticationPolicy
+                        - CortexSearchService
+                        - DynamicTable
+                        - ExternalFunction
                         - ExternalStage
+                        - ExternalTable
                         - FileFormat
+                        - FunctionJava
                         - FunctionJavascript
                         - FunctionPython
                         - FunctionSQL
+                        - FunctionScala
+                        - GitRepository
+                        - IcebergTable
+                        - ImageRepository
                         - InternalStage
                         - MaskingPolicy
+                        - MaterializedView
                         - NetworkRule
+                        - Notebook
+                        - PasswordPolicy
                         - Pipe
+                        - ProcedureJava
+                        - ProcedureJavascript
+                        - ProcedurePython
                         - ProcedureSQL
+                        - ProcedureScala
                         - RowAccessPolicy
+                        - SecretWithAuthorizationCodeGrant
+                        - SecretWithBasicAuthentication
+                        - SecretWithClientCredentials
+                        - SecretWithGenericString
                         - Sequence
+                        - Service
+                        - SessionPolicy
+                        - StreamOnDirectoryTable
+                        - StreamOnDynamicTable
+                        - StreamOnExternalTable
                         - StreamOnTable
+                        - StreamOnView
                         - Streamlit
                         - Table
                         - Tag

@@ -144,36 +144,15 @@ spec:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
-              policyName:
-                maxLength: 1024
-                minLength: 1
-                type: string
-                description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive. A change replaces
-                  the policy in a single statement, so the column is never unmasked.
-              policyRef:
-                description: Reference to a MaskingPolicy resource. Alternative to policyName.
-                properties:
-                  name:
-                    description: Name of the resource.
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                  namespace:
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                required:
-                - name
-                type: object
               objectType:
-                description: Type of the object that contains the column. Policies on a materialized view must be set when
-                  the view is created. Once the object exists, an edit must resolve to the same object.
+                description: Type of the table or view. Once the object exists, an edit must resolve to the same object.
                 enum:
                 - TABLE
                 - VIEW
                 - ICEBERG TABLE
                 - EXTERNAL TABLE
+                - DYNAMIC TABLE
+                - MATERIALIZED VIEW
                 type: string
                 default: TABLE
               tableName:
@@ -202,6 +181,28 @@ spec:
               viewRef:
                 description: Reference to a View resource. Alternative to tableName. Requires objectType VIEW. Once the object
                   exists, an edit must resolve to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              policyName:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive. A change replaces
+                  the policy in a single statement, so the column is never unmasked.
+              policyRef:
+                description: Reference to a MaskingPolicy resource. Alternative to policyName.
                 properties:
                   name:
                     description: Name of the resource.

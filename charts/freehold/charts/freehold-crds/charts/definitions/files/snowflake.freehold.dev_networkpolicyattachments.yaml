@@ -144,29 +144,6 @@ spec:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
-              policyName:
-                maxLength: 255
-                minLength: 1
-                pattern: ^[^\x00]+$
-                type: string
-                description: Name of the policy in Snowflake. Case-sensitive. A change replaces the attached policy in a single
-                  step.
-              policyRef:
-                description: Reference to a NetworkPolicy resource. Alternative to policyName.
-                properties:
-                  name:
-                    description: Name of the resource.
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                  namespace:
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                required:
-                - name
-                type: object
               targetType:
                 description: 'Target of the policy: ACCOUNT for all users, or USER for one user. A user''s policy overrides
                   the account''s. Once the object exists, an edit must resolve to the same object.'
@@ -184,6 +161,29 @@ spec:
               targetRef:
                 description: Reference to a User resource. Alternative to targetName. Once the object exists, an edit must
                   resolve to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              policyName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the policy in Snowflake. Case-sensitive. A change replaces the attached policy in a single
+                  step.
+              policyRef:
+                description: Reference to a NetworkPolicy resource. Alternative to policyName.
                 properties:
                   name:
                     description: Name of the resource.

@@ -214,10 +214,9 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Notification integration that receives error notifications.
+                description: Outbound queue integration that receives error notifications.
               errorIntegrationRef:
-                description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
-                  instead.'
+                description: Reference to a QueueNotificationIntegration resource. Alternative to errorIntegrationName.
                 properties:
                   name:
                     description: Name of the resource.
@@ -243,11 +242,10 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Notification integration for the events of Google Cloud Storage or Azure. Requires autoIngest.
+                description: Inbound queue integration for the events of Google Cloud Storage or Azure. Requires autoIngest.
                   Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
               integrationRef:
-                description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use integrationName
-                  instead.'
+                description: Reference to a QueueNotificationIntegration resource. Alternative to integrationName.
                 properties:
                   name:
                     description: Name of the resource.
@@ -305,14 +303,6 @@ spec:
             - rule: (!has(self.integrationName) && !has(self.integrationRef) && !has(self.awsSnsTopic)) || (has(self.autoIngest)
                 && self.autoIngest)
               message: 'integrationName, integrationRef and awsSnsTopic require autoIngest: true'
-            - rule: '!has(self.errorIntegrationRef)'
-              message: 'NotSupported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
-                instead'
-              fieldPath: .errorIntegrationRef
-            - rule: '!has(self.integrationRef)'
-              message: 'NotSupported: kind QueueNotificationIntegration is not available in this release; use integrationName
-                instead'
-              fieldPath: .integrationRef
           status:
             description: Most recently observed state of the object.
             properties:

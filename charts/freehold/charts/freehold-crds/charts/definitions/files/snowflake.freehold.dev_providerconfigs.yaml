@@ -226,7 +226,8 @@ spec:
                   to use it.
                 properties:
                   provider:
-                    description: Issuer of the token. Only OIDC is supported.
+                    description: Source of the identity. OIDC is the service account token. The others use the cloud identity
+                      of Freehold's pods, and must be the installation's workloadIdentity.cloudProvider.
                     enum:
                     - OIDC
                     - AWS
@@ -522,9 +523,9 @@ spec:
             - rule: self.authenticationType in ['WorkloadIdentity'] || !has(self.workloadIdentity)
               message: workloadIdentity may be set only when authenticationType is WorkloadIdentity
               fieldPath: .workloadIdentity
-            - rule: '!has(self.workloadIdentity) || self.workloadIdentity.provider == ''OIDC'''
-              message: 'NotSupported: workloadIdentity.provider must be OIDC'
-              fieldPath: .workloadIdentity
+            - rule: '!has(self.proxy) || !has(self.workloadIdentity) || self.workloadIdentity.provider == ''OIDC'''
+              message: proxy must not be set unless workloadIdentity.provider is OIDC; it would receive the cloud credentials
+              fieldPath: .proxy
             - rule: '!(self.authenticationType in [''KeyPair'', ''UsernamePassword'', ''ProgrammaticAccessToken'']) || has(self.user)'
               message: user is required when authenticationType is KeyPair or UsernamePassword or ProgrammaticAccessToken;
                 set it to the login name
@@ -658,6 +659,10 @@ spec:
               role:
                 type: string
                 description: Role of the session, from CURRENT_ROLE().
+              oauthIssuer:
+                type: string
+                description: Issuer of the login's OAuth token. The ExternalOAuthIntegration of this issuer is not changed
+                  or dropped.
               version:
                 type: string
                 description: Snowflake version, from CURRENT_VERSION().

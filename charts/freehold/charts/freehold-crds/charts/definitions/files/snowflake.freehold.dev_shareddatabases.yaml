@@ -157,12 +157,44 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Default external volume for Iceberg tables.
+              externalVolumeRef:
+                description: Reference to an ExternalVolume. Alternative to externalVolume.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
               catalog:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 description: Default catalog integration for Iceberg tables. The built-in catalog is SNOWFLAKE.
+              catalogRef:
+                description: Reference to a CatalogIntegration. Alternative to catalog.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
               replaceInvalidCharacters:
                 type: boolean
                 description: Replaces invalid UTF-8 characters instead of rejecting them in Iceberg tables that use an external
@@ -298,6 +330,10 @@ spec:
             - name
             type: object
             x-kubernetes-validations:
+            - rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'
+              message: at most one of externalVolume and externalVolumeRef may be set
+            - rule: '(has(self.catalog) ? 1 : 0) + (has(self.catalogRef) ? 1 : 0) <= 1'
+              message: at most one of catalog and catalogRef may be set
             - rule: '(has(self.fromShare) ? 1 : 0) + (has(self.fromListing) ? 1 : 0) == 1'
               message: exactly one of fromShare and fromListing must be set
           status:

@@ -151,6 +151,10 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
+              enabled:
+                description: Enables the integration. While it is false, objects that use the integration do not work.
+                type: boolean
+                default: true
               storageProvider:
                 description: 'Storage provider: S3, S3GOV for government regions, or S3CHINA. Changing it requires the freehold.dev/force-new
                   annotation, which drops and recreates the object.'
@@ -182,11 +186,6 @@ spec:
               usePrivatelinkEndpoint:
                 type: boolean
                 description: Accesses the buckets through private connectivity.
-              enabled:
-                description: Allows stages to use the integration. While it is false, stages that use the integration do not
-                  work.
-                type: boolean
-                default: true
               storageAllowedLocations:
                 description: Locations that stages can use, as s3://bucket/path/. A single * allows all locations. Order is
                   ignored.
@@ -221,14 +220,16 @@ spec:
                 == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA'' ? ''s3china://'' : ''s3://''))'
               message: locations must start with s3:// for S3, s3gov:// for S3GOV or s3china:// for S3CHINA
               fieldPath: .storageAllowedLocations
-            - rule: '!has(self.storageBlockedLocations) || self.storageBlockedLocations.all(each, each != ''*'' && (each ==
-                ''*'' || each.startsWith(self.storageProvider == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA''
-                ? ''s3china://'' : ''s3://'')))'
+            - rule: '!has(self.storageBlockedLocations) || self.storageBlockedLocations.all(each, each == ''*'' || each.startsWith(self.storageProvider
+                == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA'' ? ''s3china://'' : ''s3://''))'
               message: locations must start with s3:// for S3, s3gov:// for S3GOV or s3china:// for S3CHINA
               fieldPath: .storageBlockedLocations
             - rule: '!(''*'' in self.storageAllowedLocations) || size(self.storageAllowedLocations) == 1'
               message: '* must be the only allowed location; use storageBlockedLocations for exceptions'
               fieldPath: .storageAllowedLocations
+            - rule: '!has(self.storageBlockedLocations) || !(''*'' in self.storageBlockedLocations)'
+              message: '* cannot be a blocked location; set enabled to false instead'
+              fieldPath: .storageBlockedLocations
           status:
             description: Most recently observed state of the object.
             properties:

@@ -278,6 +278,22 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Compute pool that runs the app's container.
+              computePoolRef:
+                description: Reference to a ComputePool resource. Alternative to computePool.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
               externalAccessIntegrations:
                 items:
                   maxLength: 255
@@ -287,6 +303,27 @@ spec:
                 maxItems: 100
                 type: array
                 description: External access integrations that allow the app to reach hosts outside Snowflake.
+              externalAccessIntegrationRefs:
+                items:
+                  description: Reference to another Freehold resource.
+                  properties:
+                    name:
+                      description: Name of the resource.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                  required:
+                  - name
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+                description: References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations.
               secrets:
                 items:
                   description: A Snowflake secret that the handler code can read.
@@ -297,14 +334,41 @@ spec:
                       minLength: 1
                       type: string
                     secretName:
-                      description: Fully qualified name of the secret.
                       maxLength: 1024
                       minLength: 1
                       type: string
+                      description: Fully qualified name of the secret.
+                    secretRef:
+                      description: Reference to the resource of the secret. Alternative to secretName.
+                      properties:
+                        name:
+                          description: Name of the resource.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                          description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                        kind:
+                          description: Kind of the resource.
+                          enum:
+                          - SecretWithGenericString
+                          - SecretWithBasicAuthentication
+                          - SecretWithClientCredentials
+                          - SecretWithAuthorizationCodeGrant
+                          type: string
+                          default: SecretWithGenericString
+                      required:
+                      - name
+                      type: object
                   required:
                   - variableName
-                  - secretName
                   type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of secretName and secretRef must be set
+                    rule: '(has(self.secretName) ? 1 : 0) + (has(self.secretRef) ? 1 : 0) == 1'
                 maxItems: 100
                 type: array
                 description: Snowflake secrets that the app can read. Each must be allowed by one of the externalAccessIntegrations.
@@ -343,9 +407,13 @@ spec:
             - rule: (!has(self.rootLocation)) || (has(self.mainFile))
               message: rootLocation requires mainFile
               fieldPath: .rootLocation
-            - rule: (!has(self.computePool)) || (has(self.runtimeName) && self.runtimeName.contains('CONTAINER'))
+            - rule: '(has(self.computePool) ? 1 : 0) + (has(self.computePoolRef) ? 1 : 0) <= 1'
+              message: at most one of computePool and computePoolRef may be set
+            - rule: '(has(self.externalAccessIntegrations) ? 1 : 0) + (has(self.externalAccessIntegrationRefs) ? 1 : 0) <=
+                1'
+              message: at most one of externalAccessIntegrations and externalAccessIntegrationRefs may be set
+            - rule: (!has(self.computePool) && !has(self.computePoolRef)) || (has(self.runtimeName) && self.runtimeName.contains('CONTAINER'))
               message: computePool requires a container runtime in runtimeName
-              fieldPath: .computePool
             - rule: (!has(self.rootLocation)) || (!has(self.runtimeName) && !has(self.secrets))
               message: rootLocation cannot be combined with runtimeName or secrets; use from instead
               fieldPath: .rootLocation

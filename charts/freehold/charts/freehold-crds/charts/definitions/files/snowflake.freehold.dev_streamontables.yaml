@@ -206,42 +206,22 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-              tableName:
-                maxLength: 255
-                minLength: 1
-                pattern: ^[^\x00]+$
-                type: string
-                description: Name of the source table in Snowflake. Case-sensitive. It must be in the stream's schema unless
-                  sourceSchemaName is set. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
-                  the object.
-              tableRef:
-                description: Reference to a Table resource. Alternative to tableName, sourceDatabaseName and sourceSchemaName.
-                properties:
-                  name:
-                    description: Name of the resource.
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                  namespace:
-                    maxLength: 253
-                    minLength: 1
-                    type: string
-                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
-                required:
-                - name
-                type: object
               sourceDatabaseName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Database of the source table. Case-sensitive. Defaults to the stream's database.
+                description: Database of the source. Case-sensitive. Defaults to the stream's database.
               sourceSchemaName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Schema of the source table. Case-sensitive. Defaults to the stream's schema.
+                description: Schema of the source. Case-sensitive. Defaults to the stream's schema.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the stream.
               at:
                 description: Point in the Time Travel retention period at which the stream starts. Applies only at creation.
                   Defaults to the current time. Changing it requires the freehold.dev/force-new annotation, which drops and
@@ -280,18 +260,38 @@ spec:
                 - message: exactly one of timestamp, offset, statement and stream must be set
                   rule: '(has(self.timestamp) ? 1 : 0) + (has(self.offset) ? 1 : 0) + (has(self.statement) ? 1 : 0) + (has(self.stream)
                     ? 1 : 0) == 1'
+              tableName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the source table in Snowflake. Case-sensitive. It must be in the stream's schema unless
+                  sourceSchemaName is set. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
+                  the object.
+              tableRef:
+                description: Reference to a Table resource. Alternative to tableName and its database and schema.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
               appendOnly:
                 type: boolean
                 description: Records only inserted rows. Defaults to false. Changing it requires the freehold.dev/force-new
                   annotation, which drops and recreates the object.
               showInitialRows:
                 type: boolean
-                description: Returns the table's existing rows when the stream is first consumed. Applies only at creation.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
-              comment:
-                maxLength: 1000000
-                type: string
-                description: Comment on the stream.
+                description: Returns the existing rows when the stream is first consumed. Applies only at creation. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
             required:
             - name
             type: object

@@ -187,6 +187,7 @@ spec:
                 - ICEBERG TABLE
                 - INTEGRATION
                 - MASKING POLICY
+                - MATERIALIZED VIEW
                 - NETWORK POLICY
                 - PIPE
                 - PROCEDURE
@@ -225,29 +226,60 @@ spec:
                   kind:
                     description: Kind of the referenced resource.
                     enum:
+                    - APIAuthenticationIntegrationWithAuthorizationCodeGrant
+                    - APIAuthenticationIntegrationWithClientCredentials
+                    - APIAuthenticationIntegrationWithJWTBearer
+                    - APIIntegration
                     - AccountRole
                     - Alert
+                    - CatalogIntegration
                     - Database
                     - DatabaseRole
+                    - DynamicTable
+                    - EmailNotificationIntegration
+                    - ExternalAccessIntegration
+                    - ExternalFunction
+                    - ExternalOAuthIntegration
                     - ExternalStage
+                    - ExternalTable
+                    - FunctionJava
                     - FunctionJavascript
                     - FunctionPython
                     - FunctionSQL
+                    - FunctionScala
+                    - IcebergTable
                     - InternalStage
                     - MaskingPolicy
+                    - MaterializedView
                     - NetworkPolicy
+                    - OAuthIntegrationForCustomClients
+                    - OAuthIntegrationForPartnerApplications
                     - Pipe
+                    - ProcedureJava
+                    - ProcedureJavascript
+                    - ProcedurePython
                     - ProcedureSQL
+                    - ProcedureScala
+                    - QueueNotificationIntegration
                     - RowAccessPolicy
+                    - SAML2Integration
+                    - SCIMIntegration
                     - Schema
                     - SharedDatabase
                     - StorageIntegrationAWS
+                    - StorageIntegrationAzure
+                    - StorageIntegrationGCS
+                    - StreamOnDirectoryTable
+                    - StreamOnDynamicTable
+                    - StreamOnExternalTable
                     - StreamOnTable
+                    - StreamOnView
                     - Table
                     - Task
                     - User
                     - View
                     - Warehouse
+                    - WebhookNotificationIntegration
                     type: string
                 required:
                 - name

@@ -287,10 +287,9 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Notification integration that receives error notifications.
+                description: Outbound queue integration that receives error notifications.
               errorIntegrationRef:
-                description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
-                  instead.'
+                description: Reference to a QueueNotificationIntegration resource. Alternative to errorIntegrationName.
                 properties:
                   name:
                     description: Name of the resource.
@@ -310,10 +309,9 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Notification integration that receives success notifications.
+                description: Outbound queue integration that receives success notifications.
               successIntegrationRef:
-                description: 'Not supported: kind QueueNotificationIntegration is not available in this release; use successIntegrationName
-                  instead.'
+                description: Reference to a QueueNotificationIntegration resource. Alternative to successIntegrationName.
                 properties:
                   name:
                     description: Name of the resource.
@@ -578,14 +576,6 @@ spec:
             - rule: '!has(self.finalizeName) || self.finalizeName != self.name'
               message: a task cannot finalize itself
               fieldPath: .finalizeName
-            - rule: '!has(self.errorIntegrationRef)'
-              message: 'NotSupported: kind QueueNotificationIntegration is not available in this release; use errorIntegrationName
-                instead'
-              fieldPath: .errorIntegrationRef
-            - rule: '!has(self.successIntegrationRef)'
-              message: 'NotSupported: kind QueueNotificationIntegration is not available in this release; use successIntegrationName
-                instead'
-              fieldPath: .successIntegrationRef
           status:
             description: Most recently observed state of the object.
             properties:

@@ -1,0 +1,359 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: accountparameters.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: AccountParameter
+    listKind: AccountParameterList
+    plural: accountparameters
+    singular: accountparameter
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .status.fullyQualifiedName
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'Sets one parameter of the account. Snowflake requires ACCOUNTADMIN, so set useRole. A value that someone
+          else
+
+          has set is neither replaced nor unset, unless it is adopted.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Sets one parameter of the account. Snowflake requires ACCOUNTADMIN, so set useRole. A value that
+              someone else has set is neither replaced nor unset, unless it is adopted.
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Delete.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              key:
+                description: Name of the parameter. Once the object exists, an edit must resolve to the same object.
+                enum:
+                - ABORT_DETACHED_QUERY
+                - ALLOW_CLIENT_MFA_CACHING
+                - ALLOW_ID_TOKEN
+                - AUTOCOMMIT
+                - BINARY_INPUT_FORMAT
+                - BINARY_OUTPUT_FORMAT
+                - CATALOG
+                - CLIENT_ENCRYPTION_KEY_SIZE
+                - CLIENT_MEMORY_LIMIT
+                - CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX
+                - CLIENT_PREFETCH_THREADS
+                - CLIENT_RESULT_CHUNK_SIZE
+                - CLIENT_RESULT_COLUMN_CASE_INSENSITIVE
+                - CLIENT_SESSION_KEEP_ALIVE
+                - CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY
+                - CLIENT_TIMESTAMP_TYPE_MAPPING
+                - CORTEX_ENABLED_CROSS_REGION
+                - CORTEX_MODELS_ALLOWLIST
+                - DATA_RETENTION_TIME_IN_DAYS
+                - DATE_INPUT_FORMAT
+                - DATE_OUTPUT_FORMAT
+                - DEFAULT_DDL_COLLATION
+                - DISABLE_UI_DOWNLOAD_BUTTON
+                - DISABLE_USER_PRIVILEGE_GRANTS
+                - ENABLE_IDENTIFIER_FIRST_LOGIN
+                - ENABLE_INTERNAL_STAGES_PRIVATELINK
+                - ENABLE_UNLOAD_PHYSICAL_TYPE_OPTIMIZATION
+                - ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR
+                - ENABLE_UNREDACTED_SECURE_OBJECT_ERROR
+                - ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES
+                - ERROR_ON_NONDETERMINISTIC_MERGE
+                - ERROR_ON_NONDETERMINISTIC_UPDATE
+                - EXTERNAL_OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST
+                - EXTERNAL_VOLUME
+                - GEOGRAPHY_OUTPUT_FORMAT
+                - GEOMETRY_OUTPUT_FORMAT
+                - JDBC_TREAT_DECIMAL_AS_INT
+                - JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC
+                - JDBC_USE_SESSION_TIMEZONE
+                - JSON_INDENT
+                - LOCK_TIMEOUT
+                - LOG_EVENT_LEVEL
+                - LOG_LEVEL
+                - MAX_CONCURRENCY_LEVEL
+                - MAX_DATA_EXTENSION_TIME_IN_DAYS
+                - METRIC_LEVEL
+                - MIN_DATA_RETENTION_TIME_IN_DAYS
+                - MULTI_STATEMENT_COUNT
+                - NETWORK_POLICY
+                - NOORDER_SEQUENCE_AS_DEFAULT
+                - OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST
+                - ODBC_TREAT_DECIMAL_AS_INT
+                - PERIODIC_DATA_REKEYING
+                - PIPE_EXECUTION_PAUSED
+                - PREVENT_UNLOAD_TO_INLINE_URL
+                - PREVENT_UNLOAD_TO_INTERNAL_STAGES
+                - QUERY_TAG
+                - QUOTED_IDENTIFIERS_IGNORE_CASE
+                - REPLACE_INVALID_CHARACTERS
+                - REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_CREATION
+                - REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_OPERATION
+                - ROWS_PER_RESULTSET
+                - S3_STAGE_VPCE_DNS_NAME
+                - SEARCH_PATH
+                - SERVERLESS_TASK_MAX_STATEMENT_SIZE
+                - SERVERLESS_TASK_MIN_STATEMENT_SIZE
+                - SIMULATED_DATA_SHARING_CONSUMER
+                - SSO_LOGIN_PAGE
+                - STATEMENT_QUEUED_TIMEOUT_IN_SECONDS
+                - STATEMENT_TIMEOUT_IN_SECONDS
+                - STORAGE_SERIALIZATION_POLICY
+                - STRICT_JSON_OUTPUT
+                - SUSPEND_TASK_AFTER_NUM_FAILURES
+                - TASK_AUTO_RETRY_ATTEMPTS
+                - TIMESTAMP_DAY_IS_ALWAYS_24H
+                - TIMESTAMP_INPUT_FORMAT
+                - TIMESTAMP_LTZ_OUTPUT_FORMAT
+                - TIMESTAMP_NTZ_OUTPUT_FORMAT
+                - TIMESTAMP_OUTPUT_FORMAT
+                - TIMESTAMP_TYPE_MAPPING
+                - TIMESTAMP_TZ_OUTPUT_FORMAT
+                - TIMEZONE
+                - TIME_INPUT_FORMAT
+                - TIME_OUTPUT_FORMAT
+                - TRACE_LEVEL
+                - TRANSACTION_ABORT_ON_ERROR
+                - TWO_DIGIT_CENTURY_START
+                - UNSUPPORTED_DDL_ACTION
+                - USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE
+                - USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS
+                - USER_TASK_TIMEOUT_MS
+                - USE_CACHED_RESULT
+                - WEEK_OF_YEAR_POLICY
+                - WEEK_START
+                type: string
+              value:
+                description: Value as a string, such as "true", "30" or UTC.
+                maxLength: 4096
+                minLength: 1
+                type: string
+            required:
+            - key
+            - value
+            type: object
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

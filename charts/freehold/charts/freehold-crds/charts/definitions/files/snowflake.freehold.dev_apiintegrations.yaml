@@ -1,0 +1,509 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: apiintegrations.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: APIIntegration
+    listKind: APIIntegrationList
+    plural: apiintegrations
+    singular: apiintegration
+    shortNames:
+    - apii
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'A Snowflake API integration. It lets external functions call an API gateway, or Git repositories reach
+          their
+
+          origin. Give the identity in status.outputs access to the gateway.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: A Snowflake API integration. It lets external functions call an API gateway, or Git repositories
+              reach their origin. Give the identity in status.outputs access to the gateway.
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Orphan.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              name:
+                description: Name of the integration in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+              enabled:
+                description: Enables the integration. While it is false, objects that use the integration do not work.
+                type: boolean
+                default: true
+              apiProvider:
+                description: Type of the gateway, or git_https_api for Git. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+                enum:
+                - aws_api_gateway
+                - aws_private_api_gateway
+                - aws_gov_api_gateway
+                - aws_gov_private_api_gateway
+                - azure_api_management
+                - google_api_gateway
+                - git_https_api
+                type: string
+              apiAwsRoleArn:
+                maxLength: 2048
+                minLength: 1
+                pattern: ^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$
+                type: string
+                description: ARN of the IAM role that can invoke the Amazon API Gateway.
+              azureTenantId:
+                maxLength: 255
+                minLength: 1
+                type: string
+                description: ID of the Azure tenant that owns the API Management service.
+              azureAdApplicationId:
+                maxLength: 2048
+                minLength: 1
+                type: string
+                description: Application (client) ID of the Azure function app.
+              googleAudience:
+                maxLength: 2048
+                minLength: 1
+                type: string
+                description: Audience claim of the tokens that are sent to the Google API Gateway.
+              apiKey:
+                description: Secret key that contains the API key or subscription key of a gateway on AWS or Azure.
+                properties:
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  key:
+                    description: Key in the Secret's data.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                - key
+                type: object
+              allowedAuthenticationSecrets:
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 100
+                type: array
+                description: Snowflake secrets that Git repositories can use, each as DATABASE.SCHEMA.NAME, [ALL], or [] for
+                  none. A new integration allows all. Removing the field allows none. Snowflake does not report it, so drift
+                  is not detected.
+              allowedAuthenticationSecretRefs:
+                items:
+                  description: Reference to a resource that manages a Snowflake secret.
+                  properties:
+                    name:
+                      description: Name of the resource.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                    kind:
+                      description: Kind of the resource.
+                      enum:
+                      - SecretWithGenericString
+                      - SecretWithBasicAuthentication
+                      - SecretWithClientCredentials
+                      - SecretWithAuthorizationCodeGrant
+                      type: string
+                      default: SecretWithGenericString
+                  required:
+                  - name
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+                description: References to secret resources. Alternative to allowedAuthenticationSecrets.
+              apiUserAuthentication:
+                description: Lets each user sign in to the Git service, instead of using a secret. Changing it requires the
+                  freehold.dev/force-new annotation, which drops and recreates the object.
+                properties:
+                  type:
+                    description: Snowflake's GitHub App, or an OAuth application of your own.
+                    enum:
+                    - SNOWFLAKE_GITHUB_APP
+                    - OAUTH2
+                    type: string
+                  authorizationEndpoint:
+                    maxLength: 2048
+                    pattern: ^https://[^,\s]+$
+                    type: string
+                    description: URL at which users authorize the application.
+                  tokenEndpoint:
+                    maxLength: 2048
+                    pattern: ^https://[^,\s]+$
+                    type: string
+                    description: URL that issues tokens.
+                  clientId:
+                    maxLength: 1024
+                    pattern: ^[^,]+$
+                    type: string
+                    description: Client ID of the application.
+                  clientSecret:
+                    description: 'Secret key that contains the client secret. It cannot be changed in place: name another
+                      key, with force-new.'
+                    properties:
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      key:
+                        description: Key in the Secret's data.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    - key
+                    type: object
+                  accessTokenValidity:
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                    description: Lifetime of an access token, in seconds.
+                    format: int64
+                  refreshTokenValidity:
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                    description: Lifetime of a refresh token, in seconds.
+                    format: int64
+                  allowedScopes:
+                    items:
+                      enum:
+                      - read_api
+                      - read_repository
+                      - write_repository
+                      type: string
+                    maxItems: 3
+                    minItems: 1
+                    type: array
+                    description: Scopes to request.
+                  username:
+                    maxLength: 1024
+                    pattern: ^[^,]+$
+                    type: string
+                    description: User name that is sent to Git with the token.
+                required:
+                - type
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .authorizationEndpoint
+                  message: authorizationEndpoint is required for type OAUTH2, and otherwise forbidden
+                  rule: has(self.authorizationEndpoint) == (self.type == 'OAUTH2')
+                - fieldPath: .tokenEndpoint
+                  message: tokenEndpoint is required for type OAUTH2, and otherwise forbidden
+                  rule: has(self.tokenEndpoint) == (self.type == 'OAUTH2')
+                - fieldPath: .clientId
+                  message: clientId is required for type OAUTH2, and otherwise forbidden
+                  rule: has(self.clientId) == (self.type == 'OAUTH2')
+                - fieldPath: .clientSecret
+                  message: clientSecret is required for type OAUTH2, and otherwise forbidden
+                  rule: has(self.clientSecret) == (self.type == 'OAUTH2')
+                - message: accessTokenValidity, refreshTokenValidity, allowedScopes and username require type OAUTH2
+                  rule: (!has(self.accessTokenValidity) && !has(self.refreshTokenValidity) && !has(self.allowedScopes) &&
+                    !has(self.username)) || (self.type == 'OAUTH2')
+              usePrivatelinkEndpoint:
+                type: boolean
+                description: Reaches the Git server through private connectivity.
+              tlsTrustedCertificates:
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 100
+                minItems: 1
+                type: array
+                description: Snowflake secrets with the self-signed certificates of the Git server, each as DATABASE.SCHEMA.NAME.
+              apiAllowedPrefixes:
+                description: Prefixes of the URLs that can be used.
+                items:
+                  maxLength: 2048
+                  pattern: ^https://[^,\s]+$
+                  type: string
+                maxItems: 200
+                minItems: 1
+                type: array
+              apiBlockedPrefixes:
+                items:
+                  maxLength: 2048
+                  pattern: ^https://[^,\s]+$
+                  type: string
+                maxItems: 200
+                minItems: 1
+                type: array
+                description: Prefixes of URLs that cannot be used, although they are allowed.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the integration.
+            required:
+            - name
+            - apiProvider
+            - apiAllowedPrefixes
+            type: object
+            x-kubernetes-validations:
+            - rule: has(self.apiAwsRoleArn) == (self.apiProvider.startsWith('aws_'))
+              message: apiAwsRoleArn is required for the AWS providers, and otherwise forbidden
+              fieldPath: .apiAwsRoleArn
+            - rule: has(self.azureTenantId) == (self.apiProvider == 'azure_api_management')
+              message: azureTenantId is required for azure_api_management, and otherwise forbidden
+              fieldPath: .azureTenantId
+            - rule: has(self.azureAdApplicationId) == (self.apiProvider == 'azure_api_management')
+              message: azureAdApplicationId is required for azure_api_management, and otherwise forbidden
+              fieldPath: .azureAdApplicationId
+            - rule: has(self.googleAudience) == (self.apiProvider == 'google_api_gateway')
+              message: googleAudience is required for google_api_gateway, and otherwise forbidden
+              fieldPath: .googleAudience
+            - rule: (!has(self.apiKey)) || (self.apiProvider.startsWith('aws_') || self.apiProvider == 'azure_api_management')
+              message: apiKey requires an AWS provider or azure_api_management
+              fieldPath: .apiKey
+            - rule: (!has(self.apiUserAuthentication)) || (self.apiProvider == 'git_https_api')
+              message: apiUserAuthentication requires git_https_api
+              fieldPath: .apiUserAuthentication
+            - rule: (!has(self.allowedAuthenticationSecrets) && !has(self.allowedAuthenticationSecretRefs) && !has(self.usePrivatelinkEndpoint)
+                && !has(self.tlsTrustedCertificates)) || (self.apiProvider == 'git_https_api' && !has(self.apiUserAuthentication))
+              message: allowed secrets, usePrivatelinkEndpoint and tlsTrustedCertificates require git_https_api without apiUserAuthentication
+            - rule: '(has(self.allowedAuthenticationSecrets) ? 1 : 0) + (has(self.allowedAuthenticationSecretRefs) ? 1 : 0)
+                <= 1'
+              message: at most one of allowedAuthenticationSecrets and allowedAuthenticationSecretRefs may be set
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

@@ -1,0 +1,492 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: catalogintegrations.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: CatalogIntegration
+    listKind: CatalogIntegrationList
+    plural: catalogintegrations
+    singular: catalogintegration
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'A Snowflake catalog integration: the connection to a catalog of Iceberg tables outside Snowflake. Only
+          enabled,
+
+          refreshIntervalSeconds, comment and the secret can be changed after creation.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: 'A Snowflake catalog integration: the connection to a catalog of Iceberg tables outside Snowflake.
+              Only enabled, refreshIntervalSeconds, comment and the secret can be changed after creation.'
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Orphan.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              name:
+                description: Name of the integration in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+              enabled:
+                description: Enables the integration. While it is false, objects that use the integration do not work.
+                type: boolean
+                default: true
+              catalogSource:
+                description: 'Type of the catalog: AWS Glue, files in object storage, Snowflake Open Catalog (POLARIS), or
+                  Iceberg REST. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the
+                  object.'
+                enum:
+                - GLUE
+                - OBJECT_STORE
+                - POLARIS
+                - ICEBERG_REST
+                type: string
+              tableFormat:
+                description: Format of the tables. DELTA requires OBJECT_STORE. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+                enum:
+                - ICEBERG
+                - DELTA
+                type: string
+                default: ICEBERG
+              catalogNamespace:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                description: Default namespace of the tables. Not for OBJECT_STORE. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+              glueAWSRoleARN:
+                maxLength: 2048
+                pattern: ^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$
+                type: string
+                description: ARN of the IAM role that can read the Glue catalog. It must trust the IAM user in status.outputs.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              glueCatalogID:
+                maxLength: 1024
+                pattern: ^[^\s,{}\[\]]+$
+                type: string
+                description: ID of the AWS account that has the Glue catalog. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+              glueRegion:
+                maxLength: 64
+                pattern: ^[^\s,{}\[\]]+$
+                type: string
+                description: AWS region of the Glue catalog. Defaults to the account's region, if that is on AWS. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              restConfig:
+                description: Endpoint of the catalog. Required for POLARIS and ICEBERG_REST. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+                properties:
+                  catalogURI:
+                    description: URL of the catalog's REST API.
+                    maxLength: 2048
+                    pattern: ^https://[^\s,{}]+$
+                    type: string
+                  prefix:
+                    maxLength: 1024
+                    pattern: ^[^\s,{}\[\]]+$
+                    type: string
+                    description: Prefix of all API routes. Only for ICEBERG_REST.
+                  catalogName:
+                    maxLength: 1024
+                    pattern: ^[^\s,{}\[\]]+$
+                    type: string
+                    description: Name of the catalog in the service. Required for POLARIS.
+                  catalogAPIType:
+                    description: Type of the connection. POLARIS accepts PUBLIC and PRIVATE.
+                    enum:
+                    - PUBLIC
+                    - PRIVATE
+                    - AWS_API_GATEWAY
+                    - AWS_PRIVATE_API_GATEWAY
+                    - AWS_GLUE
+                    - AWS_PRIVATE_GLUE
+                    type: string
+                    default: PUBLIC
+                  accessDelegationMode:
+                    description: 'Source of the credentials for the table files: the catalog, or an external volume.'
+                    enum:
+                    - VENDED_CREDENTIALS
+                    - EXTERNAL_VOLUME_CREDENTIALS
+                    type: string
+                    default: EXTERNAL_VOLUME_CREDENTIALS
+                required:
+                - catalogURI
+                type: object
+              restAuthentication:
+                description: Authentication at the catalog. Required for POLARIS and ICEBERG_REST. A changed Secret is sent
+                  again.
+                properties:
+                  type:
+                    description: Type of the authentication. POLARIS requires OAUTH.
+                    enum:
+                    - OAUTH
+                    - BEARER
+                    - SIGV4
+                    type: string
+                  oauthTokenURI:
+                    maxLength: 2048
+                    pattern: ^https://[^\s,{}]+$
+                    type: string
+                    description: Token endpoint of the identity provider. Defaults to that of the catalog.
+                  oauthClientID:
+                    maxLength: 1024
+                    pattern: ^[^\s,{}\[\]]+$
+                    type: string
+                    description: OAuth client ID.
+                  oauthClientSecret:
+                    description: Secret with the OAuth client secret.
+                    properties:
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      key:
+                        description: Key in the Secret's data.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    - key
+                    type: object
+                  oauthAllowedScopes:
+                    items:
+                      maxLength: 1024
+                      pattern: ^[^\s,{}\[\]]+$
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                    description: Scopes of the OAuth token, such as PRINCIPAL_ROLE:ALL.
+                  bearerToken:
+                    description: Secret with the bearer token.
+                    properties:
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      key:
+                        description: Key in the Secret's data.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    - key
+                    type: object
+                  sigv4IAMRole:
+                    maxLength: 2048
+                    pattern: ^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$
+                    type: string
+                    description: ARN of the IAM role that can call the API. It must trust the IAM user in status.outputs.
+                  sigv4SigningRegion:
+                    maxLength: 64
+                    pattern: ^[^\s,{}\[\]]+$
+                    type: string
+                    description: AWS region of the API. Defaults to the account's region.
+                  sigv4ExternalID:
+                    maxLength: 1224
+                    minLength: 1
+                    type: string
+                    description: External ID that Snowflake presents when it assumes the role. By default, Snowflake generates
+                      one.
+                required:
+                - type
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .oauthClientID
+                  message: oauthClientID is required for type OAUTH, and otherwise forbidden
+                  rule: has(self.oauthClientID) == (self.type == 'OAUTH')
+                - fieldPath: .oauthClientSecret
+                  message: oauthClientSecret is required for type OAUTH, and otherwise forbidden
+                  rule: has(self.oauthClientSecret) == (self.type == 'OAUTH')
+                - fieldPath: .oauthAllowedScopes
+                  message: oauthAllowedScopes is required for type OAUTH, and otherwise forbidden
+                  rule: has(self.oauthAllowedScopes) == (self.type == 'OAUTH')
+                - fieldPath: .bearerToken
+                  message: bearerToken is required for type BEARER, and otherwise forbidden
+                  rule: has(self.bearerToken) == (self.type == 'BEARER')
+                - fieldPath: .sigv4IAMRole
+                  message: sigv4IAMRole is required for type SIGV4, and otherwise forbidden
+                  rule: has(self.sigv4IAMRole) == (self.type == 'SIGV4')
+                - fieldPath: .oauthTokenURI
+                  message: oauthTokenURI requires type OAUTH
+                  rule: (!has(self.oauthTokenURI)) || (self.type == 'OAUTH')
+                - message: sigv4SigningRegion and sigv4ExternalID require type SIGV4
+                  rule: (!has(self.sigv4SigningRegion) && !has(self.sigv4ExternalID)) || (self.type == 'SIGV4')
+              refreshIntervalSeconds:
+                maximum: 86400
+                minimum: 30
+                type: integer
+                description: Seconds between polls for automatic refresh. Defaults to 30.
+                format: int64
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the integration.
+            required:
+            - name
+            - catalogSource
+            type: object
+            x-kubernetes-validations:
+            - rule: has(self.glueAWSRoleARN) == (self.catalogSource == 'GLUE')
+              message: glueAWSRoleARN is required for GLUE, and otherwise forbidden
+              fieldPath: .glueAWSRoleARN
+            - rule: has(self.glueCatalogID) == (self.catalogSource == 'GLUE')
+              message: glueCatalogID is required for GLUE, and otherwise forbidden
+              fieldPath: .glueCatalogID
+            - rule: has(self.restConfig) == (self.catalogSource in ['POLARIS', 'ICEBERG_REST'])
+              message: restConfig is required for POLARIS and ICEBERG_REST, and otherwise forbidden
+              fieldPath: .restConfig
+            - rule: has(self.restAuthentication) == (self.catalogSource in ['POLARIS', 'ICEBERG_REST'])
+              message: restAuthentication is required for POLARIS and ICEBERG_REST, and otherwise forbidden
+              fieldPath: .restAuthentication
+            - rule: (!has(self.glueRegion)) || (self.catalogSource == 'GLUE')
+              message: glueRegion requires catalogSource GLUE
+              fieldPath: .glueRegion
+            - rule: (!has(self.catalogNamespace)) || (self.catalogSource != 'OBJECT_STORE')
+              message: OBJECT_STORE has no catalogNamespace
+              fieldPath: .catalogNamespace
+            - rule: self.tableFormat == 'ICEBERG' || self.catalogSource == 'OBJECT_STORE'
+              message: tableFormat DELTA requires catalogSource OBJECT_STORE
+              fieldPath: .tableFormat
+            - rule: self.catalogSource != 'POLARIS' || !has(self.restConfig) || has(self.restConfig.catalogName) && !has(self.restConfig.prefix)
+                && self.restConfig.catalogAPIType in ['PUBLIC', 'PRIVATE']
+              message: POLARIS requires catalogName, no prefix, and catalogAPIType PUBLIC or PRIVATE
+              fieldPath: .restConfig
+            - rule: self.catalogSource != 'POLARIS' || !has(self.restAuthentication) || self.restAuthentication.type == 'OAUTH'
+              message: POLARIS requires type OAUTH
+              fieldPath: .restAuthentication
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

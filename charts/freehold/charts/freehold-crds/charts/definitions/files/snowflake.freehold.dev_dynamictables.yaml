@@ -1,0 +1,619 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: dynamictables.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: DynamicTable
+    listKind: DynamicTableList
+    plural: dynamictables
+    singular: dynamictable
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: DATABASE
+      jsonPath: .status.showOutput.database_name
+      type: string
+    - name: SCHEMA
+      jsonPath: .status.showOutput.schema_name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: A Snowflake dynamic table, which holds the result of a query and is refreshed automatically.
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: A Snowflake dynamic table, which holds the result of a query and is refreshed automatically.
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Orphan.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Once the object exists, an edit must resolve to the same object.
+              databaseRef:
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Once
+                  the object exists, an edit must resolve to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the schema in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+              schemaRef:
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. It implies
+                  the database, so databaseName and databaseRef are optional. Once the object exists, an edit must resolve
+                  to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              name:
+                description: Name of the object in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+              previousName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name that the object has now, if name was changed. The object is renamed, and its contents and
+                  grants follow. Case-sensitive. It has no effect after the rename.
+              transient:
+                type: boolean
+                description: Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              columns:
+                items:
+                  description: A column of a dynamic table.
+                  properties:
+                    name:
+                      description: Name of the column in Snowflake. Case-sensitive.
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                    comment:
+                      maxLength: 1000000
+                      type: string
+                      description: Comment on the column.
+                    maskingPolicy:
+                      description: Masking policy on the column.
+                      properties:
+                        policy:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                          description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                        policyRef:
+                          description: Reference to a MaskingPolicy resource. Alternative to policy.
+                          properties:
+                            name:
+                              description: Name of the resource.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                              description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                          required:
+                          - name
+                          type: object
+                        using:
+                          items:
+                            maxLength: 255
+                            minLength: 1
+                            pattern: ^[^\x00]+$
+                            type: string
+                          maxItems: 100
+                          minItems: 1
+                          type: array
+                          description: Columns passed to the policy. The first must be the masked column. Defaults to the
+                            masked column only.
+                      type: object
+                      x-kubernetes-validations:
+                      - message: exactly one of policy and policyRef must be set
+                        rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
+                    projectionPolicy:
+                      description: Projection policy that controls who can select the column.
+                      properties:
+                        policy:
+                          description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                      required:
+                      - policy
+                      type: object
+                    type:
+                      maxLength: 16384
+                      minLength: 1
+                      type: string
+                      description: Data type. It can be widened later. Defaults to the type in the query.
+                  required:
+                  - name
+                  type: object
+                maxItems: 2000
+                minItems: 1
+                type: array
+                description: Columns, one for each column of the query. By default, the query's column names are used. A change
+                  that costs data or money requires the freehold.dev/confirm-change annotation.
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              targetLag:
+                maxLength: 32
+                type: string
+                description: Maximum time by which the table lags behind its sources, such as 20 minutes, or DOWNSTREAM. At
+                  least one minute.
+              scheduler:
+                enum:
+                - ENABLE
+                - DISABLE
+                type: string
+                description: With DISABLE, the table has no targetLag and is refreshed only manually. Defaults to ENABLE.
+              warehouseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Warehouse that runs the refreshes. Case-sensitive.
+              warehouseRef:
+                description: Reference to a Warehouse resource. Alternative to warehouseName.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              initializationWarehouse:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Warehouse that runs the first refresh and reinitializations. Case-sensitive.
+              initializationWarehouseRef:
+                description: Reference to a Warehouse resource. Alternative to initializationWarehouse.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              refreshMode:
+                enum:
+                - AUTO
+                - FULL
+                - INCREMENTAL
+                - ADAPTIVE
+                type: string
+                description: Refresh mode. With AUTO, the default, Snowflake chooses one whenever the query is applied. A
+                  change that costs data or money requires the freehold.dev/confirm-change annotation.
+              initialize:
+                enum:
+                - ON_CREATE
+                - ON_SCHEDULE
+                type: string
+                description: Time of the first refresh. Applies only at creation. With ON_CREATE, the default, the refresh
+                  must end within five minutes, so use ON_SCHEDULE for a large table.
+              clusterBy:
+                items:
+                  maxLength: 4096
+                  minLength: 1
+                  type: string
+                maxItems: 50
+                minItems: 1
+                type: array
+                description: Columns or expressions of the clustering key.
+              dataRetentionTimeInDays:
+                maximum: 90
+                minimum: 0
+                type: integer
+                description: Time Travel retention period in days. At most 1 on Standard Edition and for transient tables.
+                format: int64
+              maxDataExtensionTimeInDays:
+                maximum: 90
+                minimum: 0
+                type: integer
+                description: Maximum number of days by which Snowflake can extend data retention to keep streams from becoming
+                  stale.
+                format: int64
+              defaultDDLCollation:
+                maxLength: 256
+                type: string
+                description: Default collation for new columns.
+              logLevel:
+                enum:
+                - TRACE
+                - DEBUG
+                - INFO
+                - WARN
+                - ERROR
+                - FATAL
+                - 'OFF'
+                type: string
+                description: Minimum severity of the refresh events to capture. Requires an event table.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the table.
+              rowAccessPolicy:
+                description: Row access policy that controls who can see which rows.
+                properties:
+                  policy:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                  policyRef:
+                    description: Reference to a RowAccessPolicy resource. Alternative to policy.
+                    properties:
+                      name:
+                        description: Name of the resource.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                    required:
+                    - name
+                    type: object
+                  columns:
+                    description: Columns passed to the policy, in argument order.
+                    items:
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                required:
+                - columns
+                type: object
+                x-kubernetes-validations:
+                - message: exactly one of policy and policyRef must be set
+                  rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
+              storageLifecyclePolicy:
+                description: Storage lifecycle policy that archives or expires rows.
+                properties:
+                  policy:
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                  columns:
+                    description: Columns passed to the policy, in argument order.
+                    items:
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                required:
+                - policy
+                - columns
+                type: object
+              frozenWhere:
+                maxLength: 65536
+                minLength: 1
+                type: string
+                description: Condition on the table's columns that selects the rows which refreshes leave unchanged. A change
+                  that costs data or money requires the freehold.dev/confirm-change annotation.
+              suspended:
+                type: boolean
+                description: Suspends refreshes, also of downstream tables. Snowflake suspends a table after repeated failures,
+                  and it is resumed only if this is false.
+              query:
+                description: Query that defines the table. A change needs confirmation, and keeps grants, policies and tags.
+                  New columns must come last. To reorder columns, list them in columns, which requires recreation. A change
+                  that costs data or money requires the freehold.dev/confirm-change annotation.
+                maxLength: 1000000
+                minLength: 1
+                type: string
+            required:
+            - name
+            - query
+            type: object
+            x-kubernetes-validations:
+            - rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'
+              message: at most one of databaseRef and databaseName may be set
+            - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
+              message: exactly one of schemaRef and schemaName must be set
+            - rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))
+              message: schemaName requires databaseRef or databaseName
+              fieldPath: .schemaName
+            - rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays
+                <= 1'
+              message: dataRetentionTimeInDays must be 0 or 1 for a transient object
+              fieldPath: .dataRetentionTimeInDays
+            - rule: '(has(self.warehouseName) ? 1 : 0) + (has(self.warehouseRef) ? 1 : 0) == 1'
+              message: exactly one of warehouseName and warehouseRef must be set
+            - rule: '(has(self.initializationWarehouse) ? 1 : 0) + (has(self.initializationWarehouseRef) ? 1 : 0) <= 1'
+              message: at most one of initializationWarehouse and initializationWarehouseRef may be set
+            - rule: has(self.targetLag) != (has(self.scheduler) && self.scheduler == 'DISABLE')
+              message: targetLag is required unless scheduler is DISABLE, which forbids it
+              fieldPath: .targetLag
+            - rule: '!has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays > 0 || !has(self.refreshMode) || self.refreshMode
+                in [''AUTO'', ''FULL'']'
+              message: dataRetentionTimeInDays must be at least 1 for an incremental refresh
+              fieldPath: .dataRetentionTimeInDays
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

@@ -1,0 +1,426 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: externalvolumes.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: ExternalVolume
+    listKind: ExternalVolumeList
+    plural: externalvolumes
+    singular: externalvolume
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'A Snowflake external volume: the cloud storage of Iceberg tables. Snowflake reports no creation time
+          for it, so
+
+          the time of its OWNERSHIP grant proves ownership. After a transfer of ownership, the volume is neither changed nor
+
+          dropped until it is adopted again.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: 'A Snowflake external volume: the cloud storage of Iceberg tables. Snowflake reports no creation
+              time for it, so the time of its OWNERSHIP grant proves ownership. After a transfer of ownership, the volume
+              is neither changed nor dropped until it is adopted again.'
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Orphan.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              name:
+                description: Name of the volume in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+              storageLocations:
+                description: Storage locations. When the first table is created, the first location in the account's region
+                  becomes active. It then cannot be changed or removed, and the order is ignored. Another location is changed
+                  by adding it again, which can change its generated external ID.
+                items:
+                  description: A location in cloud storage.
+                  properties:
+                    name:
+                      description: Name of the location, unique in the volume.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    storageProvider:
+                      description: Storage provider.
+                      enum:
+                      - S3
+                      - S3GOV
+                      - GCS
+                      - AZURE
+                      - S3COMPAT
+                      type: string
+                    storageBaseURL:
+                      description: Base URL, such as s3://bucket/path/.
+                      maxLength: 1024
+                      pattern: ^(s3|s3gov|gcs|azure|s3compat)://[A-Za-z0-9].*$
+                      type: string
+                    storageAWSRoleARN:
+                      maxLength: 2048
+                      pattern: ^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$
+                      type: string
+                      description: ARN of the IAM role that can access the bucket. It must trust the IAM user in status.outputs.
+                    storageAWSExternalID:
+                      maxLength: 1224
+                      minLength: 1
+                      type: string
+                      description: External ID that Snowflake presents when it assumes the role. By default, Snowflake generates
+                        one. Removing the field keeps the ID.
+                    storageAWSAccessPointARN:
+                      maxLength: 2048
+                      pattern: ^arn:aws(-[a-z]+)*:s3:[a-z0-9-]*:[0-9]{12}:accesspoint[:/][a-z0-9.-]+$
+                      type: string
+                      description: ARN of the S3 access point, if storageBaseURL is its alias.
+                    usePrivatelinkEndpoint:
+                      type: boolean
+                      description: Accesses the location through private connectivity.
+                    encryptionType:
+                      enum:
+                      - AWS_SSE_S3
+                      - AWS_SSE_KMS
+                      - GCS_SSE_KMS
+                      - NONE
+                      type: string
+                      description: Server-side encryption. Defaults to NONE.
+                    encryptionKMSKeyID:
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                      description: ID of the KMS key.
+                    azureTenantID:
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                      description: ID of the Microsoft Entra tenant. It must be the same in all locations.
+                    storageEndpoint:
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                      description: Host name of the S3-compatible endpoint.
+                    credentials:
+                      description: Access key for S3-compatible storage. It is sent again when a Secret changes.
+                      properties:
+                        awsKeyIDRef:
+                          description: Secret with the access key ID.
+                          properties:
+                            name:
+                              description: Name of the Secret.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            key:
+                              description: Key in the Secret's data.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          - key
+                          type: object
+                        awsSecretKeyRef:
+                          description: Secret with the secret access key.
+                          properties:
+                            name:
+                              description: Name of the Secret.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            key:
+                              description: Key in the Secret's data.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          - key
+                          type: object
+                      required:
+                      - awsKeyIDRef
+                      - awsSecretKeyRef
+                      type: object
+                  required:
+                  - name
+                  - storageProvider
+                  - storageBaseURL
+                  type: object
+                  x-kubernetes-validations:
+                  - fieldPath: .storageBaseURL
+                    message: storageBaseURL must start with the provider's scheme, such as s3:// for S3
+                    rule: self.storageProvider == 'S3' && self.storageBaseURL.startsWith('s3://') || self.storageProvider
+                      == 'S3GOV' && self.storageBaseURL.startsWith('s3gov://') || self.storageProvider == 'GCS' && self.storageBaseURL.startsWith('gcs://')
+                      || self.storageProvider == 'AZURE' && self.storageBaseURL.startsWith('azure://') || self.storageProvider
+                      == 'S3COMPAT' && self.storageBaseURL.startsWith('s3compat://')
+                  - fieldPath: .storageAWSRoleARN
+                    message: storageAWSRoleARN is required for S3 and S3GOV, and otherwise forbidden
+                    rule: has(self.storageAWSRoleARN) == (self.storageProvider in ['S3', 'S3GOV'])
+                  - fieldPath: .azureTenantID
+                    message: azureTenantID is required for AZURE, and otherwise forbidden
+                    rule: has(self.azureTenantID) == (self.storageProvider == 'AZURE')
+                  - fieldPath: .storageEndpoint
+                    message: storageEndpoint is required for S3COMPAT, and otherwise forbidden
+                    rule: has(self.storageEndpoint) == (self.storageProvider == 'S3COMPAT')
+                  - fieldPath: .credentials
+                    message: credentials is required for S3COMPAT, and otherwise forbidden
+                    rule: has(self.credentials) == (self.storageProvider == 'S3COMPAT')
+                  - message: storageAWSExternalID and storageAWSAccessPointARN require S3 or S3GOV
+                    rule: (!has(self.storageAWSExternalID) && !has(self.storageAWSAccessPointARN)) || (self.storageProvider
+                      in ['S3', 'S3GOV'])
+                  - fieldPath: .usePrivatelinkEndpoint
+                    message: usePrivatelinkEndpoint requires S3, S3GOV or AZURE
+                    rule: (!has(self.usePrivatelinkEndpoint)) || (self.storageProvider in ['S3', 'S3GOV', 'AZURE'])
+                  - fieldPath: .encryptionType
+                    message: encryptionType must be AWS_SSE_S3, AWS_SSE_KMS or NONE for S3, and GCS_SSE_KMS or NONE for GCS
+                    rule: '(!has(self.encryptionType)) || (self.storageProvider in [''S3'', ''S3GOV''] ? self.encryptionType
+                      != ''GCS_SSE_KMS'' : self.storageProvider == ''GCS'' && self.encryptionType in [''GCS_SSE_KMS'', ''NONE''])'
+                  - fieldPath: .encryptionKMSKeyID
+                    message: encryptionKMSKeyID requires encryptionType AWS_SSE_KMS or GCS_SSE_KMS
+                    rule: (!has(self.encryptionKMSKeyID)) || (has(self.encryptionType) && self.encryptionType in ['AWS_SSE_KMS',
+                      'GCS_SSE_KMS'])
+                maxItems: 20
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              allowWrites:
+                type: boolean
+                description: Allows writes, which Snowflake-managed tables require. Defaults to true.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the volume.
+            required:
+            - name
+            - storageLocations
+            type: object
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

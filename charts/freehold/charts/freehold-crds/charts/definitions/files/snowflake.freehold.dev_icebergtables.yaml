@@ -1,0 +1,955 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: icebergtables.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: IcebergTable
+    listKind: IcebergTableList
+    plural: icebergtables
+    singular: icebergtable
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: DATABASE
+      jsonPath: .status.showOutput.database_name
+      type: string
+    - name: SCHEMA
+      jsonPath: .status.showOutput.schema_name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'An Apache Iceberg table, with Snowflake or another system as its catalog. Dropping a Snowflake-managed
+          table
+
+          deletes its files. Dropping any other removes only the Snowflake object.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: An Apache Iceberg table, with Snowflake or another system as its catalog. Dropping a Snowflake-managed
+              table deletes its files. Dropping any other removes only the Snowflake object.
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Orphan.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Once the object exists, an edit must resolve to the same object.
+              databaseRef:
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Once
+                  the object exists, an edit must resolve to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the schema in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+              schemaRef:
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. It implies
+                  the database, so databaseName and databaseRef are optional. Once the object exists, an edit must resolve
+                  to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              name:
+                description: Name of the object in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+              previousName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name that the object has now, if name was changed. The object is renamed, and its contents and
+                  grants follow. Case-sensitive. It has no effect after the rename.
+              transient:
+                type: boolean
+                description: Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              columns:
+                items:
+                  description: A column of a Snowflake-managed Iceberg table.
+                  properties:
+                    name:
+                      description: Name of the column in Snowflake. Case-sensitive.
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                    type:
+                      description: Iceberg or Snowflake data type, such as INT (32 bits), LONG, DOUBLE, STRING or ARRAY(STRING).
+                        An integer or a decimal can be widened later. Snowflake reports FLOAT and DOUBLE alike, so a change
+                        between them has no effect.
+                      maxLength: 16384
+                      minLength: 1
+                      type: string
+                    nullable:
+                      type: boolean
+                      description: Allows NULL values. Defaults to true, except for primary key columns.
+                    default:
+                      maxLength: 65536
+                      minLength: 1
+                      type: string
+                      description: Default value for new rows. Requires icebergVersion 3.
+                    comment:
+                      maxLength: 1000000
+                      type: string
+                      description: Comment on the column.
+                    maskingPolicy:
+                      description: Masking policy on the column.
+                      properties:
+                        policy:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                          description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                        policyRef:
+                          description: Reference to a MaskingPolicy resource. Alternative to policy.
+                          properties:
+                            name:
+                              description: Name of the resource.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                              description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                          required:
+                          - name
+                          type: object
+                        using:
+                          items:
+                            maxLength: 255
+                            minLength: 1
+                            pattern: ^[^\x00]+$
+                            type: string
+                          maxItems: 100
+                          minItems: 1
+                          type: array
+                          description: Columns passed to the policy. The first must be the masked column. Defaults to the
+                            masked column only.
+                      type: object
+                      x-kubernetes-validations:
+                      - message: exactly one of policy and policyRef must be set
+                        rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
+                    projectionPolicy:
+                      description: Projection policy that controls who can select the column.
+                      properties:
+                        policy:
+                          description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                      required:
+                      - policy
+                      type: object
+                    previousName:
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                      description: Former name of the column. A column with this name is renamed and keeps its data. The field
+                        has no effect after the rename.
+                  required:
+                  - name
+                  - type
+                  type: object
+                maxItems: 2000
+                minItems: 1
+                type: array
+                description: Columns of a MANAGED table, as in a Table. A removed column is dropped only if it is listed in
+                  droppedColumns.
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              constraints:
+                items:
+                  description: A table constraint. Snowflake enforces NOT NULL and CHECK. Keys are informational for users
+                    and the optimizer.
+                  properties:
+                    name:
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                      description: Name of the constraint in Snowflake. Case-sensitive. Required for type Check. A key is
+                        matched by its type and columns, and is renamed if it has another name.
+                    type:
+                      description: Type of the constraint.
+                      enum:
+                      - PrimaryKey
+                      - Unique
+                      - ForeignKey
+                      - Check
+                      type: string
+                    columns:
+                      items:
+                        maxLength: 255
+                        minLength: 1
+                        pattern: ^[^\x00]+$
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      description: Columns of the key, in order.
+                    foreignKey:
+                      description: Table and columns that a ForeignKey constraint references.
+                      properties:
+                        table:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                          description: Fully qualified name of the referenced table, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                        tableRef:
+                          description: Reference to a Table resource. Alternative to table.
+                          properties:
+                            name:
+                              description: Name of the resource.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                              description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                          required:
+                          - name
+                          type: object
+                        columns:
+                          description: Referenced columns, in the same order as the foreign key's columns.
+                          items:
+                            maxLength: 255
+                            minLength: 1
+                            pattern: ^[^\x00]+$
+                            type: string
+                          maxItems: 100
+                          minItems: 1
+                          type: array
+                      required:
+                      - columns
+                      type: object
+                      x-kubernetes-validations:
+                      - message: exactly one of table and tableRef must be set
+                        rule: '(has(self.table) ? 1 : 0) + (has(self.tableRef) ? 1 : 0) == 1'
+                    check:
+                      maxLength: 65536
+                      type: string
+                      description: Condition that every row must satisfy. Existing rows are not validated if it is added or
+                        changed later.
+                  required:
+                  - type
+                  type: object
+                  x-kubernetes-validations:
+                  - fieldPath: .name
+                    message: name is required for type Check
+                    rule: has(self.name) || self.type != 'Check'
+                  - fieldPath: .check
+                    message: check is required for type Check, and otherwise forbidden
+                    rule: has(self.check) == (self.type == 'Check')
+                  - fieldPath: .columns
+                    message: columns is forbidden for type Check, and otherwise required
+                    rule: has(self.columns) == (self.type != 'Check')
+                  - fieldPath: .foreignKey
+                    message: foreignKey is required for type ForeignKey, and otherwise forbidden
+                    rule: has(self.foreignKey) == (self.type == 'ForeignKey')
+                  - fieldPath: .foreignKey
+                    message: foreignKey.columns and columns must have the same length
+                    rule: '!has(self.foreignKey) || !has(self.columns) || size(self.foreignKey.columns) == size(self.columns)'
+                maxItems: 100
+                minItems: 1
+                type: array
+                description: Key and check constraints. They are added, renamed and dropped in place. A key that was never
+                  declared here is not dropped.
+              clusterBy:
+                items:
+                  maxLength: 4096
+                  minLength: 1
+                  type: string
+                maxItems: 50
+                minItems: 1
+                type: array
+                description: Columns or expressions of the clustering key. Snowflake rewrites them, so only a missing key
+                  counts as drift.
+              dataRetentionTimeInDays:
+                maximum: 90
+                minimum: 0
+                type: integer
+                description: Time Travel retention period in days, from 0 to 90. At most 1 on Standard Edition and for transient
+                  tables.
+                format: int64
+              maxDataExtensionTimeInDays:
+                maximum: 90
+                minimum: 0
+                type: integer
+                description: Maximum number of days by which Snowflake can extend data retention to keep streams from becoming
+                  stale.
+                format: int64
+              changeTracking:
+                type: boolean
+                description: Can only be true, because Iceberg tables always track changes.
+              rowAccessPolicy:
+                description: Row access policy that controls who can see which rows.
+                properties:
+                  policy:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                  policyRef:
+                    description: Reference to a RowAccessPolicy resource. Alternative to policy.
+                    properties:
+                      name:
+                        description: Name of the resource.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                    required:
+                    - name
+                    type: object
+                  columns:
+                    description: Columns passed to the policy, in argument order.
+                    items:
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                required:
+                - columns
+                type: object
+                x-kubernetes-validations:
+                - message: exactly one of policy and policyRef must be set
+                  rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'
+              aggregationPolicy:
+                description: Aggregation policy that controls how queries must group rows.
+                properties:
+                  policy:
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                  entityKey:
+                    items:
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                    description: Columns that uniquely identify an entity.
+                required:
+                - policy
+                type: object
+              joinPolicy:
+                description: Join policy that controls when queries must join the table.
+                properties:
+                  policy:
+                    description: Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive.
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                required:
+                - policy
+                type: object
+              searchOptimization:
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 1000
+                type: array
+                description: Search methods to optimize, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column, such as
+                  EQUALITY(ID). An empty list optimizes the whole table.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the table.
+              droppedColumns:
+                items:
+                  maxLength: 255
+                  minLength: 1
+                  pattern: ^[^\x00]+$
+                  type: string
+                maxItems: 2000
+                minItems: 1
+                type: array
+                description: Columns that can be dropped, with all their data, once they are no longer listed in columns.
+                x-kubernetes-list-type: set
+              catalogType:
+                description: 'Source of the table''s metadata: Snowflake (MANAGED), a REST or Glue catalog, or files in the
+                  external volume. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the
+                  object.'
+                enum:
+                - MANAGED
+                - REST
+                - GLUE
+                - DELTA_FILES
+                - ICEBERG_FILES
+                type: string
+              partitionBy:
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 50
+                minItems: 1
+                type: array
+                description: Partition transforms, such as REGION, BUCKET(16, ID) or DAY(PLACED_AT). They apply only at creation.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              pathLayout:
+                enum:
+                - FLAT
+                - HIERARCHICAL
+                type: string
+                description: Layout of the data files. HIERARCHICAL writes a folder for each partition. Defaults to FLAT.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              externalVolume:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: External volume with the table's files. Defaults to that of the schema, database or account.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              externalVolumeRef:
+                description: Reference to an ExternalVolume. Alternative to externalVolume.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              catalog:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Catalog integration. Defaults to SNOWFLAKE for MANAGED, and otherwise to that of the schema,
+                  database or account. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
+                  the object.
+              catalogIntegrationRef:
+                description: Reference to a CatalogIntegration. Alternative to catalog.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              baseLocation:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                description: Folder of the table's files, relative to the volume. Optional for MANAGED, and required for DELTA_FILES.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              metadataFilePath:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                description: Metadata file of an ICEBERG_FILES table, relative to the volume. A change refreshes the table
+                  from the new file.
+              catalogTableName:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                description: Name of the table in a REST or GLUE catalog. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+              catalogNamespace:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                description: Namespace of the table in the catalog. Defaults to that of the catalog integration. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              targetFileSize:
+                enum:
+                - AUTO
+                - 16MB
+                - 32MB
+                - 64MB
+                - 128MB
+                type: string
+                description: Target size of the Parquet files.
+              catalogSync:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Catalog integration of the Snowflake Open Catalog to which a MANAGED table is published.
+              catalogSyncRef:
+                description: Reference to a CatalogIntegration. Alternative to catalogSync.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              storageSerializationPolicy:
+                enum:
+                - COMPATIBLE
+                - OPTIMIZED
+                type: string
+                description: Encoding of the data files. COMPATIBLE lets other engines read them. Changing it requires the
+                  freehold.dev/force-new annotation, which drops and recreates the object.
+              replaceInvalidCharacters:
+                type: boolean
+                description: Replaces invalid UTF-8 characters in query results. Not for MANAGED.
+              autoRefresh:
+                type: boolean
+                description: Polls the catalog for changes. The resource is not Ready while the refresh fails. Not for MANAGED.
+              errorLogging:
+                type: boolean
+                description: Logs the rows that a DML statement rejects. Snowflake does not report it, so drift is not detected.
+              icebergVersion:
+                maximum: 3
+                minimum: 2
+                type: integer
+                description: Version of the Iceberg table format. Changing it requires the freehold.dev/force-new annotation,
+                  which drops and recreates the object.
+                format: int64
+              enableIcebergMergeOnRead:
+                type: boolean
+                description: Writes delete files instead of rewriting data files.
+              icebergMergeOnReadBehavior:
+                enum:
+                - AUTO
+                - ENABLED
+                - DISABLED
+                type: string
+                description: Use of delete files in a REST table. Changing it requires the freehold.dev/force-new annotation,
+                  which drops and recreates the object.
+              enableDataCompaction:
+                type: boolean
+                description: Combines small data files.
+              logEventLevel:
+                enum:
+                - ERROR
+                - WARN
+                - DEBUG
+                type: string
+                description: Minimum severity of the events of automatic refresh to log. Not for MANAGED.
+              contacts:
+                description: Contacts of the table. Snowflake cannot unset them, so a removed contact stays.
+                properties:
+                  steward:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: Fully qualified name of the contact for questions about the data.
+                  support:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: Fully qualified name of the contact for technical support.
+                  accessApproval:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: Fully qualified name of the contact for access requests.
+                type: object
+            required:
+            - name
+            - catalogType
+            type: object
+            x-kubernetes-validations:
+            - rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'
+              message: at most one of databaseRef and databaseName may be set
+            - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
+              message: exactly one of schemaRef and schemaName must be set
+            - rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))
+              message: schemaName requires databaseRef or databaseName
+              fieldPath: .schemaName
+            - rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays
+                <= 1'
+              message: dataRetentionTimeInDays must be 0 or 1 for a transient object
+              fieldPath: .dataRetentionTimeInDays
+            - rule: '!has(self.constraints) || self.constraints.filter(c, c.type == ''PrimaryKey'').size() <= 1'
+              message: a table can have at most one primary key
+              fieldPath: .constraints
+            - rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'
+              message: at most one of externalVolume and externalVolumeRef may be set
+            - rule: '(has(self.catalog) ? 1 : 0) + (has(self.catalogIntegrationRef) ? 1 : 0) <= 1'
+              message: at most one of catalog and catalogIntegrationRef may be set
+            - rule: '(has(self.catalogSync) ? 1 : 0) + (has(self.catalogSyncRef) ? 1 : 0) <= 1'
+              message: at most one of catalogSync and catalogSyncRef may be set
+            - rule: '(has(self.partitionBy) ? 1 : 0) + (has(self.clusterBy) ? 1 : 0) <= 1'
+              message: at most one of partitionBy and clusterBy may be set
+            - rule: has(self.columns) == (self.catalogType in ['MANAGED'])
+              message: columns is required for MANAGED, and otherwise forbidden
+              fieldPath: .columns
+            - rule: has(self.metadataFilePath) == (self.catalogType in ['ICEBERG_FILES'])
+              message: metadataFilePath is required for ICEBERG_FILES, and otherwise forbidden
+              fieldPath: .metadataFilePath
+            - rule: has(self.catalogTableName) == (self.catalogType in ['REST', 'GLUE'])
+              message: catalogTableName is required for REST and GLUE, and otherwise forbidden
+              fieldPath: .catalogTableName
+            - rule: '!(self.catalogType in [''DELTA_FILES'']) || has(self.baseLocation)'
+              message: DELTA_FILES requires baseLocation
+              fieldPath: .baseLocation
+            - rule: (!has(self.catalog)) || ((self.catalog == 'SNOWFLAKE') == (self.catalogType in ['MANAGED']))
+              message: catalog must be SNOWFLAKE for MANAGED, and a catalog integration otherwise
+              fieldPath: .catalog
+            - rule: (!has(self.changeTracking)) || (self.changeTracking)
+              message: changeTracking cannot be false for an Iceberg table
+              fieldPath: .changeTracking
+            - rule: (!has(self.catalogSync)) || (self.catalogType in ['MANAGED'])
+              message: catalogSync requires catalogType MANAGED
+              fieldPath: .catalogSync
+            - rule: (!has(self.catalogSyncRef)) || (self.catalogType in ['MANAGED'])
+              message: catalogSyncRef requires catalogType MANAGED
+              fieldPath: .catalogSyncRef
+            - rule: (!has(self.changeTracking)) || (self.catalogType in ['MANAGED'])
+              message: changeTracking requires catalogType MANAGED
+              fieldPath: .changeTracking
+            - rule: (!has(self.clusterBy)) || (self.catalogType in ['MANAGED'])
+              message: clusterBy requires catalogType MANAGED
+              fieldPath: .clusterBy
+            - rule: (!has(self.constraints)) || (self.catalogType in ['MANAGED'])
+              message: constraints requires catalogType MANAGED
+              fieldPath: .constraints
+            - rule: (!has(self.dataRetentionTimeInDays)) || (self.catalogType in ['MANAGED'])
+              message: dataRetentionTimeInDays requires catalogType MANAGED
+              fieldPath: .dataRetentionTimeInDays
+            - rule: (!has(self.droppedColumns)) || (self.catalogType in ['MANAGED'])
+              message: droppedColumns requires catalogType MANAGED
+              fieldPath: .droppedColumns
+            - rule: (!has(self.enableDataCompaction)) || (self.catalogType in ['MANAGED'])
+              message: enableDataCompaction requires catalogType MANAGED
+              fieldPath: .enableDataCompaction
+            - rule: (!has(self.errorLogging)) || (self.catalogType in ['MANAGED'])
+              message: errorLogging requires catalogType MANAGED
+              fieldPath: .errorLogging
+            - rule: (!has(self.icebergVersion)) || (self.catalogType in ['MANAGED'])
+              message: icebergVersion requires catalogType MANAGED
+              fieldPath: .icebergVersion
+            - rule: (!has(self.maxDataExtensionTimeInDays)) || (self.catalogType in ['MANAGED'])
+              message: maxDataExtensionTimeInDays requires catalogType MANAGED
+              fieldPath: .maxDataExtensionTimeInDays
+            - rule: (!has(self.partitionBy)) || (self.catalogType in ['MANAGED'])
+              message: partitionBy requires catalogType MANAGED
+              fieldPath: .partitionBy
+            - rule: (!has(self.transient)) || (self.catalogType in ['MANAGED'])
+              message: transient requires catalogType MANAGED
+              fieldPath: .transient
+            - rule: (!has(self.enableIcebergMergeOnRead)) || (self.catalogType in ['MANAGED', 'REST'])
+              message: enableIcebergMergeOnRead requires catalogType MANAGED or REST
+              fieldPath: .enableIcebergMergeOnRead
+            - rule: (!has(self.pathLayout)) || (self.catalogType in ['MANAGED', 'REST'])
+              message: pathLayout requires catalogType MANAGED or REST
+              fieldPath: .pathLayout
+            - rule: (!has(self.storageSerializationPolicy)) || (self.catalogType in ['MANAGED', 'REST'])
+              message: storageSerializationPolicy requires catalogType MANAGED or REST
+              fieldPath: .storageSerializationPolicy
+            - rule: (!has(self.targetFileSize)) || (self.catalogType in ['MANAGED', 'REST'])
+              message: targetFileSize requires catalogType MANAGED or REST
+              fieldPath: .targetFileSize
+            - rule: (!has(self.baseLocation)) || (self.catalogType in ['MANAGED', 'DELTA_FILES'])
+              message: baseLocation requires catalogType MANAGED or DELTA_FILES
+              fieldPath: .baseLocation
+            - rule: (!has(self.icebergMergeOnReadBehavior)) || (self.catalogType in ['REST'])
+              message: icebergMergeOnReadBehavior requires catalogType REST
+              fieldPath: .icebergMergeOnReadBehavior
+            - rule: (!has(self.catalogNamespace)) || (self.catalogType in ['REST', 'GLUE'])
+              message: catalogNamespace requires catalogType REST or GLUE
+              fieldPath: .catalogNamespace
+            - rule: (!has(self.autoRefresh)) || (self.catalogType in ['REST', 'GLUE', 'DELTA_FILES', 'ICEBERG_FILES'])
+              message: autoRefresh requires catalogType REST or GLUE or DELTA_FILES or ICEBERG_FILES
+              fieldPath: .autoRefresh
+            - rule: (!has(self.catalogIntegrationRef)) || (self.catalogType in ['REST', 'GLUE', 'DELTA_FILES', 'ICEBERG_FILES'])
+              message: catalogIntegrationRef requires catalogType REST or GLUE or DELTA_FILES or ICEBERG_FILES
+              fieldPath: .catalogIntegrationRef
+            - rule: (!has(self.logEventLevel)) || (self.catalogType in ['REST', 'GLUE', 'DELTA_FILES', 'ICEBERG_FILES'])
+              message: logEventLevel requires catalogType REST or GLUE or DELTA_FILES or ICEBERG_FILES
+              fieldPath: .logEventLevel
+            - rule: (!has(self.replaceInvalidCharacters)) || (self.catalogType in ['REST', 'GLUE', 'DELTA_FILES', 'ICEBERG_FILES'])
+              message: replaceInvalidCharacters requires catalogType REST or GLUE or DELTA_FILES or ICEBERG_FILES
+              fieldPath: .replaceInvalidCharacters
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

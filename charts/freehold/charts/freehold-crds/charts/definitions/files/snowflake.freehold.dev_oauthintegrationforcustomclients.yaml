@@ -1,0 +1,447 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: oauthintegrationforcustomclients.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: OAuthIntegrationForCustomClients
+    listKind: OAuthIntegrationForCustomClientsList
+    plural: oauthintegrationforcustomclients
+    singular: oauthintegrationforcustomclients
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'A Snowflake OAuth security integration for your own client. The client ID and the endpoints appear in
+
+          status.outputs. A FieldExport can copy the client secrets to a Secret.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: A Snowflake OAuth security integration for your own client. The client ID and the endpoints appear
+              in status.outputs. A FieldExport can copy the client secrets to a Secret.
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Orphan.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              name:
+                description: Name of the integration in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+              enabled:
+                description: Enables the integration. While it is false, objects that use the integration do not work.
+                type: boolean
+                default: true
+              oauthUseSecondaryRoles:
+                enum:
+                - IMPLICIT
+                - NONE
+                type: string
+                description: IMPLICIT activates the user's default secondary roles in a session. Defaults to NONE.
+              oauthIssueRefreshTokens:
+                type: boolean
+                description: Lets the client exchange a refresh token for a new access token. Defaults to true.
+              oauthRefreshTokenValidity:
+                minimum: 1
+                type: integer
+                description: Validity of a refresh token in seconds, within the client's bounds. Defaults to 90 days, or 10
+                  hours for Tableau Desktop.
+                format: int64
+              allowedRolesList:
+                items:
+                  maxLength: 255
+                  minLength: 1
+                  pattern: ^[^\x00]+$
+                  type: string
+                maxItems: 100
+                type: array
+                description: The only roles that users can consent to. An empty list allows all roles that are not blocked.
+              allowedRoleRefs:
+                items:
+                  description: Reference to another Freehold resource.
+                  properties:
+                    name:
+                      description: Name of the resource.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                  required:
+                  - name
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+                description: References to AccountRole resources. Alternative to allowedRolesList.
+              blockedRolesList:
+                items:
+                  maxLength: 255
+                  minLength: 1
+                  pattern: ^[^\x00]+$
+                  type: string
+                maxItems: 100
+                type: array
+                description: Roles that users cannot consent to. By default, Snowflake adds ACCOUNTADMIN, ORGADMIN and SECURITYADMIN.
+              blockedRoleRefs:
+                items:
+                  description: Reference to another Freehold resource.
+                  properties:
+                    name:
+                      description: Name of the resource.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                  required:
+                  - name
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+                description: References to AccountRole resources. Alternative to blockedRolesList.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the integration.
+              oauthClientType:
+                description: CONFIDENTIAL for a client that can keep a secret, such as a server. Otherwise PUBLIC. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                enum:
+                - PUBLIC
+                - CONFIDENTIAL
+                type: string
+              oauthRedirectURI:
+                description: URI of the client, to which users are redirected after they have consented.
+                maxLength: 2048
+                pattern: ^[A-Za-z][A-Za-z0-9+.-]*://\S+$
+                type: string
+              oauthAllowNonTLSRedirectURI:
+                type: boolean
+                description: Allows a redirect URI that does not start with https://. Defaults to false.
+              oauthEnforcePKCE:
+                type: boolean
+                description: Requires Proof Key for Code Exchange. Defaults to false.
+              preAuthorizedRolesList:
+                items:
+                  maxLength: 255
+                  minLength: 1
+                  pattern: ^[^\x00]+$
+                  type: string
+                maxItems: 100
+                type: array
+                description: Roles that the client can use without the user's consent. For CONFIDENTIAL clients only.
+              preAuthorizedRoleRefs:
+                items:
+                  description: Reference to another Freehold resource.
+                  properties:
+                    name:
+                      description: Name of the resource.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                  required:
+                  - name
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+                description: References to AccountRole resources. Alternative to preAuthorizedRolesList.
+              networkPolicy:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Network policy for the client's requests. Case-sensitive.
+              networkPolicyRef:
+                description: Reference to a NetworkPolicy resource. Alternative to networkPolicy.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              oauthClientRSAPublicKey:
+                maxLength: 8192
+                type: string
+                description: Public key for the client's key pair authentication, as PEM or base64.
+              oauthClientRSAPublicKey2:
+                maxLength: 8192
+                type: string
+                description: Second public key, for rotation.
+            required:
+            - name
+            - oauthClientType
+            - oauthRedirectURI
+            type: object
+            x-kubernetes-validations:
+            - rule: '(has(self.allowedRolesList) ? 1 : 0) + (has(self.allowedRoleRefs) ? 1 : 0) <= 1'
+              message: at most one of allowedRolesList and allowedRoleRefs may be set
+            - rule: '(has(self.blockedRolesList) ? 1 : 0) + (has(self.blockedRoleRefs) ? 1 : 0) <= 1'
+              message: at most one of blockedRolesList and blockedRoleRefs may be set
+            - rule: '(has(self.networkPolicy) ? 1 : 0) + (has(self.networkPolicyRef) ? 1 : 0) <= 1'
+              message: at most one of networkPolicy and networkPolicyRef may be set
+            - rule: '!has(self.allowedRolesList) && !has(self.allowedRoleRefs) || !has(self.oauthUseSecondaryRoles) || self.oauthUseSecondaryRoles
+                == ''NONE'''
+              message: allowedRolesList and allowedRoleRefs require oauthUseSecondaryRoles NONE
+              fieldPath: .oauthUseSecondaryRoles
+            - rule: '(has(self.preAuthorizedRolesList) ? 1 : 0) + (has(self.preAuthorizedRoleRefs) ? 1 : 0) <= 1'
+              message: at most one of preAuthorizedRolesList and preAuthorizedRoleRefs may be set
+            - rule: self.oauthRedirectURI.startsWith('https://') || has(self.oauthAllowNonTLSRedirectURI) && self.oauthAllowNonTLSRedirectURI
+              message: oauthRedirectURI must start with https:// unless oauthAllowNonTLSRedirectURI is true
+              fieldPath: .oauthRedirectURI
+            - rule: self.oauthClientType == 'CONFIDENTIAL' || !has(self.preAuthorizedRolesList) && !has(self.preAuthorizedRoleRefs)
+              message: preAuthorizedRolesList and preAuthorizedRoleRefs require oauthClientType CONFIDENTIAL
+              fieldPath: .oauthClientType
+            - rule: '!has(self.preAuthorizedRolesList) || !self.preAuthorizedRolesList.exists(role, role in [''ACCOUNTADMIN'',
+                ''GLOBALORGADMIN'', ''ORGADMIN'', ''SECURITYADMIN''])'
+              message: preAuthorizedRolesList must not contain any of ACCOUNTADMIN, GLOBALORGADMIN, ORGADMIN, SECURITYADMIN
+              fieldPath: .preAuthorizedRolesList
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

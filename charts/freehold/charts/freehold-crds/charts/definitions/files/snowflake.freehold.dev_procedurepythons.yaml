@@ -1,0 +1,621 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: procedurepythons.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: ProcedurePython
+    listKind: ProcedurePythonList
+    plural: procedurepythons
+    singular: procedurepython
+    shortNames:
+    - ppy
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: DATABASE
+      jsonPath: .status.showOutput.catalog_name
+      type: string
+    - name: SCHEMA
+      jsonPath: .status.showOutput.schema_name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: A Snowflake stored procedure with a Python handler.
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: A Snowflake stored procedure with a Python handler.
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Delete.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Once the object exists, an edit must resolve to the same object.
+              databaseRef:
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Once
+                  the object exists, an edit must resolve to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the schema in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+              schemaRef:
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. It implies
+                  the database, so databaseName and databaseRef are optional. Once the object exists, an edit must resolve
+                  to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              name:
+                description: Name of the object in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+              previousName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name that the object has now, if name was changed. The object is renamed, and its contents and
+                  grants follow. Case-sensitive. It has no effect after the rename.
+              arguments:
+                items:
+                  description: An argument of a function or procedure.
+                  properties:
+                    name:
+                      description: Name of the argument. As in SQL, it is converted to uppercase unless it needs quotes or
+                        is double-quoted. It also keeps its case if a SQL body double-quotes it, or if a JavaScript body uses
+                        only this spelling.
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                    type:
+                      description: Data type of the argument. Snowflake ignores length, precision and scale.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    defaultValue:
+                      maxLength: 4096
+                      minLength: 1
+                      type: string
+                      description: Default expression, which makes the argument optional. Enclose string literals in single
+                        quotes.
+                  required:
+                  - name
+                  - type
+                  type: object
+                maxItems: 500
+                minItems: 1
+                type: array
+                description: Arguments, in order. Defaults to none. The argument types identify the overload, so different
+                  types require a separate resource. Changing it requires the freehold.dev/force-new annotation, which drops
+                  and recreates the object.
+              returns:
+                description: 'Return type: a data type, or TABLE (<column> <type>, ...).'
+                maxLength: 65536
+                minLength: 1
+                type: string
+              returnsNotNull:
+                type: boolean
+                description: Declares that the result is never NULL. Snowflake does not verify this.
+              nullInputBehavior:
+                enum:
+                - CALLED ON NULL INPUT
+                - RETURNS NULL ON NULL INPUT
+                - STRICT
+                type: string
+                description: 'Behavior if an argument is NULL: call the routine anyway, or return NULL immediately. STRICT
+                  is the same as RETURNS NULL ON NULL INPUT. Changing it requires the freehold.dev/force-new annotation, which
+                  drops and recreates the object.'
+              volatility:
+                enum:
+                - VOLATILE
+                - IMMUTABLE
+                type: string
+                description: VOLATILE if the same arguments can produce different results, and otherwise IMMUTABLE. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+              logLevel:
+                enum:
+                - TRACE
+                - DEBUG
+                - INFO
+                - WARN
+                - ERROR
+                - FATAL
+                - 'OFF'
+                type: string
+                description: Minimum severity of the log messages to capture. Requires an event table.
+              logEventLevel:
+                enum:
+                - TRACE
+                - DEBUG
+                - INFO
+                - WARN
+                - ERROR
+                - FATAL
+                - 'OFF'
+                type: string
+                description: Minimum severity of the events to log.
+              metricLevel:
+                enum:
+                - ALL
+                - NONE
+                type: string
+                description: Controls whether metrics are collected.
+              traceLevel:
+                enum:
+                - ALWAYS
+                - ON_EVENT
+                - PROPAGATE
+                - 'OFF'
+                type: string
+                description: Controls when trace spans are captured. Requires an event table.
+              enableConsoleOutput:
+                type: boolean
+                description: Allows the routine to write to the console.
+              secure:
+                type: boolean
+                description: Hides the procedure's definition from all roles except its owner.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the procedure.
+              executeAs:
+                enum:
+                - OWNER
+                - CALLER
+                - RESTRICTED CALLER
+                type: string
+                description: 'Privileges with which the procedure runs: the owner''s (the default) or the caller''s.'
+              runtimeVersion:
+                description: Python version, such as "3.12". Quote it so that YAML does not read 3.10 as 3.1.
+                maxLength: 16
+                pattern: ^[0-9]+(\.[0-9]+)*$
+                type: string
+              snowparkPackage:
+                maxLength: 256
+                minLength: 1
+                type: string
+                description: 'Snowpark package: snowflake-snowpark-python, with or without ==VERSION. Overrides an entry for
+                  it in packages. A procedure needs one of the two.'
+              imports:
+                items:
+                  maxLength: 2048
+                  minLength: 2
+                  type: string
+                maxItems: 500
+                type: array
+                description: Staged files that the code can read, such as @DB.SCHEMA.STAGE/code.zip. A replaced file is not
+                  detected.
+              stagedImports:
+                items:
+                  description: A file on a stage.
+                  properties:
+                    stageName:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      description: Fully qualified name of the stage.
+                    stageRef:
+                      description: Reference to the resource of the stage. Alternative to stageName.
+                      properties:
+                        name:
+                          description: Name of the resource.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                          description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                        kind:
+                          description: Kind of the resource.
+                          enum:
+                          - InternalStage
+                          - ExternalStage
+                          type: string
+                          default: InternalStage
+                      required:
+                      - name
+                      type: object
+                    path:
+                      description: Path of the file on the stage.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[^/]
+                      type: string
+                  required:
+                  - path
+                  type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of stageName and stageRef must be set
+                    rule: '(has(self.stageName) ? 1 : 0) + (has(self.stageRef) ? 1 : 0) == 1'
+                maxItems: 100
+                type: array
+                description: Additional imports, whose stage can be a reference.
+              packages:
+                items:
+                  maxLength: 256
+                  minLength: 1
+                  pattern: ^[^\s'\"]+$
+                  type: string
+                maxItems: 500
+                type: array
+                description: Required packages, such as numpy or pandas==2.2.3 for Python, or com.snowflake:telemetry:latest.
+              handler:
+                description: Function, method or class to call, such as `run`, `module.run` or `Class.method`. Changing it
+                  requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                maxLength: 1024
+                minLength: 1
+                type: string
+              externalAccessIntegrations:
+                items:
+                  maxLength: 255
+                  minLength: 1
+                  pattern: ^[^\x00]+$
+                  type: string
+                maxItems: 100
+                type: array
+                description: External access integrations that allow the code to reach hosts outside Snowflake.
+              externalAccessIntegrationRefs:
+                items:
+                  description: Reference to another Freehold resource.
+                  properties:
+                    name:
+                      description: Name of the resource.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                  required:
+                  - name
+                  type: object
+                maxItems: 100
+                type: array
+                description: References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations.
+              secrets:
+                items:
+                  description: A Snowflake secret that the handler code can read.
+                  properties:
+                    variableName:
+                      description: Name that the handler code uses to access the secret.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    secretName:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      description: Fully qualified name of the secret.
+                    secretRef:
+                      description: Reference to the resource of the secret. Alternative to secretName.
+                      properties:
+                        name:
+                          description: Name of the resource.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                          description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                        kind:
+                          description: Kind of the resource.
+                          enum:
+                          - SecretWithGenericString
+                          - SecretWithBasicAuthentication
+                          - SecretWithClientCredentials
+                          - SecretWithAuthorizationCodeGrant
+                          type: string
+                          default: SecretWithGenericString
+                      required:
+                      - name
+                      type: object
+                  required:
+                  - variableName
+                  type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of secretName and secretRef must be set
+                    rule: '(has(self.secretName) ? 1 : 0) + (has(self.secretRef) ? 1 : 0) == 1'
+                maxItems: 100
+                type: array
+                description: Snowflake secrets that the code can read. One of the external access integrations must allow
+                  each.
+              body:
+                maxLength: 1000000
+                minLength: 1
+                type: string
+                description: Source code. If unset, the handler must be in one of the imports.
+              artifactRepository:
+                type: string
+                description: Fully qualified name of the repository that provides the packages. Drift is not detected.
+            required:
+            - name
+            - returns
+            - runtimeVersion
+            - handler
+            type: object
+            x-kubernetes-validations:
+            - rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'
+              message: at most one of databaseRef and databaseName may be set
+            - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
+              message: exactly one of schemaRef and schemaName must be set
+            - rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))
+              message: schemaName requires databaseRef or databaseName
+              fieldPath: .schemaName
+            - rule: has(self.body) || (has(self.imports) && size(self.imports) > 0) || (has(self.stagedImports) && size(self.stagedImports)
+                > 0)
+              message: body is required unless imports or stagedImports contains the handler's file
+            - rule: '(has(self.externalAccessIntegrations) ? 1 : 0) + (has(self.externalAccessIntegrationRefs) ? 1 : 0) <=
+                1'
+              message: at most one of externalAccessIntegrations and externalAccessIntegrationRefs may be set
+            - rule: '!(has(self.secrets) && size(self.secrets) > 0) || (has(self.externalAccessIntegrations) && size(self.externalAccessIntegrations)
+                > 0) || (has(self.externalAccessIntegrationRefs) && size(self.externalAccessIntegrationRefs) > 0)'
+              message: secrets require externalAccessIntegrations or externalAccessIntegrationRefs
+              fieldPath: .secrets
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

@@ -1,0 +1,363 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: queuenotificationintegrations.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: QueueNotificationIntegration
+    listKind: QueueNotificationIntegrationList
+    plural: queuenotificationintegrations
+    singular: queuenotificationintegration
+    shortNames:
+    - qni
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'A Snowflake notification integration for a cloud message queue. Tasks and pipes send notifications to
+          an outbound
+
+          one. Pipes and stages receive storage events from an inbound one. Give the identity in status.outputs access to
+          the
+
+          queue.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: A Snowflake notification integration for a cloud message queue. Tasks and pipes send notifications
+              to an outbound one. Pipes and stages receive storage events from an inbound one. Give the identity in status.outputs
+              access to the queue.
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Orphan.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              name:
+                description: Name of the integration in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+              enabled:
+                description: Enables the integration. While it is false, objects that use the integration do not work.
+                type: boolean
+                default: true
+              notificationProvider:
+                description: Messaging service. An outbound queue must be in the cloud that hosts the Snowflake account. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                enum:
+                - AWS_SNS
+                - GCP_PUBSUB
+                - AZURE_STORAGE_QUEUE
+                - AZURE_EVENT_GRID
+                type: string
+              direction:
+                description: OUTBOUND for AWS_SNS and AZURE_EVENT_GRID, INBOUND for AZURE_STORAGE_QUEUE, either for GCP_PUBSUB.
+                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                enum:
+                - OUTBOUND
+                - INBOUND
+                type: string
+                default: OUTBOUND
+              awsSNSTopicARN:
+                maxLength: 2048
+                minLength: 1
+                pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
+                type: string
+                description: ARN of the SNS topic.
+              awsSNSRoleARN:
+                maxLength: 2048
+                minLength: 1
+                pattern: ^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$
+                type: string
+                description: ARN of the IAM role that can publish to the topic.
+              gcpPubSubTopicName:
+                maxLength: 2048
+                minLength: 1
+                type: string
+                description: Outbound Pub/Sub topic, as projects/PROJECT/topics/TOPIC. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+              gcpPubSubSubscriptionName:
+                maxLength: 2048
+                minLength: 1
+                type: string
+                description: Inbound Pub/Sub subscription, as projects/PROJECT/subscriptions/SUBSCRIPTION. Changing it requires
+                  the freehold.dev/force-new annotation, which drops and recreates the object.
+              azureStorageQueuePrimaryURI:
+                maxLength: 2048
+                minLength: 1
+                type: string
+                description: URL of the storage queue, as https://ACCOUNT.queue.core.windows.net/QUEUE. Changing it requires
+                  the freehold.dev/force-new annotation, which drops and recreates the object.
+              azureEventGridTopicEndpoint:
+                maxLength: 2048
+                minLength: 1
+                type: string
+                description: Endpoint of the Event Grid topic. Changing it requires the freehold.dev/force-new annotation,
+                  which drops and recreates the object.
+              azureTenantID:
+                maxLength: 255
+                minLength: 1
+                type: string
+                description: ID of the Azure tenant that owns the queue or topic. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the integration.
+            required:
+            - name
+            - notificationProvider
+            type: object
+            x-kubernetes-validations:
+            - rule: self.notificationProvider == 'GCP_PUBSUB' || (self.direction == 'INBOUND') == (self.notificationProvider
+                == 'AZURE_STORAGE_QUEUE')
+              message: direction must be INBOUND for AZURE_STORAGE_QUEUE, and OUTBOUND for AWS_SNS and AZURE_EVENT_GRID
+              fieldPath: .direction
+            - rule: has(self.awsSNSTopicARN) == (self.notificationProvider == 'AWS_SNS')
+              message: awsSNSTopicARN is required for AWS_SNS, and otherwise forbidden
+              fieldPath: .awsSNSTopicARN
+            - rule: has(self.awsSNSRoleARN) == (self.notificationProvider == 'AWS_SNS')
+              message: awsSNSRoleARN is required for AWS_SNS, and otherwise forbidden
+              fieldPath: .awsSNSRoleARN
+            - rule: has(self.gcpPubSubTopicName) == (self.notificationProvider == 'GCP_PUBSUB' && self.direction == 'OUTBOUND')
+              message: gcpPubSubTopicName is required for OUTBOUND GCP_PUBSUB, and otherwise forbidden
+              fieldPath: .gcpPubSubTopicName
+            - rule: has(self.gcpPubSubSubscriptionName) == (self.notificationProvider == 'GCP_PUBSUB' && self.direction ==
+                'INBOUND')
+              message: gcpPubSubSubscriptionName is required for INBOUND GCP_PUBSUB, and otherwise forbidden
+              fieldPath: .gcpPubSubSubscriptionName
+            - rule: has(self.azureStorageQueuePrimaryURI) == (self.notificationProvider == 'AZURE_STORAGE_QUEUE')
+              message: azureStorageQueuePrimaryURI is required for AZURE_STORAGE_QUEUE, and otherwise forbidden
+              fieldPath: .azureStorageQueuePrimaryURI
+            - rule: has(self.azureEventGridTopicEndpoint) == (self.notificationProvider == 'AZURE_EVENT_GRID')
+              message: azureEventGridTopicEndpoint is required for AZURE_EVENT_GRID, and otherwise forbidden
+              fieldPath: .azureEventGridTopicEndpoint
+            - rule: has(self.azureTenantID) == (self.notificationProvider.startsWith('AZURE_'))
+              message: azureTenantID is required for the Azure providers, and otherwise forbidden
+              fieldPath: .azureTenantID
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

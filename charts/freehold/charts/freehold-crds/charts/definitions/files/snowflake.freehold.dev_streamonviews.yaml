@@ -1,0 +1,418 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: streamonviews.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: StreamOnView
+    listKind: StreamOnViewList
+    plural: streamonviews
+    singular: streamonview
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: SNOWFLAKE-NAME
+      jsonPath: .spec.name
+      type: string
+    - name: DATABASE
+      jsonPath: .status.showOutput.database_name
+      type: string
+    - name: SCHEMA
+      jsonPath: .status.showOutput.schema_name
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'A Snowflake stream that records the changes to a view. The query of the view can only project, filter,
+          join and
+
+          combine tables with UNION ALL. Changing it can make the stream stale.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: A Snowflake stream that records the changes to a view. The query of the view can only project, filter,
+              join and combine tables with UNION ALL. Changing it can make the stream stale.
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Orphan.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
+                  name. Once the object exists, an edit must resolve to the same object.
+              databaseRef:
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Once
+                  the object exists, an edit must resolve to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the schema in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+              schemaRef:
+                description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. It implies
+                  the database, so databaseName and databaseRef are optional. Once the object exists, an edit must resolve
+                  to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              name:
+                description: Name of the object in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+              sourceDatabaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Database of the source. Case-sensitive. Defaults to the stream's database.
+              sourceSchemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Schema of the source. Case-sensitive. Defaults to the stream's schema.
+              comment:
+                maxLength: 1000000
+                type: string
+                description: Comment on the stream.
+              at:
+                description: Point in the Time Travel retention period at which the stream starts. Applies only at creation.
+                  Defaults to the current time. Changing it requires the freehold.dev/force-new annotation, which drops and
+                  recreates the object.
+                properties:
+                  mode:
+                    description: AT excludes changes made at the given point from the stream. BEFORE includes them.
+                    enum:
+                    - AT
+                    - BEFORE
+                    type: string
+                    default: AT
+                  timestamp:
+                    format: date-time
+                    type: string
+                    description: Timestamp with a time zone.
+                  offset:
+                    maximum: 0
+                    minimum: -31536000
+                    type: integer
+                    description: Offset from the current time, in seconds. Must be 0 or negative.
+                    format: int64
+                  statement:
+                    maxLength: 64
+                    minLength: 1
+                    pattern: ^[0-9A-Za-z-]+$
+                    type: string
+                    description: Query ID of a statement.
+                  stream:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: Fully qualified name of another stream whose current offset is used.
+                type: object
+                x-kubernetes-validations:
+                - message: exactly one of timestamp, offset, statement and stream must be set
+                  rule: '(has(self.timestamp) ? 1 : 0) + (has(self.offset) ? 1 : 0) + (has(self.statement) ? 1 : 0) + (has(self.stream)
+                    ? 1 : 0) == 1'
+              viewName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the source view in Snowflake. Case-sensitive. It must be in the stream's schema unless
+                  sourceSchemaName is set. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
+                  the object.
+              viewRef:
+                description: Reference to a View resource. Alternative to viewName and its database and schema.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              appendOnly:
+                type: boolean
+                description: Records only inserted rows. Defaults to false. Changing it requires the freehold.dev/force-new
+                  annotation, which drops and recreates the object.
+              showInitialRows:
+                type: boolean
+                description: Returns the existing rows when the stream is first consumed. Applies only at creation. Changing
+                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+            required:
+            - name
+            type: object
+            x-kubernetes-validations:
+            - rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'
+              message: at most one of databaseRef and databaseName may be set
+            - rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'
+              message: exactly one of schemaRef and schemaName must be set
+            - rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))
+              message: schemaName requires databaseRef or databaseName
+              fieldPath: .schemaName
+            - rule: '(has(self.viewRef) ? 1 : 0) + (has(self.viewName) ? 1 : 0) == 1'
+              message: exactly one of viewRef and viewName must be set
+            - rule: (!has(self.sourceDatabaseName) && !has(self.sourceSchemaName)) || (has(self.viewName))
+              message: sourceDatabaseName and sourceSchemaName cannot be set with viewRef
+            - rule: (!has(self.sourceDatabaseName)) || (has(self.sourceSchemaName))
+              message: sourceDatabaseName requires sourceSchemaName
+              fieldPath: .sourceDatabaseName
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+            type: object
+            default:
+              observedGeneration: -1

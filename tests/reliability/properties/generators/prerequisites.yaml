@@ -57,6 +57,7 @@ statements:
   - ALTER USER LOADER SET EMAIL = 'loader@example.com'
   - ALTER VIEW SALES.RAW.REGIONS SET SECURE
   - CREATE SECURE FUNCTION SALES.RAW.ONE(X NUMBER) RETURNS NUMBER AS '1'
+  - CREATE STAGE SALES.RAW.AZURE URL = 'azure://account.blob.core.windows.net/container/'
   - CREATE STREAM SALES.RAW.CHANGES ON TABLE SALES.RAW.ORDERS
   - GRANT USAGE ON DATABASE SALES TO SHARE "SALES_FOR_PARTNERS it's ""a.b"", $$; -- \ é"
   - GRANT USAGE ON SCHEMA SALES.RAW TO SHARE "SALES_FOR_PARTNERS it's ""a.b"", $$; -- \ é"
@@ -144,6 +145,9 @@ baseSpecs:
   ExternalTable:
     - {}
     - {stageRef: null, stagePath: null, location: "@SALES.RAW.LAKE", fileFormat: null, fileFormatRef: {name: twin}}
+    - {stageRef: null, stageName: SALES.RAW.AZURE, integrationRef: {name: twin}}
+    - {awsSnsTopic: "arn:aws:sns:us-west-2:123456789012:lake"}
+    - {tableFormat: DELTA, refreshOnCreate: false}
     - {columns: [{name: ID, type: VARCHAR, as: METADATA$FILENAME}], partitionBy: [ID], refreshOnCreate: false}
   FunctionJava: [{nullInputBehavior: null}]
   FunctionScala: [{nullInputBehavior: null}]
@@ -434,6 +438,7 @@ unobserved:
   - APIIntegration.allowedAuthenticationSecrets
   - APIIntegration.apiKey
   - ExternalTable.autoRefresh
+  - MaterializedView.automaticClustering  # while the view is suspended
   - ExternalFunction.apiIntegrationName
   - ExternalFunction.requestTranslator
   - ExternalFunction.responseTranslator
@@ -483,7 +488,7 @@ differences:
   # IMMEDIATELY resolves to the clock's start date.
   - ^ResourceMonitor.startTimestamp is 2027-01-15 .*, in a new object 2027-01-15
   # Columns keep their names, but not their comments and policies.
-  - ^View.columns is (?!.*(masking=AttachedPolicy|comment=(?!''))).*, in a new
+  - ^(\w*View|DynamicTable).columns is (?!.*(masking=AttachedPolicy|comment=(?!''))).*, in a new
   # The one or two columns of a dropped primary key stay NOT NULL.
   - ^(?:Iceberg)?Table.columns is (.*)nullable=False(, key=False.*), in a new object \1nullable=True\2$
   - ^(?:Iceberg)?Table.columns is (.*)nullable=False(, key=False.*)nullable=False(, key=False.*), in a new object \1nullable=True\2nullable=True\3$
@@ -498,7 +503,7 @@ rejections:
   user code does not match its types or columns:
     - ^(Function\w+|\w+Policy|Table|View) .* Snowflake error (000904|001482|002023|002057|002263|011201|011202|090207|100357)
     - ^Table .* Virtual column \w+ can't be in a clustering key
-    - ^(DynamicTable|ExternalTable|MaterializedView) .* Snowflake error (000904|002057)
+    - ^(DynamicTable|ExternalTable|MaterializedView) .* Snowflake error (000904|002025|002057)
     - ^(DynamicTable|MaterializedView) ImmutableField.* columns(\[.*\].type)? is
     - ^(DynamicTable|MaterializedView) .* is already an argument of a (masking|row access) policy
     - does not match with (masking|row access) policy data type
@@ -543,6 +548,7 @@ rejections:
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)
     - ^Table DriftDetected. columns.* exists but is not in the spec
     - ^Streamlit (?!.*'computePool(Ref)?').* A container runtime needs COMPUTE_POOL
+    - ^ExternalTable (?!.*'tableFormat').* AUTO_REFRESH is not supported with
     - ^Sequence ImmutableField.* ordering is "NOORDER"
     - ^Warehouse (?!.*'warehouseSize').* invalid property combination .*'WAREHOUSE_SIZE'
     - ^Warehouse (?!.*'resourceConstraint').* invalid property combination 'RESOURCE_CONSTRAINT'='MEMORY_16X'
@@ -554,7 +560,7 @@ rejections:
     - ^ImageRepository .* must be unquoted identifiers  # the name of a referenced schema
     - ^QueueNotificationIntegration .* invalid value ('OUTBOUND'|\[QUEUE - AZURE_EVENT_GRID\])
     - ^StorageIntegrationAzure .* Privatelink endpoints are not supported with
-    - ^ExternalTable .* INTEGRATION is not supported for this storage provider
+    - ^ExternalTable .* (is not supported for|requires an INTEGRATION for) this storage provider
     - ^InternalStage .* REFRESH_ON_CREATE doesn't fit
     - ^Warehouse .* invalid value '(ADAPTIVE|SNOWPARK-OPTIMIZED)' for property 'WAREHOUSE_TYPE'
     - ^ExternalStage .* Privatelink endpoints are not supported with

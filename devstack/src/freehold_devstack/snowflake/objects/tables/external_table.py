@@ -75,7 +75,7 @@ def _parse_columns(parser: Parser) -> PropertyValues:
 def _parse_column(parser: Parser) -> RelationColumn:
     column = RelationColumn(parser.identifier(), parse_data_type(parser))
     if parser.accept("AS"):
-        source = parser.expression("NOT NULL", "COMMENT")
+        source = parser.parenthesized() if parser.at("(") else parser.expression("NOT NULL", "COMMENT")
         uses = tuple(name[-1] for name in parse_expression(source).identifiers)
         column = replace(column, expression=source, uses=uses)
     nullable = not parser.accept("NOT", "NULL")

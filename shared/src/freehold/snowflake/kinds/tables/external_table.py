@@ -395,9 +395,9 @@ EXTERNAL_TABLE = ObjectKind(
         "location": (_path, ""),
         "fileFormat": (lambda spec: spec.file_format and " ".join(lexer.canonical_tokens(spec.file_format)), None),
         "integration": (lambda spec: spec.integration, None),
-        # Removing it is a change too, because a partition column cannot be dropped.
+        # Removing these two is a change too, because they restrict the columns and autoRefresh.
         "partitionBy": (lambda spec: spec.partition_by or [], []),
-        "partitionType": (lambda spec: spec.partition_type, None),
+        "partitionType": (lambda spec: spec.partition_type or "", ""),
         "pattern": (lambda spec: spec.pattern, None),
         "awsSnsTopic": (lambda spec: spec.aws_sns_topic, None),
     },

@@ -58,6 +58,8 @@ statements:
   - ALTER VIEW SALES.RAW.REGIONS SET SECURE
   - CREATE SECURE FUNCTION SALES.RAW.ONE(X NUMBER) RETURNS NUMBER AS '1'
   - CREATE STAGE SALES.RAW.AZURE URL = 'azure://account.blob.core.windows.net/container/'
+  - CREATE ROW ACCESS POLICY SALES.RAW.BY_VALUE AS (V VARIANT) RETURNS BOOLEAN -> TRUE
+  - CREATE ROW ACCESS POLICY SALES.RAW."by value" AS (V VARIANT) RETURNS BOOLEAN -> FALSE
   - CREATE STREAM SALES.RAW.CHANGES ON TABLE SALES.RAW.ORDERS
   - GRANT USAGE ON DATABASE SALES TO SHARE "SALES_FOR_PARTNERS it's ""a.b"", $$; -- \ é"
   - GRANT USAGE ON SCHEMA SALES.RAW TO SHARE "SALES_FOR_PARTNERS it's ""a.b"", $$; -- \ é"
@@ -146,8 +148,8 @@ baseSpecs:
     - {}
     - {stageRef: null, stagePath: null, location: "@SALES.RAW.LAKE", fileFormat: null, fileFormatRef: {name: twin}}
     - {stageRef: null, stageName: SALES.RAW.AZURE, integrationRef: {name: twin}}
+    - {stageRef: null, stageName: SALES.RAW.AZURE, integration: OTHER, tableFormat: DELTA, refreshOnCreate: false}
     - {awsSnsTopic: "arn:aws:sns:us-west-2:123456789012:lake"}
-    - {tableFormat: DELTA, refreshOnCreate: false}
     - {columns: [{name: ID, type: VARCHAR, as: METADATA$FILENAME}], partitionBy: [ID], refreshOnCreate: false}
   FunctionJava: [{nullInputBehavior: null}]
   FunctionScala: [{nullInputBehavior: null}]
@@ -261,9 +263,12 @@ values:
   ExternalTable.columns.as: ["VALUE:a::VARCHAR", "value:\"it's\" -- )", METADATA$FILENAME]
   ExternalTable.fileFormat: [TYPE = JSON, "type = 'csv' SKIP_HEADER = 1 -- )", "FORMAT_NAME = 'SALES.RAW.EXPORTS'"]
   ExternalTable.location: ["@SALES.RAW.LAKE", "@SALES.RAW.LAKE/y=2026/a-b", "@SALES.RAW.LAKE/it's; --/"]
+  ExternalTable.integration: [OTHER]
   ExternalTable.partitionBy: [ID]
-  ExternalTable.rowAccessPolicy.columns: [VALUE]
-  ExternalTable.stageName: [SALES.RAW.LAKE]
+  ExternalTable.rowAccessPolicy:
+    - {policy: SALES.RAW.BY_VALUE, columns: [VALUE]}
+    - {policy: 'SALES.RAW."by value"', columns: [VALUE]}
+  ExternalTable.stageName: [SALES.RAW.AZURE]
   MaterializedView.statement: ["SELECT CUSTOMER, ID FROM SALES.RAW.ARCHIVED_ORDERS WHERE CUSTOMER <> 'it''s; AS';"]
 
   # Objects that the account provides.
@@ -542,7 +547,7 @@ rejections:
     - ^StreamOn\w+ .* (Table|View|Stage|\w+ table) 'SALES."RAW it's
     - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to an object in the same schema)
   conflict with an unmanaged value:
-    - To change it in place, also set (targetPath|volatility|nullInputBehavior|isAggregate|memoizable)
+    - To change it in place, also set (refreshMode|targetPath|volatility|nullInputBehavior|isAggregate|memoizable)
     - ^Streamlit (?!.*'rootLocation').* can't be used with ROOT_LOCATION
     - ^(\w*Database|Schema|Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)

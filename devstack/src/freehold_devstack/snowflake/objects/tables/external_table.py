@@ -144,9 +144,9 @@ def _check_options(context: Context, table: CatalogObject, given: frozenset[str]
     if values[unusable := "INTEGRATION" if _is_on_s3(table) else "AWS_SNS_TOPIC"]:
         raise errors.unnumbered(f"{unusable} is not supported for this storage provider.")
     if values["INTEGRATION"]:
-        name = name_from_string(str(values["INTEGRATION"]), parts=1)
-        if ("INTEGRATION", name) not in context.identity.provided:
-            context.require("USAGE", context.resolve_reference("INTEGRATION", name, "CREATE"), primary_only=True)
+        integration = name_from_string(str(values["INTEGRATION"]), parts=1)
+        if ("INTEGRATION", integration) not in context.identity.provided:
+            context.require("USAGE", context.resolve_reference("INTEGRATION", integration, "CREATE"), primary_only=True)
 
 
 def _is_on_s3(table: CatalogObject) -> bool:

@@ -141,7 +141,8 @@ def mode(keyword: str, **options: Unpack[Options]) -> Any:
         mode = observation.row.get("mode")
         return mode == keyword if mode else UNKNOWN
 
-    return clause(keyword, change=Change.RECREATE, observe=observe, source="show.mode", server_default=False, **options)
+    options |= Options(change=Change.RECREATE, observe=observe, source="show.mode", server_default=False)
+    return clause(keyword, **options)
 
 
 def initial_rows() -> Any:

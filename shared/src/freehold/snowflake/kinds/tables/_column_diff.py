@@ -271,8 +271,11 @@ def _replace_diff(column: TableColumn, old: str) -> ItemDiff:
 class RenamableColumn(Protocol):
     """A declared column that can have a previous name."""
 
-    name: str
-    previous_name: str | None
+    @property
+    def name(self) -> str: ...
+
+    @property
+    def previous_name(self) -> str | None: ...
 
 
 def previous_name_errors(columns: Sequence[RenamableColumn]) -> Iterator[str]:

@@ -244,7 +244,8 @@ def _alter_comment(target: Target, desired: str | None, _observed: object) -> Se
 
 
 def _write_only(name: str, **options: Unpack[Options]) -> Any:
-    return prop(name, create_only=True, reset=KEEP, recreate_when=operator.ne, **options)
+    options |= Options(create_only=True, reset=KEEP, recreate_when=operator.ne)
+    return prop(name, **options)
 
 
 class ExternalTableSpec(InSchemaSpec):

@@ -72,8 +72,7 @@ class Invariants(ModelListener):
         self._env = env
         self.creators: dict[datetime, Key] = {}
         self.commented: dict[datetime, Key] = {}
-        self._retained: set[ModelObjectName] = set()
-        self._retried: set[WriteStatement] = set()
+        self._may_stay_unmanaged: set[WriteStatement] = set()
         self._intended: dict[WriteStatement, ObjectInstance | None] = {}
         self._current: Object | None = None
         self._content: frozenset[str] = frozenset()
@@ -183,7 +182,7 @@ class Invariants(ModelListener):
 
     def on_delay(self, write: WriteStatement) -> None:
         self._intended[write] = find_object(self._env.account, write.ref)
-        self._retried.discard(write)
+        self._may_stay_unmanaged.discard(write)
 
     def on_executed(self, write: WriteStatement) -> None:
         if write.verb != "CREATE":
@@ -193,7 +192,9 @@ class Invariants(ModelListener):
         self._failed_creates.discard(write.ref.identity.fqn)
         self.creators.setdefault(object_.created_on, write.sender)
         creates = (each.write for each in self._env.delayed if each.write.verb == "CREATE")
-        self._retried.update(each for each in creates if (each.sender, each.ref) == (write.sender, write.ref))
+        self._may_stay_unmanaged.update(
+            each for each in creates if (each.sender, each.ref) == (write.sender, write.ref)
+        )
         if "COMMENT =" in write.text:
             self.commented[object_.created_on] = write.sender
 
@@ -203,8 +204,8 @@ class Invariants(ModelListener):
         if write.verb == "DROP" and current and current.created_on in self.creators:
             assert current.created_on == (intended and intended.created_on), f"late {write}: {current}"
         creates_object = current is None and all(find_object(account, each) for each in write.ref.containers)
-        # A late CREATE whose retry was already dropped leaves an empty, unmanaged object.
-        if write.verb == "CREATE" and creates_object and write.ref not in self._retained and write not in self._retried:
+        # A late CREATE whose retry was already dropped, or whose resource was abandoned, leaves an empty, unmanaged object.
+        if write.verb == "CREATE" and creates_object and write not in self._may_stay_unmanaged:
             claim = self._get_claim(write.ref)
             assert claim is not None, f"no claim would record the object of a late {write}"
             assert claim.create_attempt, f"the object of a late {write} would not be recognized as owned"
@@ -274,9 +275,8 @@ class Invariants(ModelListener):
         resource = self._env.users.get(key)
         retained = resource is not None and is_retained(self._env, resource, old)
         if retained:
-            self._retained.add(ref)
+            self._may_stay_unmanaged.update(each.write for each in self._env.delayed if each.write.ref == ref)
             return
-        self._retained.discard(ref)
         if old.create_attempt and old.create_attempt.pending_since:
             assert not self._is_in_flight("CREATE", ref), f"{key} released its claim while a CREATE is in flight"
         object_ = find_object(self._env.account, ref)

@@ -204,7 +204,7 @@ class Invariants(ModelListener):
         if write.verb == "DROP" and current and current.created_on in self.creators:
             assert current.created_on == (intended and intended.created_on), f"late {write}: {current}"
         creates_object = current is None and all(find_object(account, each) for each in write.ref.containers)
-        # A late CREATE whose retry was already dropped, or whose resource was abandoned, leaves an empty, unmanaged object.
+        # A late CREATE leaves an empty, unmanaged object if its retry was dropped or its resource abandoned.
         if write.verb == "CREATE" and creates_object and write not in self._may_stay_unmanaged:
             claim = self._get_claim(write.ref)
             assert claim is not None, f"no claim would record the object of a late {write}"

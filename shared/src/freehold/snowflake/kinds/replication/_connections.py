@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
+from typing import Annotated, TypeVar
 
-from freehold.api.common import OwnName
 from freehold.api.resource import Domain
-from freehold.api.text import Text
+from freehold.api.text import Content, Text
 from freehold.snowflake.kinds.replication._linked import FAILOVER, is_local, observe_is_primary, promotion
 from freehold.snowflake.model.capabilities import Adoption, CreateOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.fields import comment, identifying
@@ -20,7 +19,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 class ConnectionSpec(SnowflakeSpec):
     """Fields of every connection."""
 
-    name: OwnName = identifying(required=True, pattern="^[A-Z][A-Z0-9_]*$")
+    name: Annotated[str, Content.OWN_NAME] = identifying(required=True, max_length=255, pattern="^[A-Z][A-Z0-9_]*$")
     """Name of the connection, which is part of its URL. Uppercase letters, digits and underscores."""
     comment: Text | None = comment()
     """Comment on the connection in this account."""

@@ -53,6 +53,7 @@ statements:
   - CREATE CATALOG INTEGRATION DELTA CATALOG_SOURCE = OBJECT_STORE TABLE_FORMAT = DELTA ENABLED = TRUE
   - CREATE CATALOG INTEGRATION FILES CATALOG_SOURCE = OBJECT_STORE TABLE_FORMAT = ICEBERG ENABLED = TRUE
   - CREATE CATALOG INTEGRATION REST CATALOG_SOURCE = ICEBERG_REST TABLE_FORMAT = ICEBERG REST_CONFIG = (CATALOG_URI = 'https://c') REST_AUTHENTICATION = (TYPE = BEARER BEARER_TOKEN = 't') ENABLED = TRUE
+  - CREATE API INTEGRATION GIT API_PROVIDER = GIT_HTTPS_API API_ALLOWED_PREFIXES = ('https://github.com') ENABLED = TRUE
   - CREATE NETWORK RULE SALES.RAW.EGRESS TYPE = HOST_PORT MODE = EGRESS VALUE_LIST = ('example.com')
   - ALTER USER LOADER SET EMAIL = 'loader@example.com'
   - ALTER VIEW SALES.RAW.REGIONS SET SECURE
@@ -303,6 +304,8 @@ values:
   allowedAccounts: *accounts
   enableFailoverToAccounts: *accounts
   allowedDatabases: [SALES]
+  GitRepository.apiIntegration: [GITHUB, GIT]
+  GitRepository.apiIntegrationRef: [{name: github}]
   allowedExternalVolumes: *stored
   FailoverGroup.asReplicaOf: [ACME.VAULT.ARCHIVE]
   FailoverGroup.replicationSchedule: [10 MINUTE, 90 minutes, USING CRON 0 0 * * * UTC]
@@ -559,6 +562,7 @@ rejections:
     - ^Warehouse (?!.*'resourceConstraint').* invalid property combination 'RESOURCE_CONSTRAINT'='MEMORY_16X'
   a new secondary is not promoted:
     - ^(FailoverGroup|SecondaryConnection) Unusable.* is declared as the primary .*'promote'
+    - ^FailoverGroup Unusable.* is a secondary of ACME.VAULT.ARCHIVE(?!.*'asReplicaOf')  # an edit removed asReplicaOf
     - ^(FailoverGroup|SecondaryConnection) Unusable.* was promoted to the primary (?!.*'promote')
     - ^(FailoverGroup|SecondaryConnection) .* in a replication relationship
   only Snowflake validates it:

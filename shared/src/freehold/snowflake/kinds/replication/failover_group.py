@@ -14,6 +14,7 @@ from freehold.api.resource import Domain, Rule, at_most_one, exactly_one, only_w
 from freehold.api.text import Names, Text
 from freehold.base import schedules, sql
 from freehold.base.sql import Sql
+from freehold.base.text import format_names
 from freehold.snowflake.kinds.replication._linked import (
     FAILOVER,
     AccountsCodec,
@@ -38,7 +39,7 @@ from freehold.snowflake.model.capabilities import (
 from freehold.snowflake.model.codecs import Boolean, Codec, Identifier, ScheduleCodec, StringSet
 from freehold.snowflake.model.fields import comment, custom, diffed, keyword_clause, object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row
 from freehold.snowflake.model.property import KEEP, ItemDiff, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import RenamableSpec
@@ -124,7 +125,7 @@ def _members_query(plural: str) -> Query:
 
 def _members(noun: str) -> Any:
     """Declare the databases or the shares of the group. Only ADD and REMOVE are sent, so no other member is touched."""
-    plural, field = f"{noun.upper()}S", f"allowed{noun.title()}s"
+    plural = f"{noun.upper()}S"
     keyword = sql.keywords(f"ALLOWED_{plural}")
 
     def observe(observation: Observation) -> object:
@@ -137,13 +138,17 @@ def _members(noun: str) -> Any:
         # Snowflake empties the list when its type is removed.
         if unresolved or plural not in (spec.object_types or ()):
             return
-        for name in sorted(observed.symmetric_difference(declared or ())):
-            is_extra = name in observed
-            template = "REMOVE {name} FROM {list}" if is_extra else "ADD {name} TO {list}"
-            action = alter_action(sql.sql(template, name=sql.identifier(name), list=keyword))
-            values = (None, name) if is_extra else (name, None)
-            message = "is in the group but not in the spec" if is_extra else "is not in the group"
-            yield ItemDiff(f"[{name}]", *values, actions=(action,), message=message, causes=(field,))
+        desired, render = frozenset(declared or ()), _MembersCodec().render
+        # Two diffs, so that a missing member is restored although an extra one is only reported.
+        if missing := desired - observed:
+            action = alter_action(sql.sql("ADD {names} TO {list}", names=render(missing), list=keyword))
+            yield ItemDiff("", observed | missing, observed, actions=(action,))
+        if extra := observed - desired:
+            action = alter_action(sql.sql("REMOVE {names} FROM {list}", names=render(extra), list=keyword))
+            yield ItemDiff("", desired, observed, actions=(action,))
+
+    def cost(old: frozenset[str], new: frozenset[str]) -> str | None:
+        return _dropped(f"the removed {noun}s ({format_names(sorted(old - new))}) are") if old - new else None
 
     def clause(names: list[str]) -> Sql | None:
         return sql.join((keyword, _MembersCodec().render(names)), " = ") if names else None
@@ -154,14 +159,14 @@ def _members(noun: str) -> Any:
         codec=_MembersCodec(),
         clause=clause,
         details=(plural,),
-        cost=lambda old, new: _dropped(f"the {noun} {old} is") if new is None else None,
+        cost=cost,
         max_length=_MAX_MEMBERS,
     )
 
 
-def _member_name(row: Any) -> str:
+def _member_name(row: Row) -> str:
     """Return the name in a row. Some accounts print the name of a share after that of its account."""
-    name: str = row["name"]
+    name = str(RequiredCells(row)["name"])
     return name.removeprefix(f"{row['owner_account']}.") if row.get("owner_account") else name
 
 

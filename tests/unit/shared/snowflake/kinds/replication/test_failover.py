@@ -171,8 +171,8 @@ async def test_database_leaves_a_group_only_by_a_confirmed_change() -> None:
     accounts.sql("ALTER FAILOVER GROUP X SET ALLOWED_DATABASES = E", "R")
     accounts.stored(accounts.resource)["metadata"]["annotations"][RECONCILE_NOW] = "deep"
     assert await accounts.reconcile(accounts.resource) == ['ALTER FAILOVER GROUP "X" ADD "D" TO ALLOWED_DATABASES']
-    assert "allowedDatabases[E] is in the group but not in the spec" in str(accounts.stored(accounts.resource))
+    assert 'allowedDatabases is ["D", "E"], should be ["D"]' in str(accounts.stored(accounts.resource))
     accounts.edit("x", allowedDatabases=["E"])
     assert await accounts.settle() == []
-    assert "the database D is dropped in every target account" in accounts.error
+    assert "the removed databases (D) are dropped in every target account" in accounts.error
     assert await accounts.change() == ['ALTER FAILOVER GROUP "X" REMOVE "D" FROM ALLOWED_DATABASES']

@@ -430,10 +430,10 @@ values:
   endTimestamp: [2032-01-01 00:00, 2033-06-30 12:30]
 
 # Fields that are only set, because the rules of their kinds rarely allow a change or removal.
-onlySet: [FunctionPython.body, MaskingPolicyApplication.policyName, StorageIntegrationAWS.storageProvider]
+onlySet: [SecondaryConnection.promote, FunctionPython.body, MaskingPolicyApplication.policyName, StorageIntegrationAWS.storageProvider]
 
 # Fields that this account rejects, because it is hosted on AWS. test_integrations.py sets them in other clouds.
-neverSet: [QueueNotificationIntegration.azureEventGridTopicEndpoint, QueueNotificationIntegration.gcpPubSubTopicName]
+neverSet: [SecondaryConnection.promote, QueueNotificationIntegration.azureEventGridTopicEndpoint, QueueNotificationIntegration.gcpPubSubTopicName]
 
 # Fields whose values Snowflake does not return.
 unobserved:

@@ -168,7 +168,7 @@ def _parse_update(parser: Parser) -> AlterHandler:
 def _printed(context: Context, volume: CatalogObject, location: PropertyValues) -> Mapping[str, Value]:
     """Return the JSON object of a location. Secret keys are omitted."""
     url, provider = str(location["STORAGE_BASE_URL"]).removesuffix("/") + "/", str(location["STORAGE_PROVIDER"])
-    printed = {name: each for name, each in location.items() if not isinstance(each, Mapping)}
+    printed: dict[str, Value] = {name: each for name, each in location.items() if not isinstance(each, Mapping)}
     printed |= {"STORAGE_BASE_URL": url, "STORAGE_ALLOWED_LOCATIONS": [f"{url}*"]}
     if provider == "GCS":
         printed["STORAGE_GCP_SERVICE_ACCOUNT"] = common.service_account(context, volume)

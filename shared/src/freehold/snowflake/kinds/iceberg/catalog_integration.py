@@ -116,9 +116,7 @@ def _described_group(keyword: str) -> FieldReader:
     """Return a reader for a group that DESCRIBE prints as `{KEY=value, KEY=null}`."""
 
     def read(observation: Observation) -> object:
-        text = describe_property(keyword, missing="")(observation)
-        if text == "":
-            return {}
+        text = describe_property(keyword)(observation)
         if not (isinstance(text, str) and text.startswith("{") and text.endswith("}")):
             return UNKNOWN
         entries = (each.split("=", 1) for each in _ENTRY_SEPARATOR.split(text[1:-1]))
@@ -151,7 +149,9 @@ def _diff_authentication(spec: Any, observed: Mapping[str, object], _tracked: Co
             clause = sql.sql("REST_AUTHENTICATION = ({secret})", secret=metadata.assignment(value))
             action = AlterAction("SET", clause, separate_statement=True)
             yield ItemDiff(path, sql.MASK, sql.MASK, actions=(action,), message="has changed", on_change=True)
-        elif (current := metadata.codec.read(observed.get(metadata.sql))) != (desired := metadata.canonical(value)):
+            continue
+        current = metadata.codec.read(observed[metadata.sql]) if metadata.sql in observed else UNKNOWN
+        if current is not UNKNOWN and current != (desired := metadata.canonical(value)):
             yield ItemDiff(path, desired, current, Change.RECREATE)
 
 
@@ -159,7 +159,7 @@ def _fixed(keyword: str, **options: Unpack[Options]) -> Any:
     """Declare a property that only CREATE accepts."""
     options.setdefault("codec", OptionalString())
     options["change"], options["reset"] = Change.RECREATE, KEEP
-    return described(keyword, **options)
+    return described(keyword, missing=UNKNOWN, **options)
 
 
 class CatalogIntegrationSpec(IntegrationSpec):

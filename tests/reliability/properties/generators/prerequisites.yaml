@@ -433,6 +433,7 @@ values:
 onlySet: [SecondaryConnection.promote, FunctionPython.body, MaskingPolicyApplication.policyName, StorageIntegrationAWS.storageProvider]
 
 # Fields that this account rejects, because it is hosted on AWS. test_integrations.py sets them in other clouds.
+# A promoted connection cannot be dropped, so test_failover.py covers its promotion.
 neverSet: [SecondaryConnection.promote, QueueNotificationIntegration.azureEventGridTopicEndpoint, QueueNotificationIntegration.gcpPubSubTopicName]
 
 # Fields whose values Snowflake does not return.

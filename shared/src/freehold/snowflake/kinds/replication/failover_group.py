@@ -256,6 +256,7 @@ class FailoverGroupSpec(RenamableSpec):
         _diff_accounts,
         observe=observe_accounts("allowed_accounts"),
         source="show.allowed_accounts",
+        reset=KEEP,
         codec=AccountsCodec(),
         clause=lambda accounts: sql.sql("ALLOWED_ACCOUNTS = {all}", all=AccountsCodec().render(accounts)),
         min_length=1,

@@ -21,11 +21,11 @@ spec:
             properties:
               from:
                 properties:
-                  path: {maxLength: 255, pattern: '^\.status\.[^.\[]+(\.[^.\[]+)*$', type: string}
+                  path: {maxLength: 255, pattern: '^\.(status|secretOutputs)(\.[^.\[]+)+$', type: string}
                   resource:
                     properties:
                       kind:
-                        enum: [AccountRole, AccountRoleAssignment, Alert, Database, DatabaseRole, DatabaseRoleAssignment, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, GrantOwnership, GrantPrivilegesToAccountRole, GrantPrivilegesToDatabaseRole, GrantPrivilegesToShare, InternalStage, MaskingPolicy, MaskingPolicyApplication, NetworkPolicy, NetworkPolicyAttachment, NetworkRule, Pipe, ProcedureSQL, ResourceMonitor, RowAccessPolicy, Schema, SecondaryDatabase, Sequence, Share, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Streamlit, Table, TableConstraint, Tag, TagAssociation, Task, User, View, Warehouse]
+                        enum: [APIAuthenticationIntegrationWithAuthorizationCodeGrant, APIAuthenticationIntegrationWithClientCredentials, APIAuthenticationIntegrationWithJWTBearer, APIIntegration, AccountParameter, AccountRole, AccountRoleAssignment, Alert, AuthenticationPolicy, AuthenticationPolicyAttachment, CatalogIntegration, ComputePool, CortexSearchService, Database, DatabaseRole, DatabaseRoleAssignment, DynamicTable, EmailNotificationIntegration, ExternalAccessIntegration, ExternalFunction, ExternalOAuthIntegration, ExternalStage, ExternalTable, ExternalVolume, FailoverGroup, FileFormat, FunctionJava, FunctionJavascript, FunctionPython, FunctionSQL, FunctionScala, GitRepository, GrantOwnership, GrantPrivilegesToAccountRole, GrantPrivilegesToDatabaseRole, GrantPrivilegesToShare, IcebergTable, ImageRepository, InternalStage, MaskingPolicy, MaskingPolicyApplication, MaterializedView, NetworkPolicy, NetworkPolicyAttachment, NetworkRule, Notebook, OAuthIntegrationForCustomClients, OAuthIntegrationForPartnerApplications, PasswordPolicy, PasswordPolicyAttachment, Pipe, PrimaryConnection, ProcedureJava, ProcedureJavascript, ProcedurePython, ProcedureSQL, ProcedureScala, QueueNotificationIntegration, ResourceMonitor, RowAccessPolicy, RowAccessPolicyApplication, SAML2Integration, SCIMIntegration, Schema, SecondaryConnection, SecondaryDatabase, SecretWithAuthorizationCodeGrant, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithGenericString, Sequence, Service, SessionPolicy, SessionPolicyAttachment, Share, SharedDatabase, StorageIntegrationAWS, StorageIntegrationAzure, StorageIntegrationGCS, StreamOnDirectoryTable, StreamOnDynamicTable, StreamOnExternalTable, StreamOnTable, StreamOnView, Streamlit, Table, TableConstraint, Tag, TagAssociation, Task, User, View, Warehouse, WebhookNotificationIntegration]
                         type: string
                       name: {maxLength: 253, minLength: 1, type: string}
                     required: [kind, name]
@@ -79,6 +79,12 @@ spec:
                 x-kubernetes-list-map-keys: [type]
                 x-kubernetes-list-type: map
               lastExportedValueHash: {type: string}
+              lastGeneration:
+                properties:
+                  origin: {type: string}
+                  time: {format: date-time, type: string}
+                required: [origin, time]
+                type: object
               observedGeneration: {format: int64, type: integer}
               target: {type: string}
             type: object

@@ -69,11 +69,18 @@ spec:
                   awsSnsTopic: {maxLength: 2048, pattern: '^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$', type: string}
                   enable: {type: boolean}
                   notificationIntegration: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  notificationIntegrationRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
                   refreshOnCreate: {type: boolean}
                 required: [enable]
                 type: object
                 x-kubernetes-validations:
-                - {rule: self.enable || (!has(self.autoRefresh) && !has(self.refreshOnCreate) && !has(self.notificationIntegration) && !has(self.awsSnsTopic))}
+                - {rule: self.enable || (!has(self.autoRefresh) && !has(self.refreshOnCreate) && !has(self.notificationIntegration) && !has(self.notificationIntegrationRef) && !has(self.awsSnsTopic))}
+                - {rule: '(has(self.notificationIntegration) ? 1 : 0) + (has(self.notificationIntegrationRef) ? 1 : 0) <= 1'}
               encryption:
                 properties:
                   kmsKeyId: {maxLength: 4096, minLength: 1, type: string}
@@ -230,6 +237,10 @@ spec:
               storageIntegration: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               storageIntegrationRef:
                 properties:
+                  kind:
+                    default: StorageIntegrationAWS
+                    enum: [StorageIntegrationAWS, StorageIntegrationAzure, StorageIntegrationGCS]
+                    type: string
                   name: {maxLength: 253, minLength: 1, type: string}
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 required: [name]
@@ -244,6 +255,7 @@ spec:
             - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
             - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
             - {rule: '(has(self.storageIntegration) ? 1 : 0) + (has(self.storageIntegrationRef) ? 1 : 0) + (has(self.credentials) ? 1 : 0) <= 1'}
+            - {rule: '!has(self.storageIntegrationRef) || self.storageIntegrationRef.kind == (self.url.startsWith(''gcs'') ? ''StorageIntegrationGCS'' : self.url.startsWith(''azure'') ? ''StorageIntegrationAzure'' : ''StorageIntegrationAWS'')'}
             - {rule: '!(has(self.storageIntegration) || has(self.storageIntegrationRef)) || !has(self.usePrivatelinkEndpoint)'}
             - {rule: 'self.url.startsWith(''s3compat://'') == has(self.endpoint)'}
             - {rule: '!self.url.startsWith(''s3compat://'') || (!(has(self.storageIntegration) || has(self.storageIntegrationRef)) && !has(self.encryption))'}
@@ -252,8 +264,8 @@ spec:
             - {rule: '!has(self.credentials) || (has(self.credentials.azureSasToken) == self.url.startsWith(''azure'') && (!self.url.startsWith(''s3compat://'') || (has(self.credentials.awsKeyId) && !has(self.credentials.awsToken))))'}
             - {rule: '!has(self.encryption) || self.encryption.type == ''NONE'' || (self.encryption.type.startsWith(''AWS_'') && self.url.startsWith(''s3'')) || (self.encryption.type.startsWith(''GCS_'') && self.url.startsWith(''gcs'')) || (self.encryption.type.startsWith(''AZURE_'') && self.url.startsWith(''azure''))'}
             - {rule: '!has(self.directory) || !has(self.directory.awsSnsTopic) || (self.url.startsWith(''s3'') && !self.url.startsWith(''s3compat://''))'}
-            - {rule: '!has(self.directory) || !has(self.directory.notificationIntegration) || self.url.startsWith(''gcs'') || self.url.startsWith(''azure'')'}
-            - {rule: '!has(self.directory) || !has(self.directory.autoRefresh) || !self.directory.autoRefresh || self.url.startsWith(''s3'') || has(self.directory.notificationIntegration)'}
+            - {rule: '!has(self.directory) || !(has(self.directory.notificationIntegration) || has(self.directory.notificationIntegrationRef)) || self.url.startsWith(''gcs'') || self.url.startsWith(''azure'')'}
+            - {rule: '!has(self.directory) || !has(self.directory.autoRefresh) || !self.directory.autoRefresh || self.url.startsWith(''s3'') || has(self.directory.notificationIntegration) || has(self.directory.notificationIntegrationRef)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -44,6 +44,15 @@ spec:
                 enum: [Delete, Orphan]
                 type: string
               enableConsoleOutput: {type: boolean}
+              externalAccessIntegrationRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                type: array
               externalAccessIntegrations:
                 items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
                 maxItems: 100
@@ -110,13 +119,46 @@ spec:
                 items:
                   properties:
                     secretName: {maxLength: 1024, minLength: 1, type: string}
+                    secretRef:
+                      properties:
+                        kind:
+                          default: SecretWithGenericString
+                          enum: [SecretWithGenericString, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithAuthorizationCodeGrant]
+                          type: string
+                        name: {maxLength: 253, minLength: 1, type: string}
+                        namespace: {maxLength: 253, minLength: 1, type: string}
+                      required: [name]
+                      type: object
                     variableName: {maxLength: 256, minLength: 1, type: string}
-                  required: [variableName, secretName]
+                  required: [variableName]
                   type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.secretName) ? 1 : 0) + (has(self.secretRef) ? 1 : 0) == 1'}
                 maxItems: 100
                 type: array
               secure: {type: boolean}
               snowparkPackage: {maxLength: 256, minLength: 1, type: string}
+              stagedImports:
+                items:
+                  properties:
+                    path: {maxLength: 1024, minLength: 1, pattern: '^[^/]', type: string}
+                    stageName: {maxLength: 1024, minLength: 1, type: string}
+                    stageRef:
+                      properties:
+                        kind:
+                          default: InternalStage
+                          enum: [InternalStage, ExternalStage]
+                          type: string
+                        name: {maxLength: 253, minLength: 1, type: string}
+                        namespace: {maxLength: 253, minLength: 1, type: string}
+                      required: [name]
+                      type: object
+                  required: [path]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.stageName) ? 1 : 0) + (has(self.stageRef) ? 1 : 0) == 1'}
+                maxItems: 100
+                type: array
               traceLevel:
                 enum: [ALWAYS, ON_EVENT, PROPAGATE, 'OFF']
                 type: string
@@ -130,7 +172,9 @@ spec:
             - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'}
             - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
             - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
-            - {rule: has(self.body) || (has(self.imports) && size(self.imports) > 0)}
+            - {rule: has(self.body) || (has(self.imports) && size(self.imports) > 0) || (has(self.stagedImports) && size(self.stagedImports) > 0)}
+            - {rule: '(has(self.externalAccessIntegrations) ? 1 : 0) + (has(self.externalAccessIntegrationRefs) ? 1 : 0) <= 1'}
+            - {rule: '!(has(self.secrets) && size(self.secrets) > 0) || (has(self.externalAccessIntegrations) && size(self.externalAccessIntegrations) > 0) || (has(self.externalAccessIntegrationRefs) && size(self.externalAccessIntegrationRefs) > 0)'}
             - {rule: '!has(self.isAggregate) || !self.isAggregate || !has(self.volatility) || self.volatility == ''VOLATILE'''}
           status:
             default: {observedGeneration: -1}

@@ -54,7 +54,7 @@ spec:
                   objectRef:
                     properties:
                       kind:
-                        enum: [Database, ResourceMonitor, SecondaryDatabase, SharedDatabase, StorageIntegrationAWS, User, Warehouse]
+                        enum: [APIAuthenticationIntegrationWithAuthorizationCodeGrant, APIAuthenticationIntegrationWithClientCredentials, APIAuthenticationIntegrationWithJWTBearer, APIIntegration, CatalogIntegration, ComputePool, Database, EmailNotificationIntegration, ExternalAccessIntegration, ExternalOAuthIntegration, ExternalVolume, FailoverGroup, OAuthIntegrationForCustomClients, OAuthIntegrationForPartnerApplications, PrimaryConnection, QueueNotificationIntegration, ResourceMonitor, SAML2Integration, SCIMIntegration, SecondaryConnection, SecondaryDatabase, SharedDatabase, StorageIntegrationAWS, StorageIntegrationAzure, StorageIntegrationGCS, User, Warehouse, WebhookNotificationIntegration]
                         type: string
                       name: {maxLength: 253, minLength: 1, type: string}
                       namespace: {maxLength: 253, minLength: 1, type: string}
@@ -170,7 +170,7 @@ spec:
                   objectRef:
                     properties:
                       kind:
-                        enum: [Alert, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkRule, Pipe, ProcedureSQL, RowAccessPolicy, Sequence, StreamOnTable, Streamlit, Table, Tag, Task, View]
+                        enum: [Alert, AuthenticationPolicy, CortexSearchService, DynamicTable, ExternalFunction, ExternalStage, ExternalTable, FileFormat, FunctionJava, FunctionJavascript, FunctionPython, FunctionSQL, FunctionScala, GitRepository, IcebergTable, ImageRepository, InternalStage, MaskingPolicy, MaterializedView, NetworkRule, Notebook, PasswordPolicy, Pipe, ProcedureJava, ProcedureJavascript, ProcedurePython, ProcedureSQL, ProcedureScala, RowAccessPolicy, SecretWithAuthorizationCodeGrant, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithGenericString, Sequence, Service, SessionPolicy, StreamOnDirectoryTable, StreamOnDynamicTable, StreamOnExternalTable, StreamOnTable, StreamOnView, Streamlit, Table, Tag, Task, View]
                         type: string
                       name: {maxLength: 253, minLength: 1, type: string}
                       namespace: {maxLength: 253, minLength: 1, type: string}

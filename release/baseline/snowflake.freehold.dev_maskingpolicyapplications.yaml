@@ -42,7 +42,7 @@ spec:
                 type: object
               objectType:
                 default: TABLE
-                enum: [TABLE, VIEW, ICEBERG TABLE, EXTERNAL TABLE]
+                enum: [TABLE, VIEW, ICEBERG TABLE, EXTERNAL TABLE, DYNAMIC TABLE, MATERIALIZED VIEW]
                 type: string
               paused: {default: false, type: boolean}
               policyName: {maxLength: 1024, minLength: 1, type: string}

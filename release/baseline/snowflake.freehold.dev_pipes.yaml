@@ -92,8 +92,6 @@ spec:
             - {rule: '(has(self.integrationName) ? 1 : 0) + (has(self.integrationRef) ? 1 : 0) + (has(self.awsSnsTopic) ? 1 : 0) <= 1'}
             - {rule: '(has(self.errorIntegrationName) ? 1 : 0) + (has(self.errorIntegrationRef) ? 1 : 0) <= 1'}
             - {rule: (!has(self.integrationName) && !has(self.integrationRef) && !has(self.awsSnsTopic)) || (has(self.autoIngest) && self.autoIngest)}
-            - {rule: '!has(self.errorIntegrationRef)'}
-            - {rule: '!has(self.integrationRef)'}
           status:
             default: {observedGeneration: -1}
             properties:

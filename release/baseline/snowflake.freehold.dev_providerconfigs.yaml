@@ -194,7 +194,7 @@ spec:
             - {rule: '!(self.authenticationType in [''OAuthClientCredentials'']) || has(self.oauth)'}
             - {rule: 'self.authenticationType in [''OAuthClientCredentials''] || !has(self.oauth)'}
             - {rule: 'self.authenticationType in [''WorkloadIdentity''] || !has(self.workloadIdentity)'}
-            - {rule: '!has(self.workloadIdentity) || self.workloadIdentity.provider == ''OIDC'''}
+            - {rule: '!has(self.proxy) || !has(self.workloadIdentity) || self.workloadIdentity.provider == ''OIDC'''}
             - {rule: '!(self.authenticationType in [''KeyPair'', ''UsernamePassword'', ''ProgrammaticAccessToken'']) || has(self.user)'}
             - {rule: self.authenticationType != 'WorkloadIdentity' || !has(self.user)}
             - {rule: '!has(self.credentials) || !has(self.credentials.secretRef) || !has(self.oauth) || !has(self.oauth.clientSecretRef) || self.credentials.secretRef.name == self.oauth.clientSecretRef.name'}
@@ -237,6 +237,7 @@ spec:
                 x-kubernetes-list-map-keys: [type]
                 x-kubernetes-list-type: map
               heldSecret: {type: string}
+              oauthIssuer: {type: string}
               observedGeneration: {format: int64, type: integer}
               recentDrops:
                 items: {format: date-time, type: string}

@@ -19,6 +19,12 @@ spec:
           spec:
             properties:
               catalog: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              catalogRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
               comment: {maxLength: 1000000, type: string}
               dataRetentionTimeInDays: {format: int64, maximum: 90, minimum: 0, type: integer}
               databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
@@ -36,6 +42,12 @@ spec:
                 type: string
               enableConsoleOutput: {type: boolean}
               externalVolume: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              externalVolumeRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
               logEventLevel:
                 enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
                 type: string
@@ -94,6 +106,8 @@ spec:
             required: [name]
             type: object
             x-kubernetes-validations:
+            - {rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.catalog) ? 1 : 0) + (has(self.catalogRef) ? 1 : 0) <= 1'}
             - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'}
             - {rule: self.name != 'INFORMATION_SCHEMA'}
             - {rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays <= 1'}

@@ -20,6 +20,12 @@ spec:
           spec:
             properties:
               catalog: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              catalogRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
               comment: {maxLength: 1000000, type: string}
               defaultDDLCollation: {maxLength: 256, type: string}
               defaultNotebookComputePoolCPU: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
@@ -29,6 +35,12 @@ spec:
                 type: string
               enableConsoleOutput: {type: boolean}
               externalVolume: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              externalVolumeRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
               fromListing: {maxLength: 1024, minLength: 1, type: string}
               fromShare: {maxLength: 1024, minLength: 1, type: string}
               logEventLevel:
@@ -82,6 +94,8 @@ spec:
             required: [name]
             type: object
             x-kubernetes-validations:
+            - {rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.catalog) ? 1 : 0) + (has(self.catalogRef) ? 1 : 0) <= 1'}
             - {rule: '(has(self.fromShare) ? 1 : 0) + (has(self.fromListing) ? 1 : 0) == 1'}
           status:
             default: {observedGeneration: -1}

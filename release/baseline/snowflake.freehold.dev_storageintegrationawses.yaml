@@ -73,8 +73,9 @@ spec:
             type: object
             x-kubernetes-validations:
             - {rule: '!has(self.storageAllowedLocations) || self.storageAllowedLocations.all(each, each == ''*'' || each.startsWith(self.storageProvider == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA'' ? ''s3china://'' : ''s3://''))'}
-            - {rule: '!has(self.storageBlockedLocations) || self.storageBlockedLocations.all(each, each != ''*'' && (each == ''*'' || each.startsWith(self.storageProvider == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA'' ? ''s3china://'' : ''s3://'')))'}
+            - {rule: '!has(self.storageBlockedLocations) || self.storageBlockedLocations.all(each, each == ''*'' || each.startsWith(self.storageProvider == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA'' ? ''s3china://'' : ''s3://''))'}
             - {rule: '!(''*'' in self.storageAllowedLocations) || size(self.storageAllowedLocations) == 1'}
+            - {rule: '!has(self.storageBlockedLocations) || !(''*'' in self.storageBlockedLocations)'}
           status:
             default: {observedGeneration: -1}
             properties:

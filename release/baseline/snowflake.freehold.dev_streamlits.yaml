@@ -21,6 +21,12 @@ spec:
             properties:
               comment: {maxLength: 1000000, type: string}
               computePool: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              computePoolRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
               databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               databaseRef:
                 properties:
@@ -31,6 +37,16 @@ spec:
               deletionPolicy:
                 enum: [Delete, Orphan]
                 type: string
+              externalAccessIntegrationRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
               externalAccessIntegrations:
                 items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
                 maxItems: 100
@@ -80,9 +96,21 @@ spec:
                 items:
                   properties:
                     secretName: {maxLength: 1024, minLength: 1, type: string}
+                    secretRef:
+                      properties:
+                        kind:
+                          default: SecretWithGenericString
+                          enum: [SecretWithGenericString, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithAuthorizationCodeGrant]
+                          type: string
+                        name: {maxLength: 253, minLength: 1, type: string}
+                        namespace: {maxLength: 253, minLength: 1, type: string}
+                      required: [name]
+                      type: object
                     variableName: {maxLength: 256, minLength: 1, type: string}
-                  required: [variableName, secretName]
+                  required: [variableName]
                   type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.secretName) ? 1 : 0) + (has(self.secretRef) ? 1 : 0) == 1'}
                 maxItems: 100
                 type: array
               stageRef:
@@ -109,7 +137,9 @@ spec:
             - {rule: '(has(self.from) ? 1 : 0) + (has(self.stageRef) ? 1 : 0) + (has(self.rootLocation) ? 1 : 0) <= 1'}
             - {rule: '(has(self.warehouseName) ? 1 : 0) + (has(self.warehouseRef) ? 1 : 0) <= 1'}
             - {rule: (!has(self.rootLocation)) || (has(self.mainFile))}
-            - {rule: (!has(self.computePool)) || (has(self.runtimeName) && self.runtimeName.contains('CONTAINER'))}
+            - {rule: '(has(self.computePool) ? 1 : 0) + (has(self.computePoolRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.externalAccessIntegrations) ? 1 : 0) + (has(self.externalAccessIntegrationRefs) ? 1 : 0) <= 1'}
+            - {rule: (!has(self.computePool) && !has(self.computePoolRef)) || (has(self.runtimeName) && self.runtimeName.contains('CONTAINER'))}
             - {rule: (!has(self.rootLocation)) || (!has(self.runtimeName) && !has(self.secrets))}
             - {rule: '!has(self.mainFile) || !self.mainFile.contains(''/'') || has(self.rootLocation) || (has(self.runtimeName) && self.runtimeName.contains(''CONTAINER''))'}
           status:

@@ -44,14 +44,14 @@ spec:
               objectRef:
                 properties:
                   kind:
-                    enum: [AccountRole, Alert, Database, DatabaseRole, ExternalStage, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkPolicy, Pipe, ProcedureSQL, RowAccessPolicy, Schema, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Table, Task, User, View, Warehouse]
+                    enum: [APIAuthenticationIntegrationWithAuthorizationCodeGrant, APIAuthenticationIntegrationWithClientCredentials, APIAuthenticationIntegrationWithJWTBearer, APIIntegration, AccountRole, Alert, CatalogIntegration, Database, DatabaseRole, DynamicTable, EmailNotificationIntegration, ExternalAccessIntegration, ExternalFunction, ExternalOAuthIntegration, ExternalStage, ExternalTable, FunctionJava, FunctionJavascript, FunctionPython, FunctionSQL, FunctionScala, IcebergTable, InternalStage, MaskingPolicy, MaterializedView, NetworkPolicy, OAuthIntegrationForCustomClients, OAuthIntegrationForPartnerApplications, Pipe, ProcedureJava, ProcedureJavascript, ProcedurePython, ProcedureSQL, ProcedureScala, QueueNotificationIntegration, RowAccessPolicy, SAML2Integration, SCIMIntegration, Schema, SharedDatabase, StorageIntegrationAWS, StorageIntegrationAzure, StorageIntegrationGCS, StreamOnDirectoryTable, StreamOnDynamicTable, StreamOnExternalTable, StreamOnTable, StreamOnView, Table, Task, User, View, Warehouse, WebhookNotificationIntegration]
                     type: string
                   name: {maxLength: 253, minLength: 1, type: string}
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 required: [name, kind]
                 type: object
               objectType:
-                enum: [ACCOUNT, ALERT, COLUMN, DATABASE, DATABASE ROLE, DYNAMIC TABLE, EVENT TABLE, EXTERNAL TABLE, FUNCTION, ICEBERG TABLE, INTEGRATION, MASKING POLICY, NETWORK POLICY, PIPE, PROCEDURE, ROLE, ROW ACCESS POLICY, SCHEMA, STAGE, STREAM, TABLE, TASK, USER, VIEW, WAREHOUSE]
+                enum: [ACCOUNT, ALERT, COLUMN, DATABASE, DATABASE ROLE, DYNAMIC TABLE, EVENT TABLE, EXTERNAL TABLE, FUNCTION, ICEBERG TABLE, INTEGRATION, MASKING POLICY, MATERIALIZED VIEW, NETWORK POLICY, PIPE, PROCEDURE, ROLE, ROW ACCESS POLICY, SCHEMA, STAGE, STREAM, TABLE, TASK, USER, VIEW, WAREHOUSE]
                 type: string
               paused: {default: false, type: boolean}
               providerRef:

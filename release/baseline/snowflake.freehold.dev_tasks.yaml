@@ -169,8 +169,6 @@ spec:
             - {rule: '!has(self.after) || self.after.all(each, !has(each.name) || self.after.exists_one(other, has(other.name) && other.name == each.name))'}
             - {rule: '!has(self.after) || self.after.all(each, !has(each.name) || each.name != self.name)'}
             - {rule: '!has(self.finalizeName) || self.finalizeName != self.name'}
-            - {rule: '!has(self.errorIntegrationRef)'}
-            - {rule: '!has(self.successIntegrationRef)'}
           status:
             default: {observedGeneration: -1}
             properties:

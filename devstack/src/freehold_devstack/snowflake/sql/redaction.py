@@ -33,8 +33,11 @@ _NAMES = "|".join(sorted(SECRET_PROPERTIES))
 _GAP = r"(?:\s|--[^\n]*|//[^\n]*|/\*.*?(?:\*/|\Z))*"
 _STRING = r"""(?:'(?:[^'\\]|\\.|'')*(?:'|\Z)|"(?:[^"]|"")*(?:"|\Z)|\$\$.*?(?:\$\$|\Z))"""
 _BARE = r"[^\s'\"(,;)]+"
+_NAMED_SECRET = r'SECRET\s+"'
+"""The object type followed by a name, as in `DROP SECRET "S"`."""
 _SECRET_ASSIGNMENT = re.compile(
-    rf'\b({_NAMES})("?{_GAP}=>?{_GAP})(?:{_STRING}|{_BARE})|\b({_NAMES})({_GAP}){_STRING}', re.IGNORECASE | re.DOTALL
+    rf'\b({_NAMES})("?{_GAP}=>?{_GAP})(?:{_STRING}|{_BARE})|\b(?!{_NAMED_SECRET})({_NAMES})({_GAP}){_STRING}',
+    re.IGNORECASE | re.DOTALL,
 )
 
 

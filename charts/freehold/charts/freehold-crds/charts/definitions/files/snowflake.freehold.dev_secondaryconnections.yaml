@@ -146,8 +146,7 @@ spec:
                 description: Name of the connection, which is part of its URL. Uppercase letters, digits and underscores.
                   Once the object exists, an edit must resolve to the same object.
                 maxLength: 255
-                minLength: 1
-                pattern: ^[^\x00]+$
+                pattern: ^[A-Z][A-Z0-9_]*$
                 type: string
               comment:
                 maxLength: 1000000

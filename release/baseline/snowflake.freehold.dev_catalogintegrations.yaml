@@ -1,0 +1,181 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: CatalogIntegration
+    listKind: CatalogIntegrationList
+    plural: catalogintegrations
+    singular: catalogintegration
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              catalogNamespace: {maxLength: 1024, minLength: 1, type: string}
+              catalogSource:
+                enum: [GLUE, OBJECT_STORE, POLARIS, ICEBERG_REST]
+                type: string
+              comment: {maxLength: 1000000, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              enabled: {default: true, type: boolean}
+              glueAWSRoleARN: {maxLength: 2048, pattern: '^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$', type: string}
+              glueCatalogID: {maxLength: 1024, pattern: '^[^\s,{}\[\]]+$', type: string}
+              glueRegion: {maxLength: 64, pattern: '^[^\s,{}\[\]]+$', type: string}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              refreshIntervalSeconds: {format: int64, maximum: 86400, minimum: 30, type: integer}
+              restAuthentication:
+                properties:
+                  bearerToken:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                  oauthAllowedScopes:
+                    items: {maxLength: 1024, pattern: '^[^\s,{}\[\]]+$', type: string}
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                  oauthClientID: {maxLength: 1024, pattern: '^[^\s,{}\[\]]+$', type: string}
+                  oauthClientSecret:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                  oauthTokenURI: {maxLength: 2048, pattern: '^https://[^\s,{}]+$', type: string}
+                  sigv4ExternalID: {maxLength: 1224, minLength: 1, type: string}
+                  sigv4IAMRole: {maxLength: 2048, pattern: '^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$', type: string}
+                  sigv4SigningRegion: {maxLength: 64, pattern: '^[^\s,{}\[\]]+$', type: string}
+                  type:
+                    enum: [OAUTH, BEARER, SIGV4]
+                    type: string
+                required: [type]
+                type: object
+                x-kubernetes-validations:
+                - {rule: has(self.oauthClientID) == (self.type == 'OAUTH')}
+                - {rule: has(self.oauthClientSecret) == (self.type == 'OAUTH')}
+                - {rule: has(self.oauthAllowedScopes) == (self.type == 'OAUTH')}
+                - {rule: has(self.bearerToken) == (self.type == 'BEARER')}
+                - {rule: has(self.sigv4IAMRole) == (self.type == 'SIGV4')}
+                - {rule: (!has(self.oauthTokenURI)) || (self.type == 'OAUTH')}
+                - {rule: (!has(self.sigv4SigningRegion) && !has(self.sigv4ExternalID)) || (self.type == 'SIGV4')}
+              restConfig:
+                properties:
+                  accessDelegationMode:
+                    default: EXTERNAL_VOLUME_CREDENTIALS
+                    enum: [VENDED_CREDENTIALS, EXTERNAL_VOLUME_CREDENTIALS]
+                    type: string
+                  catalogAPIType:
+                    default: PUBLIC
+                    enum: [PUBLIC, PRIVATE, AWS_API_GATEWAY, AWS_PRIVATE_API_GATEWAY, AWS_GLUE, AWS_PRIVATE_GLUE]
+                    type: string
+                  catalogName: {maxLength: 1024, pattern: '^[^\s,{}\[\]]+$', type: string}
+                  catalogURI: {maxLength: 2048, pattern: '^https://[^\s,{}]+$', type: string}
+                  prefix: {maxLength: 1024, pattern: '^[^\s,{}\[\]]+$', type: string}
+                required: [catalogURI]
+                type: object
+              tableFormat:
+                default: ICEBERG
+                enum: [ICEBERG, DELTA]
+                type: string
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+            required: [name, catalogSource]
+            type: object
+            x-kubernetes-validations:
+            - {rule: has(self.glueAWSRoleARN) == (self.catalogSource == 'GLUE')}
+            - {rule: has(self.glueCatalogID) == (self.catalogSource == 'GLUE')}
+            - {rule: 'has(self.restConfig) == (self.catalogSource in [''POLARIS'', ''ICEBERG_REST''])'}
+            - {rule: 'has(self.restAuthentication) == (self.catalogSource in [''POLARIS'', ''ICEBERG_REST''])'}
+            - {rule: (!has(self.glueRegion)) || (self.catalogSource == 'GLUE')}
+            - {rule: (!has(self.catalogNamespace)) || (self.catalogSource != 'OBJECT_STORE')}
+            - {rule: self.tableFormat == 'ICEBERG' || self.catalogSource == 'OBJECT_STORE'}
+            - {rule: 'self.catalogSource != ''POLARIS'' || !has(self.restConfig) || has(self.restConfig.catalogName) && !has(self.restConfig.prefix) && self.restConfig.catalogAPIType in [''PUBLIC'', ''PRIVATE'']'}
+            - {rule: self.catalogSource != 'POLARIS' || !has(self.restAuthentication) || self.restAuthentication.type == 'OAUTH'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,122 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: ComputePool
+    listKind: ComputePoolList
+    plural: computepools
+    singular: computepool
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              autoResume: {type: boolean}
+              autoSuspendSecs: {format: int64, minimum: 0, type: integer}
+              backupInstanceFamilies:
+                items: {maxLength: 64, pattern: '^[A-Z][A-Z0-9_]*$', type: string}
+                maxItems: 20
+                minItems: 1
+                type: array
+              comment: {maxLength: 1000000, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              forApplication: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              initiallySuspended: {type: boolean}
+              instanceFamily: {maxLength: 64, pattern: '^[A-Z][A-Z0-9_]*$', type: string}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              maxNodes: {format: int64, maximum: 10000, minimum: 1, type: integer}
+              minNodes: {format: int64, maximum: 10000, minimum: 1, type: integer}
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              paused: {default: false, type: boolean}
+              placementGroup: {maxLength: 255, minLength: 1, type: string}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+            required: [name, minNodes, maxNodes, instanceFamily]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '!has(self.minNodes) || !has(self.maxNodes) || self.minNodes <= self.maxNodes'}
+            - {rule: '!(self.name in [''SYSTEM_COMPUTE_POOL_CPU'', ''SYSTEM_COMPUTE_POOL_GPU''])'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,232 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: DynamicTable
+    listKind: DynamicTableList
+    plural: dynamictables
+    singular: dynamictable
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              clusterBy:
+                items: {maxLength: 4096, minLength: 1, type: string}
+                maxItems: 50
+                minItems: 1
+                type: array
+              columns:
+                items:
+                  properties:
+                    comment: {maxLength: 1000000, type: string}
+                    maskingPolicy:
+                      properties:
+                        policy: {maxLength: 1024, minLength: 1, type: string}
+                        policyRef:
+                          properties:
+                            name: {maxLength: 253, minLength: 1, type: string}
+                            namespace: {maxLength: 253, minLength: 1, type: string}
+                          required: [name]
+                          type: object
+                        using:
+                          items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                          maxItems: 100
+                          minItems: 1
+                          type: array
+                      type: object
+                      x-kubernetes-validations:
+                      - {rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'}
+                    name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    projectionPolicy:
+                      properties:
+                        policy: {maxLength: 1024, minLength: 1, type: string}
+                      required: [policy]
+                      type: object
+                    type: {maxLength: 16384, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 2000
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys: [name]
+                x-kubernetes-list-type: map
+              comment: {maxLength: 1000000, type: string}
+              dataRetentionTimeInDays: {format: int64, maximum: 90, minimum: 0, type: integer}
+              databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              defaultDDLCollation: {maxLength: 256, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              frozenWhere: {maxLength: 65536, minLength: 1, type: string}
+              initializationWarehouse: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              initializationWarehouseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              initialize:
+                enum: [ON_CREATE, ON_SCHEDULE]
+                type: string
+              logLevel:
+                enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              maxDataExtensionTimeInDays: {format: int64, maximum: 90, minimum: 0, type: integer}
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              paused: {default: false, type: boolean}
+              previousName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              query: {maxLength: 1000000, minLength: 1, type: string}
+              refreshMode:
+                enum: [AUTO, FULL, INCREMENTAL, ADAPTIVE]
+                type: string
+              rowAccessPolicy:
+                properties:
+                  columns:
+                    items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                  policy: {maxLength: 1024, minLength: 1, type: string}
+                  policyRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                required: [columns]
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'}
+              scheduler:
+                enum: [ENABLE, DISABLE]
+                type: string
+              schemaName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              storageLifecyclePolicy:
+                properties:
+                  columns:
+                    items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                  policy: {maxLength: 1024, minLength: 1, type: string}
+                required: [policy, columns]
+                type: object
+              suspended: {type: boolean}
+              targetLag: {maxLength: 32, type: string}
+              transient: {type: boolean}
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              warehouseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              warehouseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+            required: [name, query]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
+            - {rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays <= 1'}
+            - {rule: '(has(self.warehouseName) ? 1 : 0) + (has(self.warehouseRef) ? 1 : 0) == 1'}
+            - {rule: '(has(self.initializationWarehouse) ? 1 : 0) + (has(self.initializationWarehouseRef) ? 1 : 0) <= 1'}
+            - {rule: has(self.targetLag) != (has(self.scheduler) && self.scheduler == 'DISABLE')}
+            - {rule: '!has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays > 0 || !has(self.refreshMode) || self.refreshMode in [''AUTO'', ''FULL'']'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

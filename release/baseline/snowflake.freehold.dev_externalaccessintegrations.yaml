@@ -1,0 +1,161 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: ExternalAccessIntegration
+    listKind: ExternalAccessIntegrationList
+    plural: externalaccessintegrations
+    shortNames: [eai]
+    singular: externalaccessintegration
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              allowedAPIAuthenticationIntegrationRefs:
+                items:
+                  properties:
+                    kind:
+                      default: APIAuthenticationIntegrationWithClientCredentials
+                      enum: [APIAuthenticationIntegrationWithClientCredentials, APIAuthenticationIntegrationWithAuthorizationCodeGrant, APIAuthenticationIntegrationWithJWTBearer]
+                      type: string
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                type: array
+              allowedAPIAuthenticationIntegrations:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 100
+                type: array
+              allowedAuthenticationSecretRefs:
+                items:
+                  properties:
+                    kind:
+                      default: SecretWithGenericString
+                      enum: [SecretWithGenericString, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithAuthorizationCodeGrant]
+                      type: string
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                type: array
+              allowedAuthenticationSecrets:
+                items: {maxLength: 1024, minLength: 1, type: string}
+                maxItems: 100
+                type: array
+              allowedNetworkRuleRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+              allowedNetworkRules:
+                items: {maxLength: 1024, minLength: 1, type: string}
+                maxItems: 100
+                minItems: 1
+                type: array
+              comment: {maxLength: 1000000, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              enabled: {default: true, type: boolean}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+            required: [name]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.allowedNetworkRules) ? 1 : 0) + (has(self.allowedNetworkRuleRefs) ? 1 : 0) == 1'}
+            - {rule: '(has(self.allowedAPIAuthenticationIntegrations) ? 1 : 0) + (has(self.allowedAPIAuthenticationIntegrationRefs) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.allowedAuthenticationSecrets) ? 1 : 0) + (has(self.allowedAuthenticationSecretRefs) ? 1 : 0) <= 1'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

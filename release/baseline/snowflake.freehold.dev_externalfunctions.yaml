@@ -1,0 +1,191 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: ExternalFunction
+    listKind: ExternalFunctionList
+    plural: externalfunctions
+    shortNames: [fext]
+    singular: externalfunction
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              apiIntegrationName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              apiIntegrationRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              args:
+                items:
+                  properties:
+                    name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    type: {maxLength: 1024, minLength: 1, type: string}
+                  required: [name, type]
+                  type: object
+                maxItems: 500
+                minItems: 1
+                type: array
+              comment: {maxLength: 1000000, type: string}
+              compression:
+                enum: [AUTO, GZIP, DEFLATE, NONE]
+                type: string
+              contextHeaders:
+                items:
+                  enum: [CURRENT_ACCOUNT, CURRENT_CLIENT, CURRENT_DATABASE, CURRENT_DATE, CURRENT_IP_ADDRESS, CURRENT_REGION, CURRENT_ROLE, CURRENT_SCHEMA, CURRENT_SCHEMAS, CURRENT_SESSION, CURRENT_STATEMENT, CURRENT_TIME, CURRENT_TIMESTAMP, CURRENT_TRANSACTION, CURRENT_USER, CURRENT_VERSION, CURRENT_WAREHOUSE, LAST_QUERY_ID, LAST_TRANSACTION, LOCALTIME, LOCALTIMESTAMP]
+                  type: string
+                maxItems: 32
+                minItems: 1
+                type: array
+              databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              headers:
+                items:
+                  properties:
+                    name: {maxLength: 256, minLength: 1, pattern: '^[A-Za-z0-9!#$%&''*+.^`|~-]+$', type: string}
+                    value: {maxLength: 8192, type: string}
+                  required: [name, value]
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              maxBatchRows: {format: int64, maximum: 2147483647, minimum: 1, type: integer}
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              nullInputBehavior:
+                enum: [CALLED ON NULL INPUT, RETURNS NULL ON NULL INPUT, STRICT]
+                type: string
+              paused: {default: false, type: boolean}
+              previousName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              requestTranslator: {maxLength: 1024, minLength: 1, type: string}
+              requestTranslatorRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              responseTranslator: {maxLength: 1024, minLength: 1, type: string}
+              responseTranslatorRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              returnBehavior:
+                enum: [VOLATILE, IMMUTABLE]
+                type: string
+              returnNullValues: {type: boolean}
+              returnType: {maxLength: 65536, minLength: 1, type: string}
+              schemaName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              secure: {type: boolean}
+              url: {maxLength: 4096, pattern: '^https://\S+$', type: string}
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+            required: [name, returnType, url]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
+            - {rule: '(has(self.apiIntegrationName) ? 1 : 0) + (has(self.apiIntegrationRef) ? 1 : 0) == 1'}
+            - {rule: '(has(self.requestTranslator) ? 1 : 0) + (has(self.requestTranslatorRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.responseTranslator) ? 1 : 0) + (has(self.responseTranslatorRef) ? 1 : 0) <= 1'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,180 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: ExternalOAuthIntegration
+    listKind: ExternalOAuthIntegrationList
+    plural: externaloauthintegrations
+    singular: externaloauthintegration
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              allowedRoleRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+              allowedRoles:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 100
+                type: array
+              anyRoleMode:
+                enum: [DISABLE, ENABLE, ENABLE_FOR_PRIVILEGE]
+                type: string
+              audienceList:
+                items: {maxLength: 2048, minLength: 1, type: string}
+                maxItems: 100
+                type: array
+              blockedRoleRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+              blockedRoles:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 100
+                type: array
+              comment: {maxLength: 1000000, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              enabled: {default: true, type: boolean}
+              externalOAuthType:
+                enum: [CUSTOM, AZURE, OKTA, PING_FEDERATE]
+                type: string
+              issuer: {maxLength: 2048, minLength: 1, type: string}
+              jwsKeysURL:
+                items: {maxLength: 2048, pattern: '^https://\S+$', type: string}
+                maxItems: 3
+                minItems: 1
+                type: array
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              networkPolicy: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              networkPolicyRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              rsaPublicKey: {maxLength: 8192, type: string}
+              rsaPublicKey2: {maxLength: 8192, type: string}
+              scopeDelimiter: {maxLength: 1, minLength: 1, type: string}
+              scopeMappingAttribute:
+                enum: [scp, scope]
+                type: string
+              snowflakeUserMappingAttribute:
+                default: LOGIN_NAME
+                enum: [LOGIN_NAME, EMAIL_ADDRESS]
+                type: string
+              tokenUserMappingClaim:
+                items: {maxLength: 2048, minLength: 1, type: string}
+                maxItems: 20
+                minItems: 1
+                type: array
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+            required: [name, externalOAuthType, issuer, tokenUserMappingClaim]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.jwsKeysURL) ? 1 : 0) + (has(self.rsaPublicKey) ? 1 : 0) == 1'}
+            - {rule: '!has(self.rsaPublicKey2) || has(self.rsaPublicKey)'}
+            - {rule: '(has(self.allowedRoles) ? 1 : 0) + (has(self.allowedRoleRefs) ? 1 : 0) + (has(self.blockedRoles) ? 1 : 0) + (has(self.blockedRoleRefs) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.networkPolicy) ? 1 : 0) + (has(self.networkPolicyRef) ? 1 : 0) <= 1'}
+            - {rule: '!has(self.jwsKeysURL) || size(self.jwsKeysURL) <= 1 || self.externalOAuthType == ''AZURE'''}
+            - {rule: '!has(self.audienceList) || size(self.audienceList) <= 1 || self.externalOAuthType == ''CUSTOM'''}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,353 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: IcebergTable
+    listKind: IcebergTableList
+    plural: icebergtables
+    singular: icebergtable
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              aggregationPolicy:
+                properties:
+                  entityKey:
+                    items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                  policy: {maxLength: 1024, minLength: 1, type: string}
+                required: [policy]
+                type: object
+              autoRefresh: {type: boolean}
+              baseLocation: {maxLength: 1024, minLength: 1, type: string}
+              catalog: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              catalogIntegrationRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              catalogNamespace: {maxLength: 1024, minLength: 1, type: string}
+              catalogSync: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              catalogSyncRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              catalogTableName: {maxLength: 1024, minLength: 1, type: string}
+              catalogType:
+                enum: [MANAGED, REST, GLUE, DELTA_FILES, ICEBERG_FILES]
+                type: string
+              changeTracking: {type: boolean}
+              clusterBy:
+                items: {maxLength: 4096, minLength: 1, type: string}
+                maxItems: 50
+                minItems: 1
+                type: array
+              columns:
+                items:
+                  properties:
+                    comment: {maxLength: 1000000, type: string}
+                    default: {maxLength: 65536, minLength: 1, type: string}
+                    maskingPolicy:
+                      properties:
+                        policy: {maxLength: 1024, minLength: 1, type: string}
+                        policyRef:
+                          properties:
+                            name: {maxLength: 253, minLength: 1, type: string}
+                            namespace: {maxLength: 253, minLength: 1, type: string}
+                          required: [name]
+                          type: object
+                        using:
+                          items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                          maxItems: 100
+                          minItems: 1
+                          type: array
+                      type: object
+                      x-kubernetes-validations:
+                      - {rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'}
+                    name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    nullable: {type: boolean}
+                    previousName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    projectionPolicy:
+                      properties:
+                        policy: {maxLength: 1024, minLength: 1, type: string}
+                      required: [policy]
+                      type: object
+                    type: {maxLength: 16384, minLength: 1, type: string}
+                  required: [name, type]
+                  type: object
+                maxItems: 2000
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys: [name]
+                x-kubernetes-list-type: map
+              comment: {maxLength: 1000000, type: string}
+              constraints:
+                items:
+                  properties:
+                    check: {maxLength: 65536, type: string}
+                    columns:
+                      items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                    foreignKey:
+                      properties:
+                        columns:
+                          items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                          maxItems: 100
+                          minItems: 1
+                          type: array
+                        table: {maxLength: 1024, minLength: 1, type: string}
+                        tableRef:
+                          properties:
+                            name: {maxLength: 253, minLength: 1, type: string}
+                            namespace: {maxLength: 253, minLength: 1, type: string}
+                          required: [name]
+                          type: object
+                      required: [columns]
+                      type: object
+                      x-kubernetes-validations:
+                      - {rule: '(has(self.table) ? 1 : 0) + (has(self.tableRef) ? 1 : 0) == 1'}
+                    name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    type:
+                      enum: [PrimaryKey, Unique, ForeignKey, Check]
+                      type: string
+                  required: [type]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: has(self.name) || self.type != 'Check'}
+                  - {rule: has(self.check) == (self.type == 'Check')}
+                  - {rule: has(self.columns) == (self.type != 'Check')}
+                  - {rule: has(self.foreignKey) == (self.type == 'ForeignKey')}
+                  - {rule: '!has(self.foreignKey) || !has(self.columns) || size(self.foreignKey.columns) == size(self.columns)'}
+                maxItems: 100
+                minItems: 1
+                type: array
+              contacts:
+                properties:
+                  accessApproval: {maxLength: 1024, minLength: 1, type: string}
+                  steward: {maxLength: 1024, minLength: 1, type: string}
+                  support: {maxLength: 1024, minLength: 1, type: string}
+                type: object
+              dataRetentionTimeInDays: {format: int64, maximum: 90, minimum: 0, type: integer}
+              databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              droppedColumns:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 2000
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              enableDataCompaction: {type: boolean}
+              enableIcebergMergeOnRead: {type: boolean}
+              errorLogging: {type: boolean}
+              externalVolume: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              externalVolumeRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              icebergMergeOnReadBehavior:
+                enum: [AUTO, ENABLED, DISABLED]
+                type: string
+              icebergVersion: {format: int64, maximum: 3, minimum: 2, type: integer}
+              joinPolicy:
+                properties:
+                  policy: {maxLength: 1024, minLength: 1, type: string}
+                required: [policy]
+                type: object
+              logEventLevel:
+                enum: [ERROR, WARN, DEBUG]
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              maxDataExtensionTimeInDays: {format: int64, maximum: 90, minimum: 0, type: integer}
+              metadataFilePath: {maxLength: 1024, minLength: 1, type: string}
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              partitionBy:
+                items: {maxLength: 1024, minLength: 1, type: string}
+                maxItems: 50
+                minItems: 1
+                type: array
+              pathLayout:
+                enum: [FLAT, HIERARCHICAL]
+                type: string
+              paused: {default: false, type: boolean}
+              previousName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              replaceInvalidCharacters: {type: boolean}
+              rowAccessPolicy:
+                properties:
+                  columns:
+                    items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                  policy: {maxLength: 1024, minLength: 1, type: string}
+                  policyRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                required: [columns]
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'}
+              schemaName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              searchOptimization:
+                items: {maxLength: 1024, minLength: 1, type: string}
+                maxItems: 1000
+                type: array
+              storageSerializationPolicy:
+                enum: [COMPATIBLE, OPTIMIZED]
+                type: string
+              targetFileSize:
+                enum: [AUTO, 16MB, 32MB, 64MB, 128MB]
+                type: string
+              transient: {type: boolean}
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+            required: [name, catalogType]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
+            - {rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays <= 1'}
+            - {rule: '!has(self.constraints) || self.constraints.filter(c, c.type == ''PrimaryKey'').size() <= 1'}
+            - {rule: '(has(self.externalVolume) ? 1 : 0) + (has(self.externalVolumeRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.catalog) ? 1 : 0) + (has(self.catalogIntegrationRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.catalogSync) ? 1 : 0) + (has(self.catalogSyncRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.partitionBy) ? 1 : 0) + (has(self.clusterBy) ? 1 : 0) <= 1'}
+            - {rule: 'has(self.columns) == (self.catalogType in [''MANAGED''])'}
+            - {rule: 'has(self.metadataFilePath) == (self.catalogType in [''ICEBERG_FILES''])'}
+            - {rule: 'has(self.catalogTableName) == (self.catalogType in [''REST'', ''GLUE''])'}
+            - {rule: '!(self.catalogType in [''DELTA_FILES'']) || has(self.baseLocation)'}
+            - {rule: '(!has(self.catalog)) || ((self.catalog == ''SNOWFLAKE'') == (self.catalogType in [''MANAGED'']))'}
+            - {rule: (!has(self.changeTracking)) || (self.changeTracking)}
+            - {rule: '(!has(self.catalogSync)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.catalogSyncRef)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.changeTracking)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.clusterBy)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.constraints)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.dataRetentionTimeInDays)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.droppedColumns)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.enableDataCompaction)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.errorLogging)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.icebergVersion)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.maxDataExtensionTimeInDays)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.partitionBy)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.transient)) || (self.catalogType in [''MANAGED''])'}
+            - {rule: '(!has(self.enableIcebergMergeOnRead)) || (self.catalogType in [''MANAGED'', ''REST''])'}
+            - {rule: '(!has(self.pathLayout)) || (self.catalogType in [''MANAGED'', ''REST''])'}
+            - {rule: '(!has(self.storageSerializationPolicy)) || (self.catalogType in [''MANAGED'', ''REST''])'}
+            - {rule: '(!has(self.targetFileSize)) || (self.catalogType in [''MANAGED'', ''REST''])'}
+            - {rule: '(!has(self.baseLocation)) || (self.catalogType in [''MANAGED'', ''DELTA_FILES''])'}
+            - {rule: '(!has(self.icebergMergeOnReadBehavior)) || (self.catalogType in [''REST''])'}
+            - {rule: '(!has(self.catalogNamespace)) || (self.catalogType in [''REST'', ''GLUE''])'}
+            - {rule: '(!has(self.autoRefresh)) || (self.catalogType in [''REST'', ''GLUE'', ''DELTA_FILES'', ''ICEBERG_FILES''])'}
+            - {rule: '(!has(self.catalogIntegrationRef)) || (self.catalogType in [''REST'', ''GLUE'', ''DELTA_FILES'', ''ICEBERG_FILES''])'}
+            - {rule: '(!has(self.logEventLevel)) || (self.catalogType in [''REST'', ''GLUE'', ''DELTA_FILES'', ''ICEBERG_FILES''])'}
+            - {rule: '(!has(self.replaceInvalidCharacters)) || (self.catalogType in [''REST'', ''GLUE'', ''DELTA_FILES'', ''ICEBERG_FILES''])'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,210 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: Notebook
+    listKind: NotebookList
+    plural: notebooks
+    singular: notebook
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              comment: {maxLength: 1000000, type: string}
+              computePool: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              computePoolRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              defaultVersion: {maxLength: 255, pattern: '^[A-Za-z_][A-Za-z0-9_$]*$', type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              externalAccessIntegrationRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+              externalAccessIntegrations:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 100
+                type: array
+              from:
+                properties:
+                  path: {maxLength: 1024, pattern: '^[^/"]([^"]*[^/"])?$', type: string}
+                  stage: {maxLength: 1024, minLength: 1, type: string}
+                  stageRef:
+                    properties:
+                      kind:
+                        default: InternalStage
+                        enum: [InternalStage, GitRepository]
+                        type: string
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.stage) ? 1 : 0) + (has(self.stageRef) ? 1 : 0) == 1'}
+              idleAutoShutdownTimeSeconds: {format: int64, maximum: 259200, minimum: 60, type: integer}
+              mainFile: {maxLength: 1024, minLength: 1, type: string}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              paused: {default: false, type: boolean}
+              previousName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              queryWarehouse: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              queryWarehouseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              runtimeEnvironmentVersion: {maxLength: 256, minLength: 1, type: string}
+              runtimeName: {maxLength: 256, minLength: 1, type: string}
+              schemaName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              secrets:
+                items:
+                  properties:
+                    secretName: {maxLength: 1024, minLength: 1, type: string}
+                    secretRef:
+                      properties:
+                        kind:
+                          default: SecretWithGenericString
+                          enum: [SecretWithGenericString, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithAuthorizationCodeGrant]
+                          type: string
+                        name: {maxLength: 253, minLength: 1, type: string}
+                        namespace: {maxLength: 253, minLength: 1, type: string}
+                      required: [name]
+                      type: object
+                    variableName: {maxLength: 256, minLength: 1, type: string}
+                  required: [variableName]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.secretName) ? 1 : 0) + (has(self.secretRef) ? 1 : 0) == 1'}
+                maxItems: 100
+                type: array
+              title: {maxLength: 1024, type: string}
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              warehouse: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              warehouseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+            required: [name]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
+            - {rule: (!has(self.from)) || (has(self.mainFile))}
+            - {rule: '(has(self.queryWarehouse) ? 1 : 0) + (has(self.queryWarehouseRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.warehouse) ? 1 : 0) + (has(self.warehouseRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.computePool) ? 1 : 0) + (has(self.computePoolRef) ? 1 : 0) <= 1'}
+            - {rule: (!has(self.computePool) && !has(self.computePoolRef)) || (has(self.runtimeName))}
+            - {rule: '(has(self.externalAccessIntegrations) ? 1 : 0) + (has(self.externalAccessIntegrationRefs) ? 1 : 0) <= 1'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,163 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: ProcedureJavascript
+    listKind: ProcedureJavascriptList
+    plural: procedurejavascripts
+    shortNames: [pjs]
+    singular: procedurejavascript
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              arguments:
+                items:
+                  properties:
+                    defaultValue: {maxLength: 4096, minLength: 1, type: string}
+                    name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    type: {maxLength: 1024, minLength: 1, type: string}
+                  required: [name, type]
+                  type: object
+                maxItems: 500
+                minItems: 1
+                type: array
+              body: {maxLength: 1000000, minLength: 1, type: string}
+              comment: {maxLength: 1000000, type: string}
+              databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              enableConsoleOutput: {type: boolean}
+              executeAs:
+                enum: [OWNER, CALLER, RESTRICTED CALLER]
+                type: string
+              logEventLevel:
+                enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
+                type: string
+              logLevel:
+                enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              metricLevel:
+                enum: [ALL, NONE]
+                type: string
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              nullInputBehavior:
+                enum: [CALLED ON NULL INPUT, RETURNS NULL ON NULL INPUT, STRICT]
+                type: string
+              paused: {default: false, type: boolean}
+              previousName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              returns: {maxLength: 65536, minLength: 1, type: string}
+              returnsNotNull: {type: boolean}
+              schemaName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              secure: {type: boolean}
+              traceLevel:
+                enum: [ALWAYS, ON_EVENT, PROPAGATE, 'OFF']
+                type: string
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              volatility:
+                enum: [VOLATILE, IMMUTABLE]
+                type: string
+            required: [name, returns, body]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,131 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: QueueNotificationIntegration
+    listKind: QueueNotificationIntegrationList
+    plural: queuenotificationintegrations
+    shortNames: [qni]
+    singular: queuenotificationintegration
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              awsSNSRoleARN: {maxLength: 2048, minLength: 1, pattern: '^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$', type: string}
+              awsSNSTopicARN: {maxLength: 2048, minLength: 1, pattern: '^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$', type: string}
+              azureEventGridTopicEndpoint: {maxLength: 2048, minLength: 1, type: string}
+              azureStorageQueuePrimaryURI: {maxLength: 2048, minLength: 1, type: string}
+              azureTenantID: {maxLength: 255, minLength: 1, type: string}
+              comment: {maxLength: 1000000, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              direction:
+                default: OUTBOUND
+                enum: [OUTBOUND, INBOUND]
+                type: string
+              enabled: {default: true, type: boolean}
+              gcpPubSubSubscriptionName: {maxLength: 2048, minLength: 1, type: string}
+              gcpPubSubTopicName: {maxLength: 2048, minLength: 1, type: string}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              notificationProvider:
+                enum: [AWS_SNS, GCP_PUBSUB, AZURE_STORAGE_QUEUE, AZURE_EVENT_GRID]
+                type: string
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+            required: [name, notificationProvider]
+            type: object
+            x-kubernetes-validations:
+            - {rule: self.notificationProvider == 'GCP_PUBSUB' || (self.direction == 'INBOUND') == (self.notificationProvider == 'AZURE_STORAGE_QUEUE')}
+            - {rule: has(self.awsSNSTopicARN) == (self.notificationProvider == 'AWS_SNS')}
+            - {rule: has(self.awsSNSRoleARN) == (self.notificationProvider == 'AWS_SNS')}
+            - {rule: has(self.gcpPubSubTopicName) == (self.notificationProvider == 'GCP_PUBSUB' && self.direction == 'OUTBOUND')}
+            - {rule: has(self.gcpPubSubSubscriptionName) == (self.notificationProvider == 'GCP_PUBSUB' && self.direction == 'INBOUND')}
+            - {rule: has(self.azureStorageQueuePrimaryURI) == (self.notificationProvider == 'AZURE_STORAGE_QUEUE')}
+            - {rule: has(self.azureEventGridTopicEndpoint) == (self.notificationProvider == 'AZURE_EVENT_GRID')}
+            - {rule: has(self.azureTenantID) == (self.notificationProvider.startsWith('AZURE_'))}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,189 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: Service
+    listKind: ServiceList
+    plural: services
+    singular: service
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              autoResume: {type: boolean}
+              autoSuspendSecs: {format: int64, minimum: 0, type: integer}
+              comment: {maxLength: 10000, type: string}
+              computePoolName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              computePoolRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              externalAccessIntegrationRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+              externalAccessIntegrations:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 100
+                minItems: 1
+                type: array
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              maxInstances: {format: int64, maximum: 10000, minimum: 1, type: integer}
+              minInstances: {format: int64, maximum: 10000, minimum: 0, type: integer}
+              minReadyInstances: {format: int64, maximum: 10000, minimum: 1, type: integer}
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              queryWarehouse: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              queryWarehouseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              schemaName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              specification: {maxLength: 65536, minLength: 1, type: string}
+              specificationReference: {maxLength: 2048, minLength: 1, type: string}
+              specificationStage: {maxLength: 1024, minLength: 1, type: string}
+              specificationStageRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              specificationTemplate: {maxLength: 65536, minLength: 1, type: string}
+              specificationTemplateFile: {maxLength: 2048, minLength: 1, type: string}
+              suspended: {type: boolean}
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              using:
+                items:
+                  properties:
+                    key: {maxLength: 255, pattern: '^[A-Za-z_][A-Za-z0-9_]*$', type: string}
+                    value: {maxLength: 4096, type: string}
+                  required: [key, value]
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+            required: [name]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
+            - {rule: '(has(self.computePoolName) ? 1 : 0) + (has(self.computePoolRef) ? 1 : 0) == 1'}
+            - {rule: '(has(self.specification) ? 1 : 0) + (has(self.specificationReference) ? 1 : 0) + (has(self.specificationTemplate) ? 1 : 0) + (has(self.specificationTemplateFile) ? 1 : 0) == 1'}
+            - {rule: '(has(self.specificationStage) ? 1 : 0) + (has(self.specificationStageRef) ? 1 : 0) <= 1'}
+            - {rule: (has(self.specificationStage) || has(self.specificationStageRef)) == (has(self.specificationReference) && !self.specificationReference.startsWith('@') || has(self.specificationTemplateFile) && !self.specificationTemplateFile.startsWith('@'))}
+            - {rule: (!has(self.using)) || (has(self.specificationTemplate) || has(self.specificationTemplateFile))}
+            - {rule: '(has(self.queryWarehouse) ? 1 : 0) + (has(self.queryWarehouseRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.externalAccessIntegrations) ? 1 : 0) + (has(self.externalAccessIntegrationRefs) ? 1 : 0) <= 1'}
+            - {rule: '!has(self.minInstances) || self.minInstances <= (has(self.maxInstances) ? self.maxInstances : 1)'}
+            - {rule: '!has(self.minReadyInstances) || self.minReadyInstances <= (has(self.minInstances) ? self.minInstances : 1)'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

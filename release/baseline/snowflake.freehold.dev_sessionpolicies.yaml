@@ -1,0 +1,159 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: SessionPolicy
+    listKind: SessionPolicyList
+    plural: sessionpolicies
+    singular: sessionpolicy
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              allowedSecondaryRoleRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 200
+                type: array
+              allowedSecondaryRoles:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 200
+                type: array
+              blockedSecondaryRoleRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 200
+                type: array
+              blockedSecondaryRoles:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 200
+                type: array
+              comment: {maxLength: 1000000, type: string}
+              databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              paused: {default: false, type: boolean}
+              previousName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              schemaName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              sessionIdleTimeoutMins: {format: int64, maximum: 1440, minimum: 5, type: integer}
+              sessionMaxLifespanMins: {format: int64, maximum: 43200, minimum: 0, type: integer}
+              sessionUIIdleTimeoutMins: {format: int64, maximum: 1440, minimum: 5, type: integer}
+              sessionUIMaxLifespanMins: {format: int64, maximum: 43200, minimum: 0, type: integer}
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+            required: [name]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
+            - {rule: '(has(self.allowedSecondaryRoles) ? 1 : 0) + (has(self.allowedSecondaryRoleRefs) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.blockedSecondaryRoles) ? 1 : 0) + (has(self.blockedSecondaryRoleRefs) ? 1 : 0) <= 1'}
+            - {rule: '!has(self.allowedSecondaryRoles) || size(self.allowedSecondaryRoles) == 1 || !(''ALL'' in self.allowedSecondaryRoles)'}
+            - {rule: '!has(self.blockedSecondaryRoles) || size(self.blockedSecondaryRoles) == 1 || !(''ALL'' in self.blockedSecondaryRoles)'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

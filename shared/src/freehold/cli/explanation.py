@@ -25,6 +25,7 @@ from freehold.cli.manifests import apply_manifest, error_messages
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.bulk_grants import is_bulk_transfer
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
@@ -172,6 +173,9 @@ async def _stale_claims(store: ClaimStore, subject: SnowflakeSubject) -> AsyncIt
     for each in stale.pinned:
         if not await awaits_rename(subject, each, identities[0], store):
             yield Finding(Severity.DENIED, (identity_changed_message(each, identities[0]),))
+    if is_bulk_transfer(identities[0].name):
+        # Each transferred object has its own claim, and only Snowflake can tell which objects the spec still covers.
+        return
     for each in stale.bound:
         outcome = "will be removed, unless another resource takes it over"
         yield Finding(Severity.WARNING, (f"{each.spec.identity.fqn} is no longer in the spec and {outcome}",))

@@ -163,3 +163,4 @@ async def test_plan_of_an_unchanged_grant_on_all_objects_is_empty(
         rig.kube, [manifest], LoginPolicy(SNOWFLAKE_HOSTS), prune=False, selector=None
     )
     assert {(each.action, each.statements) for each in entries} == {(PlanAction.NONE, ())}
+    assert not [note for each in entries for note in each.notes if "will be removed" in note]

@@ -15,6 +15,7 @@ from freehold.api.common import ProviderReference
 from freehold.api.model import format_validation_error
 from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
+from freehold.base.identity import digest
 from freehold.base.locks import LocalLocks, Locks
 from freehold.base.text import truncate_middle
 from freehold.catalog import registry
@@ -227,14 +228,9 @@ class Dependencies(CommonDependencies):
             logins=lambda: account_logins(self.reflectors[PROVIDER_CONFIG.kind].store.values(), login.account.key),
             privileges=managed.kind.needed_privileges(None if managed.object.deleting else managed.spec),
             touched=lambda: () if managed.object.deleting else touched_objects(managed.spec, {}),
-            issuers=self._oauth_issuers(login.account.key) if managed.kind.token_issuer else (),
+            lock_logins=lambda: self.locks.lock(f"lockout-{digest(login.account.key)}", lambda _annotation: None),
             max_duration=self.in_flight.max_duration(managed.kind.statement_timeout),
         )
-
-    def _oauth_issuers(self, account_key: str) -> frozenset[str]:
-        statuses = (each.status for each in self.reflectors[PROVIDER_CONFIG.kind].store.values())
-        in_account = (each for each in statuses if (each.get("account") or {}).get("key") == account_key)
-        return frozenset(filter(None, (each.get("oauthIssuer") for each in in_account)))
 
 
 class StaleCache(Exception):

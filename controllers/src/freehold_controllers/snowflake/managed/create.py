@@ -33,10 +33,8 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
-from freehold.snowflake.observer.lockout import review_change
 from freehold.snowflake.observer.preflight import find_create_blocker
 from freehold.snowflake.planner import hashes
-from freehold.snowflake.planner.decide_deletion import check_create_lockout
 from freehold.snowflake.planner.state import Absence, NameTaken, ObservedState, has_pending_create, ineffective_grant
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -79,7 +77,8 @@ async def create(
     if unlisted and waits_for_resync(managed, before):
         raise _unlisted_error(client, unlisted)
     try:
-        state = await _attempt_create(client, handle, managed.spec, window=window, force_new=managed.force_new)
+        async with client.reviewed(managed.spec):
+            state = await _attempt_create(client, handle, managed.spec, window=window, force_new=managed.force_new)
     except _NotListed:
         if not managed.kind.is_grant or managed.kind.transfer:
             raise
@@ -119,8 +118,6 @@ async def _attempt_create(
     previous_attempt = handle.spec.create_attempt
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
     statement = client.kind.build_create(client.target, spec)
-    raise_if_blocked(check_create_lockout(client.kind, client.target, spec, client.login))
-    raise_if_blocked(await review_change(client, spec))
     if handle.spec.ownership is None:
         raise_if_blocked(await find_create_blocker(client, spec))
     # Without a recorded attempt, an object created just before a crash would look foreign.

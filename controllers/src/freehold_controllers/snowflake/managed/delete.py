@@ -369,7 +369,8 @@ async def _drop_if_owned(
                     await drop.remove_blocking_references(deps, managed, client, handle.spec.identity.identity)
                     return await drop.retain_if_needed(deps, managed, client, inputs, attached=False) or blocked
                 try:
-                    state = await drop.drop(deps, managed, handle, client, observed)
+                    async with client.reviewed(None):
+                        state = await drop.drop(deps, managed, handle, client, observed)
                 except (ReconcileError, SnowflakeError) as error:
                     if drop.is_attached_error(error) and (
                         kept := await drop.retain_if_needed(deps, managed, client, inputs, attached=True)

@@ -73,8 +73,6 @@ async def find_drop_blocker(
     """Return the reason the object cannot be dropped now, or None."""
     if blocked := _lockout_blocker(deps, client, inputs):
         return blocked
-    if blocked := await preflight.find_issuer_lockout(client, client.issuers):
-        return blocked
     # Check the cap before any query, because a resource that waits for it is retried often.
     if blocked := _drop_cap_blocker(deps, managed):
         return blocked
@@ -210,11 +208,7 @@ async def check_recreatable(
         blocked = Blocked(Reason.DELETE_BLOCKED, f"{inputs} cannot be dropped: {reason}")
     else:
         child_names = child_resources(deps, managed, identity)
-        blocked = (
-            check_children(inputs, child_names)
-            or decide_deletion.check_create_lockout(inputs.kind, inputs.target, inputs.spec, client.login)
-            or await find_drop_blocker(deps, managed, client, inputs)
-        )
+        blocked = check_children(inputs, child_names) or await find_drop_blocker(deps, managed, client, inputs)
     if blocked is not None:
         raise ReconcileError.of(
             replace(blocked, message=f"Recreation is blocked: {blocked.message.removesuffix('.')}.")

@@ -7,8 +7,8 @@ import logging
 import math
 import re
 import time
-from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import AsyncIterator, Callable, Hashable, Iterator, Sequence
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Literal
@@ -24,14 +24,15 @@ from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, S
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Depth, Observation, Row
-from freehold.snowflake.model.steps import Step
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.model.touched import TouchedObject
-from freehold.snowflake.observer import preflight
+from freehold.snowflake.observer import lockout, preflight
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.observer.remedies import hidden_object_remedy, hidden_parent_remedy, permission_remedy
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.state import Absence
-from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.runtime.worker import RECONCILE_TIMEOUT
 
 STEP_WAIT_TIMEOUT = timedelta(seconds=60)
@@ -63,7 +64,7 @@ class ExternalClient(Observer):
         user: Exact name of the Snowflake user.
         privileges: Account privileges that the spec needs, for the remedy of a permission error.
         touched: Returns the other objects that the spec names, for the same purpose.
-        issuers: Issuers of the OAuth tokens of the account's ProviderConfigs, if the kind has `token_issuer`.
+        lock_logins: Returns the lock on changes that could break a login to the account. All replicas share it.
         max_duration: Time after which a statement with a lost response can no longer take effect.
     """
 
@@ -71,7 +72,7 @@ class ExternalClient(Observer):
     user: str = field(default="", kw_only=True)
     privileges: frozenset[str] = field(default=frozenset(), kw_only=True)
     touched: Callable[[], tuple[TouchedObject, ...]] = field(default=tuple, kw_only=True)
-    issuers: Collection[str] = field(default=(), kw_only=True)
+    lock_logins: Callable[[], AbstractAsyncContextManager[object]] = field(default=nullcontext, kw_only=True)
     max_duration: timedelta = field(default=timedelta(0), kw_only=True)
 
     @property
@@ -79,6 +80,17 @@ class ExternalClient(Observer):
         """The login that the statements must not break."""
         credential = self.settings.credential
         return CurrentLogin(self.user, credential.fingerprint if isinstance(credential, KeyPair) else None)
+
+    @asynccontextmanager
+    async def reviewed(self, spec: SnowflakeSpec | None, diffs: tuple[FieldDiff, ...] = ()) -> AsyncIterator[None]:
+        """Raise `ReconcileError` if a change would break a login. Otherwise the caller sends it inside the context.
+
+        Two changes can be safe alone and break a login together, such as tightening a policy and attaching it. A review
+        that reads the account therefore holds a lock until its change is sent.
+        """
+        async with self.lock_logins() if lockout.reads_account(self, spec, diffs) else nullcontext():
+            raise_if_blocked(await lockout.review_change(self, spec, diffs))
+            yield
 
     async def execute(self, statement: Sql) -> None:
         """Execute a write statement."""

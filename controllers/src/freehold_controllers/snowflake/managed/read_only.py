@@ -58,7 +58,6 @@ async def reconcile_read_only(
         inputs,
         state,
         login=client.login,
-        issuers=client.issuers,
         check_recreate=check_recreate,
         force=managed.force_destroy,
     )

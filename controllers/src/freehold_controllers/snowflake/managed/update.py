@@ -24,8 +24,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
-from freehold.snowflake.observer import grants, preflight
-from freehold.snowflake.observer.lockout import review_change
+from freehold.snowflake.observer import grants
 from freehold.snowflake.observer.observer import with_owner
 from freehold.snowflake.planner import decide_deletion, hashes, statements
 from freehold.snowflake.planner.simulate import create_or_alter_statement
@@ -69,7 +68,8 @@ async def update(
         current_hash = hashes.observed_value_hash(managed.kind, observed)
         await handle.begin_rebind(current_hash, hashes.desired_value_hash(managed.kind, managed.spec))
         try:
-            await _send_update(deps, managed, client, handle, observed, decision)
+            async with client.reviewed(managed.spec, decision.diffs):
+                await _send_update(deps, managed, client, handle, observed, decision)
         except SnowflakeError as error:
             if error.outcome_known:
                 await handle.finish_rebind(current_hash)
@@ -86,8 +86,6 @@ async def _send_update(
 ) -> None:
     kind, spec = managed.kind, managed.spec
     raise_if_blocked(decide_deletion.check_update_lockout(kind, client.target, decision.diffs, client.login))
-    raise_if_blocked(await preflight.find_issuer_lockout(client, client.issuers, decision.diffs))
-    raise_if_blocked(await review_change(client, spec, decision.diffs))
     account = handle.spec.identity.account.key
     steps = statements.build_alter(kind, client.target, spec, observed, decision.diffs)
     statement = create_or_alter_statement(kind, client.target, spec, observed, decision)

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import base64
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from freehold.api.common import SecretKeyReference
 from freehold.catalog.resolve import Provider
 from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import ApiError
-from freehold.kube.objects import SECRETS
+from freehold.kube.objects import SECRETS, Object
 from freehold.snowflake.client.credentials import KeyPair
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
@@ -38,25 +38,32 @@ class PlanLogin:
         role: Role that would own created objects.
         user: Exact name of the ProviderConfig's user. Empty before its first login.
         fingerprint: Fingerprint of that user's key. None without a key pair, and empty if unknown.
-        issuers: Issuer of the ProviderConfig's OAuth token, if it logs in with one.
-        logins: The ProviderConfig's login, if it was verified.
+        logins: The logins of the account's verified ProviderConfigs.
     """
 
     settings: ConnectionSettings
     role: str
     user: str
     fingerprint: str | None
-    issuers: tuple[str, ...] = ()
     logins: tuple[CurrentLogin, ...] = ()
+
+    @property
+    def users(self) -> set[str]:
+        """Exact names of the users that the controllers log in as."""
+        return {self.user, *(each.user for each in self.logins)}
 
 
 @dataclass(frozen=True, slots=True)
 class LoginResolver:
-    """Builds the logins for a plan. Variables in `environment` may override the user of the ProviderConfig."""
+    """Builds the logins for a plan. Variables in `environment` may override the user of the ProviderConfig.
+
+    `configs` are the other ProviderConfigs, whose logins a change must not break either.
+    """
 
     get: ResourceGetter
     policy: LoginPolicy
     environment: Mapping[str, str] = field(repr=False)
+    configs: Sequence[Object] = ()
 
     async def resolve(self, provider: Provider, use_role: str | None) -> PlanLogin:
         """Return the login for a verified ProviderConfig and a useRole. Raise ConfigurationError if none is usable."""
@@ -80,8 +87,9 @@ class LoginResolver:
             owner_role,
             str(status.get("user") or ""),
             "" if USER_VARIABLE in self.environment else fingerprint,
-            issuers=(status["oauthIssuer"],) if status.get("oauthIssuer") else (),
-            logins=account_logins([config], provider.account.key) if config and provider.account else (),
+            logins=account_logins(filter(None, [config, *self.configs]), provider.account.key)
+            if provider.account
+            else (),
         )
 
     async def read_secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:

@@ -13,6 +13,7 @@ from freehold.cli.plan.manifests import overlay_manifests
 from freehold.cli.plan.output import PlanEntry
 from freehold.cli.plan.snowflake import SnowflakePlanner
 from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.errors import Forbidden
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.kinds.registry import KINDS
@@ -46,13 +47,21 @@ async def plan_snowflake(
             status.update(f"planning resources: {done:,} of {len(resources):,}")
 
         async with SnowflakeClient("freehold-plan") as snowflake:
-            logins = LoginResolver(overlay_manifests(get, configs), policy, os.environ)
+            logins = LoginResolver(overlay_manifests(get, configs), policy, os.environ, await _list_configs(kube))
             planner = SnowflakePlanner(kube, snowflake, logins, resources, configs)
             entries = list(await planner.plan(report_progress))
             for each in await _list_undeclared(kube, resources, selector) if prune else ():
                 status.update(f"planning the deletion of {each.key}")
                 entries += await planner.prune(each)
     return entries
+
+
+async def _list_configs(kube: KubeClient) -> Sequence[Object]:
+    """Return the ProviderConfigs of all namespaces, or none if the user may not list them."""
+    try:
+        return await kube.list_all(PROVIDER_CONFIG.path)
+    except Forbidden:
+        return ()
 
 
 async def _list_undeclared(kube: KubeClient, declared: Mapping[Key, Object], selector: str | None) -> Sequence[Object]:

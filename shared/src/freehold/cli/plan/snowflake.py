@@ -573,7 +573,6 @@ async def _plan_reconcile(
         await scope_grants.with_overlaps(store, observer, subject, observed),
         observed,
         login=CurrentLogin(login.user, login.fingerprint),
-        issuers=login.issuers,
         check_recreate=check_recreate,
         force=force,
         parent_planned=parent_planned,
@@ -636,7 +635,7 @@ async def _plan_deletion(
         if (
             isinstance(decision, Disable)
             and disable
-            and not check_drop_lockout(subject.kind, subject.target, {login.user})
+            and not check_drop_lockout(subject.kind, subject.target, login.users)
         ):
             texts = (disable.statement(subject.target).redacted,)
             return PlanEntry(resource, str(subject), PlanAction.ALTER, statements=texts, reason="kept and disabled")
@@ -678,8 +677,7 @@ async def _observe(observer: Observer, proof: OwnershipProof | None) -> Observat
 async def _check_droppable(
     observer: Observer, subject: ReconcileInput, login: PlanLogin, store: ClaimStore, *, force: bool
 ) -> Blocked | None:
-    blocked = check_drop_lockout(subject.kind, subject.target, {login.user})
-    blocked = blocked or await preflight.find_issuer_lockout(observer, login.issuers)
+    blocked = check_drop_lockout(subject.kind, subject.target, login.users)
     if blocked is None and force and subject.claim:
         blocked = check_foreign_claims(subject, await retained.foreign_claims_inside(store, subject.claim))
     observer = replace(observer, logins=lambda: login.logins)

@@ -120,7 +120,9 @@ class CurrentLogin:
         user: The exact user name.
         fingerprint: Of the public key, if there is a key.
         method, provider: The authentication method and the workload identity provider, as an authentication policy
-            names them. Like `driver_version`, they are set only for `Lockout.review`.
+            names them. Like the attributes below, they are set only for `Lockout.review`.
+        issuer: The issuer of the OAuth token, if there is one.
+        uses_default_role: The ProviderConfig names no role.
     """
 
     user: str
@@ -128,6 +130,8 @@ class CurrentLogin:
     method: str = ""
     provider: str = ""
     driver_version: str = ""
+    issuer: str = ""
+    uses_default_role: bool = False
 
 
 class Unverifiable(Exception):
@@ -143,41 +147,17 @@ class Lockout:
     """Protection against statements that would lock Freehold out of the account. They are not sent.
 
     Attributes:
-        breaks_login: Returns True if correcting the diff would make the login fail.
-        create_breaks_login: Returns True if creating or binding the target with this spec would make the login fail.
-        drop_breaks_login: Returns True if dropping or unbinding the target would lock out the user with this exact
-            name. It is called for each user that a ProviderConfig of the account logs in as.
         review: Checks a change against the state of the account, for the login of each of its ProviderConfigs. It
             receives the target, the spec (None for a DROP), the diffs (empty unless it is an update) and the login.
-        is_user: The objects are users. Only the current user's updates are checked, and no user that a ProviderConfig
-            logs in as is dropped.
+        breaks_login: Set if the objects are users. Returns True if correcting a diff of the current user would make
+            its login fail. Unlike `review`, it knows the key. No user that a ProviderConfig logs in as is dropped.
     """
 
-    breaks_login: Callable[[Target, FieldDiff, CurrentLogin], bool] = lambda _target, _diff, _login: False
-    create_breaks_login: Callable[[Target, Any, CurrentLogin], bool] = lambda _target, _spec, _login: False
-    drop_breaks_login: Callable[[Target, str], bool] = lambda _target, _user: False
     review: Callable[[Target, Any, tuple[FieldDiff, ...], CurrentLogin], LoginReview] | None = None
-    is_user: bool = False
+    breaks_login: Callable[[FieldDiff, CurrentLogin], bool] | None = None
 
 
 # --- Parts of an object kind ---
-
-
-@dataclass(frozen=True, kw_only=True)
-class TokenIssuer(Part):
-    """Protection of an object that accepts the OAuth tokens of one issuer, while Freehold logs in with such a token.
-
-    Attributes:
-        read: Reads the issuer from the result of `query`.
-        is_harmless: Returns True if correcting the diff cannot make a login fail.
-    """
-
-    read: FieldReader
-    query: Query
-    is_harmless: Callable[[FieldDiff], bool]
-
-    def errors(self, declared: Declared) -> Iterator[str]:
-        yield from declared.check_queries("query", [self.query])
 
 
 @dataclass(frozen=True, kw_only=True)

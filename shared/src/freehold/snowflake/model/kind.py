@@ -53,7 +53,6 @@ from freehold.snowflake.model.capabilities import (
     Query,
     ShowOptions,
     StatusOptions,
-    TokenIssuer,
     Transfer,
     manifest_names,
     query_names,
@@ -155,7 +154,6 @@ class Kind(ABC):
     adoption: Adoption = field(default_factory=Adoption, init=False)
     health: Health | None = field(default=None, init=False)
     suspension: Suspension | None = field(default=None, init=False)
-    token_issuer: TokenIssuer | None = field(default=None, init=False)
     failover: Failover | None = field(default=None, init=False)
     transfer: Transfer[Any] | None = field(default=None, init=False)
 
@@ -507,7 +505,7 @@ class ObjectKind(_TypedKind[S]):
         signature: Returns the argument types of a function or procedure, which are part of its name.
         statement_timeout: Timeout for write statements if 60 seconds is too short. It must be at most a few minutes,
             because a reconcile ends after ten.
-        show, status, create, alter, drop, adoption, health, suspension, failover, token_issuer: See their classes.
+        show, status, create, alter, drop, adoption, health, suspension, failover: See their classes.
     """
 
     type: ObjectType
@@ -523,7 +521,6 @@ class ObjectKind(_TypedKind[S]):
     adoption: Adoption = field(default_factory=Adoption)
     health: Health | None = None
     suspension: Suspension | None = None
-    token_issuer: TokenIssuer | None = None
     failover: Failover | None = None
 
     def _errors(self, declared: Declared) -> Iterator[str]:
@@ -668,8 +665,8 @@ class BindingKind(_TypedKind[S]):
 
     def _errors(self, declared: Declared) -> Iterator[str]:
         yield from super()._errors(declared)
-        if self.lockout and self.lockout.is_user:
-            yield "lockout.is_user: a binding is not a user. Remove it"
+        if self.lockout and self.lockout.breaks_login:
+            yield "lockout.breaks_login: a binding is not a user. Remove it"
         if self.renamable != (self.statements.rename is not None):
             yield "statements.rename: it is required if, and only if, the spec is a RenamableSpec"
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Collection, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
 
 from freehold.api.reasons import Blocked
@@ -14,7 +14,7 @@ from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer import grants, lockout, preflight
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.decide import after_binding, decide
-from freehold.snowflake.planner.decide_deletion import check_create_lockout, check_update_lockout
+from freehold.snowflake.planner.decide_deletion import check_update_lockout
 from freehold.snowflake.planner.decide_rename import NothingToRename, SendRename, decide_rename
 from freehold.snowflake.planner.simulate import FinalDecision, plan_statements, simulate
 from freehold.snowflake.planner.state import (
@@ -61,7 +61,6 @@ async def dry_run(
     check_recreate: Callable[[ReconcileInput], Awaitable[Blocked | None]],
     force: bool,
     parent_planned: bool = False,
-    issuers: Collection[str] = (),
 ) -> Plan:
     """Decide, run the checks that precede the first statement, and build the statements.
 
@@ -72,7 +71,6 @@ async def dry_run(
         check_recreate: Returns the reason a DROP is blocked. This depends on the caller's view of the cluster.
         force: If the object is recreated, drop it with all its contents.
         parent_planned: The object's container will be created first, so its absence does not block.
-        issuers: Issuers of the OAuth tokens that the controllers log in with.
     """
     subject = after_binding(subject, observed)
     if subject.claim is None:
@@ -90,17 +88,12 @@ async def dry_run(
             subject.claim, "unsupported"
         ):
             return Plan(InSync())
-        case Create():
-            blocker = check_create_lockout(subject.kind, subject.target, subject.spec, login)
-            if blocker is None and proof is None:
-                blocker = await preflight.find_create_blocker(observer, subject.spec, parent_planned=parent_planned)
+        case Create() if proof is None:
+            blocker = await preflight.find_create_blocker(observer, subject.spec, parent_planned=parent_planned)
         case Recreate():
-            blocker = await check_recreate(simulated) or check_create_lockout(
-                subject.kind, subject.target, subject.spec, login
-            )
+            blocker = await check_recreate(simulated)
         case Update():
             blocker = check_update_lockout(subject.kind, subject.target, decision.diffs, login)
-            blocker = blocker or await preflight.find_issuer_lockout(observer, issuers, decision.diffs)
     if blocker is None and isinstance(decision, Create | Update):
         blocker = await lockout.review_change(observer, subject.spec, plan.diffs)
         if blocker and blocker.needs_grant:

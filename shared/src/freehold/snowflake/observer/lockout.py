@@ -35,11 +35,25 @@ def account_logins(configs: Iterable[Object], account: str) -> tuple[CurrentLogi
             method=_METHODS[each.spec["authenticationType"]],
             provider=(each.spec.get("workloadIdentity") or {}).get("provider", "OIDC").upper(),
             driver_version=DRIVER_VERSION,
+            issuer=each.status.get("oauthIssuer") or "",
+            uses_default_role=not each.spec.get("role"),
         )
         for each in configs
         if each.status.get("user") and (each.status.get("account") or {}).get("key") == account
     )
     return tuple(dict.fromkeys(logins))
+
+
+def reads_account(observer: Observer, spec: SnowflakeSpec | None, diffs: tuple[FieldDiff, ...] = ()) -> bool:
+    """Return True if the review of a change runs a query, so that another change could invalidate its result."""
+    review = observer.kind.lockout.review if observer.kind.lockout else None
+    try:
+        return review is not None and any(
+            next(review(observer.target, spec, diffs, login), None) is not None for login in observer.logins()
+        )
+    except (Unverifiable, *PARSE_ERRORS):
+        # `review_change` blocks the change.
+        return False
 
 
 async def review_change(

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
@@ -16,7 +15,7 @@ from freehold.snowflake.model.capabilities import DropBlocker
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, Row
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Listing, Step
+from freehold.snowflake.model.steps import DetachPlan, Listing, Step
 from freehold.snowflake.observer import grants, lockout
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.decide_deletion import (
@@ -25,7 +24,7 @@ from freehold.snowflake.planner.decide_deletion import (
     blockers_to_check,
     drop_blocker,
 )
-from freehold.snowflake.planner.state import Absence, ReconcileInput, format_diffs
+from freehold.snowflake.planner.state import Absence, ReconcileInput
 
 _CONTAINER_KINDS = ("Database", "Schema")
 
@@ -34,30 +33,6 @@ _FEATURE_ABSENT_NUMBERS = frozenset({2, 3078, 391404})
 _UNKNOWN_TYPE = "Object type or Class '"
 """Start of the message for a word that is not an object type in the account."""
 _LASTING_ERRORS = frozenset({ErrorClass.TERMINAL, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED, ErrorClass.UNKNOWN})
-
-
-async def find_issuer_lockout(
-    observer: Observer, issuers: Collection[str], diffs: Sequence[FieldDiff] | None = None
-) -> Blocked | None:
-    """Block an update, or the DROP if `diffs` is None, of an object that accepts the tokens of one of the issuers."""
-    part = observer.kind.token_issuer
-    harmful = [each for each in diffs or () if part and not part.is_harmless(each)]
-    if part is None or not issuers or (diffs is not None and not harmful):
-        return None
-    observed = await replace(observer, details=frozenset({part.query.name})).observe("deep")
-    if observed is None:
-        return None
-    issuer = part.read(observed)
-    if not issuer or not isinstance(issuer, str):
-        cause = f"A ProviderConfig logs in with OAuth, and the issuer of {observer.target} cannot be read"
-    elif issuer in issuers:
-        cause = f"A ProviderConfig logs in with the tokens that {observer.target} accepts"
-    else:
-        return None
-    if diffs is None:
-        return Blocked(Reason.DELETE_BLOCKED, f"{cause}. Change its login or delete it first.", retryable=True)
-    remedy = "Change the ProviderConfig's login first, or revert the change."
-    return Blocked(Reason.DESTRUCTIVE_CHANGE, f"{format_diffs(harmful)}. {cause}, and could be locked out. {remedy}")
 
 
 def parents_given_by_name(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:

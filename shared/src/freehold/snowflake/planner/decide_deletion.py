@@ -24,7 +24,6 @@ from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, has_grant_option
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner.scope_grants import GRANT_OPTION_FIELD
 from freehold.snowflake.planner.state import (
@@ -330,35 +329,21 @@ def retain(subject: ReconcileInput, reason: str, note: str = "") -> Release:
 
 
 def check_update_lockout(kind: Kind, target: Target, diffs: Iterable[FieldDiff], login: CurrentLogin) -> Blocked | None:
-    """Block an update that would lock Freehold out of the account."""
-    lockout = kind.lockout
-    if lockout is None or (lockout.is_user and target.parts[-1] != login.user):
+    """Block an update of the current user that would lock Freehold out of the account."""
+    breaks_login = kind.lockout.breaks_login if kind.lockout else None
+    if breaks_login is None or target.parts[-1] != login.user:
         return None
-    locking = [each for each in diffs if lockout.breaks_login(target, each, login)]
+    locking = [each for each in diffs if breaks_login(each, login)]
     if not locking:
         return None
     remedy = "Change the ProviderConfig's login first, or revert the change."
-    cause = "logs in as this user" if lockout.is_user else "depends on this setting to log in"
-    message = f"{target}: {format_diffs(locking)}. Freehold {cause} and would lock itself out. {remedy}"
+    message = f"{target}: {format_diffs(locking)}. Freehold logs in as this user and would lock itself out. {remedy}"
     return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
 
 
-def check_create_lockout(kind: Kind, target: Target, spec: SnowflakeSpec, login: CurrentLogin) -> Blocked | None:
-    """Block a CREATE or a bind that would lock Freehold out of the account."""
-    if kind.lockout is None or not kind.lockout.create_breaks_login(target, spec, login):
-        return None
-    remedy = "Change the ProviderConfig's login first, or change the spec."
-    return Blocked(Reason.DESTRUCTIVE_CHANGE, f"Cannot create {target}: Freehold would lock itself out. {remedy}")
-
-
 def check_drop_lockout(kind: Kind, target: Target, users: Collection[str | None]) -> Blocked | None:
-    """Block a DROP or an unbind that would lock out a user. `users` has the exact names of the account's logins."""
-    if (lockout := kind.lockout) is None:
-        return None
-    if any(user and lockout.drop_breaks_login(target, user) for user in users):
-        message = f"A ProviderConfig depends on {target} to log in. Change its login or delete it first."
-        return Blocked(Reason.DELETE_BLOCKED, message, retryable=True)
-    if not lockout.is_user or target.parts[-1] not in users:
+    """Block the DROP of a user that Freehold logs in as. `users` has the exact names of the account's logins."""
+    if kind.lockout is None or kind.lockout.breaks_login is None or target.parts[-1] not in users:
         return None
     message = f"A ProviderConfig logs in as {target}. Change its user or delete it first."
     return Blocked(Reason.DELETE_BLOCKED, message, retryable=True)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -12,7 +11,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from freehold.snowflake.kinds.common.public_keys import public_key_fingerprint
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.capabilities import CurrentLogin, Lockout
+from freehold.snowflake.model.capabilities import CurrentLogin, Lockout, LoginReview
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.planner import decide_deletion, diff
 from freehold_controllers.runtime.worker import RetryableError
@@ -91,22 +90,20 @@ async def test_reconcile_neither_sends_nor_plans_lockout(monkeypatch: pytest.Mon
     assert world.snowflake.texts == sent
 
 
-def test_drop_is_blocked_if_any_login_depends_on_the_object() -> None:
-    lockout = Lockout(breaks_login=lambda *_: False, drop_breaks_login=lambda _target, user: user == "U")
-    kind = replace(KINDS["Warehouse"], lockout=lockout)
-    assert decide_deletion.check_drop_lockout(kind, kind.target(("W",)), {"OTHER", "U"}) is not None
-    assert decide_deletion.check_drop_lockout(kind, kind.target(("W",)), {"W", None}) is None
-
-
 @pytest.mark.parametrize("read_only", [False, True])
 async def test_create_that_breaks_login_is_neither_sent_nor_planned(
     monkeypatch: pytest.MonkeyPatch, read_only: bool
 ) -> None:
-    lockout = Lockout(breaks_login=lambda *_: False, create_breaks_login=lambda *_: True)
-    monkeypatch.setitem(vars(USER), "lockout", lockout)
+    def review(*_: object) -> LoginReview:
+        yield from ()
+        return "the spec breaks its login"
+
+    monkeypatch.setitem(vars(USER), "lockout", Lockout(review=review))
+    monkeypatch.setattr("freehold_controllers.snowflake.managed.context.account_logins", lambda *_: [CurrentLogin("U")])
     world = ReconcilerEnv(CrashPoint(0, done=False), "User")
     world.read_only = read_only
-    await world.new_reconciler()(world.key)
+    with pytest.raises(RetryableError):
+        await world.new_reconciler()(world.key)
     assert world.reason == "DestructiveChange"
     assert "would lock itself out" in world.message
     assert not world.snowflake.rows

@@ -144,7 +144,7 @@ MISTAKES: list[tuple[Kind, dict[str, Any], str]] = [
         "statements.rebind: the binding has no value to change",
     ),
     (GRANT_OWNERSHIP, {"spec": SnowflakeSpec}, "transfer.deletion_spec: the spec has no field 'onDelete'"),
-    (GRANT_OWNERSHIP, {"lockout": Lockout(breaks_login=lambda *_: True, is_user=True)}, "lockout.is_user: a binding"),
+    (GRANT_OWNERSHIP, {"lockout": Lockout(breaks_login=lambda *_: True)}, "lockout.breaks_login: a binding"),
 ]
 
 
@@ -197,13 +197,10 @@ def test_only_unmanageable_prevents_update(problem: Unmanageable | Broken | Pend
     assert isinstance(decide_owned(replace(FEED, health=Health(check=lambda _: problem)), comment="new"), expected)
 
 
-def test_lockout_applies_to_objects_other_than_the_login_user() -> None:
-    kind = replace(FEED, lockout=Lockout(breaks_login=lambda _target, _diff, login: login.fingerprint is None))
+def test_review_alone_does_not_make_the_objects_users() -> None:
+    kind = replace(FEED, lockout=Lockout())
     diffs = diff.diff_fields(kind, feed_spec(comment="new"), Observation(ROW), ())
-    blocked = check_update_lockout(kind, TARGET, diffs, CurrentLogin("U", None))
-    assert blocked is not None
-    assert "would lock itself out" in blocked.message
-    assert check_update_lockout(kind, TARGET, diffs, CurrentLogin("U", "key")) is None
+    assert check_update_lockout(kind, TARGET, diffs, CurrentLogin("F")) is None
     assert check_drop_lockout(kind, TARGET, {"F"}) is None
 
 

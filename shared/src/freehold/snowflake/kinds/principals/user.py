@@ -20,6 +20,7 @@ from freehold.snowflake.kinds.principals._user_fields import (
     WorkloadIdentityCodec,
     check_namespace,
 )
+from freehold.snowflake.kinds.security.authentication_policy import LOGIN_RULES
 from freehold.snowflake.model.capabilities import (
     Adoption,
     AlterOptions,
@@ -28,6 +29,7 @@ from freehold.snowflake.model.capabilities import (
     Disabling,
     DropOptions,
     Lockout,
+    LoginReview,
     ObjectType,
     Overlap,
     Query,
@@ -255,7 +257,7 @@ def _adoption_blocker(observation: Observation) -> str | None:
     return None
 
 
-def _breaks_login(_user: Target, difference: FieldDiff, login: CurrentLogin) -> bool:
+def _breaks_login(difference: FieldDiff, login: CurrentLogin) -> bool:
     """Return whether a change would block the current login. The effect of a password change cannot be determined."""
     match difference.field.name:
         case "disabled":
@@ -268,6 +270,28 @@ def _breaks_login(_user: Target, difference: FieldDiff, login: CurrentLogin) -> 
             key = difference.observed
             return isinstance(key, str) and public_key_fingerprint(key) == login.fingerprint
     return False
+
+
+_UNUSABLE_METHODS = {"PERSON": "WORKLOAD_IDENTITY", SERVICE: "PASSWORD"}
+"""The authentication method that a user of each type cannot use."""
+
+
+def _review(user: Target, spec: UserSpec | None, diffs: tuple[FieldDiff, ...], login: CurrentLogin) -> LoginReview:
+    """Refuse a change of the default role or of the type that the login depends on."""
+    if spec is None or user.parts != (login.user,):
+        return None
+    changed = {each.name: each for each in diffs}
+    if "defaultRole" in changed and login.uses_default_role:
+        return "its ProviderConfig uses the user's defaultRole. Set spec.role of the ProviderConfig first"
+    if "type" not in changed:
+        return None
+    old, new = str(changed["type"].observed), spec.type or "PERSON"
+    remedy = "Change the ProviderConfig's login first, or revert the change"
+    if _UNUSABLE_METHODS.get(new) == login.method:
+        return f"type {new} cannot log in with {login.method}. {remedy}"
+    if login.method == "PROGRAMMATIC_ACCESS_TOKEN" and old == "PERSON":
+        return f"type {new} may require a network policy and a role restriction for its token. {remedy}"
+    return (yield from LOGIN_RULES.review_user_type(old, new, login))
 
 
 def _key_grace_period(spec: UserSpec) -> timedelta | None:
@@ -326,7 +350,7 @@ USER = ObjectKind(
         disable=Disabling(field="disabled", statement=lambda user: user.alter(sql.keywords("SET DISABLED = TRUE")))
     ),
     adoption=Adoption(check=_adoption_blocker),
-    lockout=Lockout(breaks_login=_breaks_login, is_user=True),
+    lockout=Lockout(breaks_login=_breaks_login, review=_review),
     rules=(
         _forbidden_for_type(SERVICE, "password", "mustChangePassword", *_PERSON_ONLY_FIELDS),
         _forbidden_for_type(LEGACY_SERVICE, *_PERSON_ONLY_FIELDS),

@@ -1,4 +1,4 @@
-"""The effect on a login of editing, attaching or detaching a policy.
+"""The effect on a login of editing, attaching or detaching a policy, or of changing the type of its user.
 
 A user's policy takes precedence over the account's policy for its user type, and that over the account's general
 policy ("Authentication policy precedence" in the Snowflake documentation). Only the policy in effect is checked.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Generator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import product
 from typing import Any, TypeVar
 
 from freehold.base import sql
@@ -70,12 +71,14 @@ class LoginRules:
     Attributes:
         built_in: The settings of users without a policy, where they differ from the defaults of a new policy.
         conflict: Returns the reason that a change may break the login, or None.
+        person_only: The settings from which services are exempt.
     """
 
     policy_type: str
     spec: type[SnowflakeSpec]
     built_in: Settings
     conflict: Callable[[PolicyChange], str | None]
+    person_only: tuple[str, ...] = ()
 
     def review_edit(
         self, target: Target, _spec: SnowflakeSpec | None, diffs: tuple[FieldDiff, ...], login: CurrentLogin
@@ -92,23 +95,45 @@ class LoginRules:
 
     def review_attachment(self, scope: str, policy: tuple[str, ...], login: CurrentLogin) -> LoginReview:
         """Review attaching a policy to the login's user or at a scope of the account. () detaches the policy."""
-        on_user = yield self._show_on_user(login)
-        attached = {each: policy_name(row) for row in on_user for each in scopes(row, on_user=True)}
+        attached = yield from self._attached_to_user(login)
         if USER in attached and scope != USER:
             return None
-        on_account = yield show_effective(self.policy_type, sql.keywords("ACCOUNT"))
-        attached |= {each: policy_name(row) for row in on_account for each in scopes(row, on_user=False)}
+        attached |= yield from self._attached_to_account()
         user_type = yield from _user_type(login)
-        for each in _SCOPES_BY_USER_TYPE.get(user_type, (PERSON_USERS, SERVICE_USERS, ACCOUNT)):
+        for each in _scopes_of(user_type):
             old, new = _in_effect(attached, each), _in_effect({**attached, scope: policy}, each)
             if old == new:
                 continue
             before, after = (yield from self._settings_if_readable(old)), (yield from self._settings(new))
             if problem := self.conflict(PolicyChange(login, before, after, user_type.endswith("SERVICE"))):
-                name = f"policy {qualified(new)}" if new else "the built-in policy"
                 remedy = "first attach another policy to that user" if scope != USER else "keep the current one"
-                return f"{name} would apply, and {problem}. Change that policy, or {remedy}"
+                return f"{_label(new)} would apply, and {problem}. Change that policy, or {remedy}"
         return None
+
+    def review_user_type(self, old_type: str, new_type: str, login: CurrentLogin) -> LoginReview:
+        """Review a change of the type of the login's user, which can select another policy or end an exemption."""
+        attached = yield from self._attached_to_user(login)
+        if USER not in attached:
+            attached |= yield from self._attached_to_account()
+        is_service = new_type.endswith("SERVICE")
+        pairs = product(_scopes_of(old_type), _scopes_of(new_type))
+        for old, new in dict.fromkeys((_in_effect(attached, one), _in_effect(attached, other)) for one, other in pairs):
+            if old == new and is_service:
+                continue
+            before, after = (yield from self._settings_if_readable(old)), (yield from self._settings(new))
+            before = {name: value for name, value in before.items() if name not in self.person_only}
+            if problem := self.conflict(PolicyChange(login, before, after, is_service)):
+                remedy = "Revert the change, or first attach another policy to that user"
+                return f"{_label(new)} would apply to type {new_type}, and {problem}. {remedy}"
+        return None
+
+    def _attached_to_user(self, login: CurrentLogin) -> _Reader[dict[str, tuple[str, ...]]]:
+        rows = yield self._show_on_user(login)
+        return {each: policy_name(row) for row in rows for each in scopes(row, on_user=True)}
+
+    def _attached_to_account(self) -> _Reader[dict[str, tuple[str, ...]]]:
+        rows = yield show_effective(self.policy_type, sql.keywords("ACCOUNT"))
+        return {each: policy_name(row) for row in rows for each in scopes(row, on_user=False)}
 
     def _show_on_user(self, login: CurrentLogin) -> Sql:
         return show_effective(self.policy_type, sql.sql("USER {name}", name=sql.identifier(login.user)))
@@ -125,6 +150,14 @@ class LoginRules:
             return (yield from self._settings(policy))
         except Unverifiable:
             return {}
+
+
+def _scopes_of(user_type: str) -> tuple[str, ...]:
+    return _SCOPES_BY_USER_TYPE.get(user_type, (PERSON_USERS, SERVICE_USERS, ACCOUNT))
+
+
+def _label(policy: tuple[str, ...]) -> str:
+    return f"policy {qualified(policy)}" if policy else "the built-in policy"
 
 
 def _described(rows: Sequence[Row]) -> Observation:

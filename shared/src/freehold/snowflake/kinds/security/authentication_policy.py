@@ -317,7 +317,11 @@ def _workload_identity_conflicts(change: PolicyChange) -> Iterator[str]:
 
 
 LOGIN_RULES = LoginRules(
-    TYPE, AuthenticationPolicySpec, {"mfaEnrollment": _UI_ONLY}, lambda change: next(_conflicts(change), None)
+    TYPE,
+    AuthenticationPolicySpec,
+    {"mfaEnrollment": _UI_ONLY},
+    lambda change: next(_conflicts(change), None),
+    person_only=("mfaEnrollment", "mfaPolicy"),
 )
 
 # --- Declaration ---

@@ -24,12 +24,21 @@ from freehold.snowflake.kinds.common.security_integrations import (
 )
 from freehold.snowflake.kinds.sso import _fields
 from freehold.snowflake.kinds.sso._fields import BlockedRole, GrantedRole, NetworkPolicyName, OptionalPem
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, TokenIssuer
+from freehold.snowflake.model.capabilities import (
+    DESCRIBE,
+    AlterOptions,
+    CreateOptions,
+    CurrentLogin,
+    Lockout,
+    LoginReview,
+    Unverifiable,
+)
 from freehold.snowflake.model.codecs import Choice, IdentifierLiteral, OptionalString
 from freehold.snowflake.model.fields import comment, described, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import column, describe_property
-from freehold.snowflake.model.property import set_to
+from freehold.snowflake.model.observation import Observation, column, describe_property
+from freehold.snowflake.model.property import Target, set_to
+from freehold.snowflake.model.steps import FieldDiff
 
 KeysUrl = Annotated[Text, Field(max_length=2048, pattern=r"^https://\S+$")]
 
@@ -113,6 +122,25 @@ def _warnings(spec: ExternalOAuthIntegrationSpec) -> Iterator[str]:
         yield f"scopeDelimiter is documented only for externalOAuthType CUSTOM, not for {spec.external_oauth_type}"
 
 
+def _is_harmless(diff: FieldDiff) -> bool:
+    return diff.name == "comment" or (diff.name == "enabled" and diff.desired is True)
+
+
+def _review(target: Target, spec: Any, diffs: tuple[FieldDiff, ...], login: CurrentLogin) -> LoginReview:
+    """Refuse to change or drop the integration that accepts the login's token."""
+    harmful = [each.name for each in diffs if not _is_harmless(each)]
+    if not login.issuer or (spec is not None and not harmful):
+        return None
+    rows = yield target.describe()
+    issuer = describe_property("EXTERNAL_OAUTH_ISSUER")(Observation({}, details={DESCRIBE.name: tuple(rows)}))
+    if not issuer or not isinstance(issuer, str):
+        raise Unverifiable("the issuer of the integration cannot be read")
+    if issuer != login.issuer:
+        return None
+    revert = f", or revert the change of {', '.join(harmful)}" if harmful else ""
+    return f"it logs in with the tokens that this integration accepts. Change the ProviderConfig's login first{revert}"
+
+
 EXTERNAL_OAUTH_INTEGRATION = ObjectKind(
     spec=ExternalOAuthIntegrationSpec,
     domain=Domain.ACCOUNT,
@@ -123,11 +151,7 @@ EXTERNAL_OAUTH_INTEGRATION = ObjectKind(
     create=CreateOptions(after_name="TYPE = EXTERNAL_OAUTH", unique_fields=("issuer",)),
     alter=AlterOptions(discriminator="externalOAuthType"),
     adoption=adopts_only(column("type"), lambda type_: type_.startswith("EXTERNAL_OAUTH - "), "EXTERNAL_OAUTH"),
-    token_issuer=TokenIssuer(
-        read=describe_property("EXTERNAL_OAUTH_ISSUER"),
-        query=DESCRIBE,
-        is_harmless=lambda diff: diff.name == "comment" or (diff.name == "enabled" and diff.desired is True),
-    ),
+    lockout=Lockout(review=_review),
     rules=(
         exactly_one("jwsKeysURL", "rsaPublicKey"),
         Rule(

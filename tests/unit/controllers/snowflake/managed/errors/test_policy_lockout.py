@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from typing import Any
 
 import pytest
@@ -144,8 +145,9 @@ async def test_policy_that_cannot_be_read_is_not_attached() -> None:
     assert "cannot verify" in account.sync_error(await account.attach("P", ON_USER))
 
 
-async def test_plan_shows_the_lockout_or_says_that_the_check_is_postponed() -> None:
-    account = Account("KeyPair")
+@pytest.mark.parametrize("config", ["default", "other"])
+async def test_plan_shows_the_lockout_or_says_that_the_check_is_postponed(config: str) -> None:
+    account = Account("KeyPair", config=config)
     await account.policy("SSO", authenticationMethods=["SAML"])
     key = Key(ATTACHMENT, "n", "a")
     (denied,) = await account.plan({key: {"policyName": "D.PUBLIC.SSO", **ON_ACCOUNT}})
@@ -177,3 +179,61 @@ async def test_parameter_that_an_oauth_login_may_need_is_not_unset() -> None:
     assert await account.reconcile(key)
     assert await account.reconcile(account.delete(key)) == []
     assert LOCKOUT in account.sync_error(key)
+
+
+@pytest.mark.parametrize("attach_first", [False, True])
+async def test_policy_is_not_tightened_and_attached_at_the_same_time(attach_first: bool) -> None:
+    account = Account()
+    policy = account.edit(await account.policy("P"), authenticationMethods=["SAML"])
+    attachment = account.apply(ATTACHMENT, "a", {"policyName": "D.PUBLIC.P", **ON_ACCOUNT})
+    execute = account._execute
+    waiting: list[str] = []
+
+    async def delay_writes(connection: Any, statement: Any, tag: str) -> Any:
+        """Let the other reconcile run until it sends its own statement or can make no progress."""
+        if statement.text.startswith(("ALTER", "CREATE")):
+            waiting.append(statement.text)
+            for _ in range(2000):
+                if len(waiting) == 1:
+                    await asyncio.sleep(0)
+        return await execute(connection, statement, tag)
+
+    account._execute = delay_writes  # type: ignore[method-assign,assignment]
+    keys = (attachment, policy) if attach_first else (policy, attachment)
+    assert len(await account.reconcile(*keys, concurrently=True)) == 1
+    assert account.can_log_in()
+
+
+@pytest.mark.parametrize(
+    ("method", "old", "new", "policy", "refusal"),
+    [
+        ("KeyPair", "SERVICE", "PERSON", {"authenticationMethods": ["SAML"]}, "authenticationMethods lacks KEYPAIR"),
+        ("KeyPair", "SERVICE", None, {"authenticationMethods": ["SAML"]}, "authenticationMethods lacks KEYPAIR"),
+        ("KeyPair", "SERVICE", "PERSON", {"mfaEnrollment": "REQUIRED"}, ""),
+        ("KeyPair", "PERSON", "SERVICE", {}, ""),
+        ("UsernamePassword", "LEGACY_SERVICE", "PERSON", {"mfaEnrollment": "REQUIRED"}, "second factor"),
+        ("UsernamePassword", "PERSON", "SERVICE", {}, "cannot log in with PASSWORD"),
+        ("WorkloadIdentity", "SERVICE", "PERSON", {}, "cannot log in with WORKLOAD_IDENTITY"),
+        ("ProgrammaticAccessToken", "PERSON", "SERVICE", {}, "role restriction"),
+    ],
+)
+async def test_type_of_the_login_user(
+    method: str, old: str, new: str | None, policy: dict[str, Any], refusal: str
+) -> None:
+    account = Account(method, config="other")
+    account.sql("DROP USER U")
+    await account.reconcile(user := account.apply("User", "u", {"name": "U", "type": old}))
+    await account.policy("P", **policy)
+    account.sql("ALTER ACCOUNT SET AUTHENTICATION POLICY D.PUBLIC.P FOR ALL PERSON USERS")
+    assert bool(await account.reconcile(account.edit(user, type=new))) == (not refusal)
+    assert refusal in account.sync_error(user)
+
+
+async def test_default_role_is_not_changed_while_a_provider_config_uses_it() -> None:
+    account = Account("KeyPair", config="other")
+    account.sql("DROP USER U")
+    await account.reconcile(user := account.apply("User", "u", {"name": "U"}))
+    assert await account.reconcile(account.edit(user, defaultRole="R"))
+    del account.kube.objects[PROVIDER_CONFIG.path.plural, "n", "other"]["spec"]["role"]
+    assert await account.reconcile(account.edit(user, defaultRole="PUBLIC")) == []
+    assert "Set spec.role" in account.sync_error(user)

@@ -118,6 +118,8 @@ class Kind(ABC):
             canonical form from the spec, and the default for None. A change requires recreation.
         prerequisite: Checks the object that a new one is built on.
         lockout: Blocks statements that would lock Freehold out.
+        affects_all_users: Returns True if a resource with these names can log in as, change or restrict any user of the
+            account. A ProviderConfig that restricts its tenants must then list the kind in allowedKinds.
         orphan_by_default: An unset deletionPolicy means Orphan, although the kind holds no data. Set it if recreation
             loses state, such as a generated identity, or if a binding protects something.
 
@@ -136,6 +138,7 @@ class Kind(ABC):
     write_only: Mapping[str, tuple[Callable[[Any], object], object]]
     prerequisite: Prerequisite[Any] | None
     lockout: Lockout | None = None
+    affects_all_users: Callable[[Sequence[Name | Binding]], bool] = lambda _names: False
     orphan_by_default: bool = False
 
     has_bindings: ClassVar[bool] = False

@@ -187,6 +187,21 @@ def _violations(
             yield "RoleNotAllowed", "allowedRoles", f"role {qualified([role])}"
     if request.namespace != provider_namespace and _affects_provider_role(provider, request):
         yield "RoleNotAllowed", "allowedRoles", f"granting or changing Freehold's role {provider.role}"
+    if _needs_listed_kind(provider, provider_namespace, request) and request.kind.name not in (
+        provider.allowed_kinds or ()
+    ):
+        description = f"kind {request.kind.name}, which affects all users and must be listed by name,"
+        yield "KindNotAllowed", "allowedKinds", description
+
+
+def _needs_listed_kind(provider: ProviderConfigSpec, provider_namespace: str, request: AccessRequest) -> bool:
+    """Return True if the request affects all users, although it is limited to some databases, schemas or roles."""
+    if not isinstance(request.kind, Kind) or not request.kind.affects_all_users(request.names):
+        return False
+    # An empty allowedRoles restricts useRole, but that is no boundary for the ProviderConfig's own namespace.
+    roles = provider.allowed_roles or (ALLOW_ALL if request.namespace == provider_namespace else ())
+    lists = (provider.allowed_databases or ALLOW_ALL, provider.allowed_schemas or ALLOW_ALL, roles)
+    return not all(map(_allows, lists))
 
 
 def _broad_scope_violations(

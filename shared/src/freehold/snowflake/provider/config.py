@@ -164,7 +164,9 @@ class ProviderConfigSpec(Model):
     assign spec.role or grant to it only if it is listed.
     """
     allowed_kinds: Allowlist | None = None
-    """Kinds that may use this ProviderConfig. Empty or "*" allows all kinds."""
+    """Kinds that may use this ProviderConfig. Empty or "*" allows all kinds. If databases, schemas or roles are
+    restricted, kinds that affect all users, such as SAML2Integration, must be listed by name.
+    """
     allowed_ref_namespaces: Allowlist | None = None
     """Namespaces that resources may reference in addition to their own. Empty or "*" allows all namespaces."""
     proxy: Proxy | None = None

@@ -44,7 +44,7 @@ def rig() -> ReconcilerRig:
 async def test_allow_lists_apply_to_granted_roles(
     rig: ReconcilerRig, kind: str, spec: dict[str, Any], reason: str
 ) -> None:
-    rig.apply_provider_config(allowedRoles=["P", "ACCOUNTADMIN"])
+    rig.apply_provider_config(allowedRoles=["P", "ACCOUNTADMIN"], allowedKinds=["*", kind])
     rig.apply("AccountRole", "other", {"name": "OTHER"})
     key = rig.apply(kind, "i", spec)
     assert bool(await rig.reconcile(key)) == (not reason)

@@ -400,3 +400,32 @@ def test_permissive_provider_produces_warning(spec: dict[str, Any], expected: tu
     warnings = provider_warnings(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", **spec}))
     assert len(warnings) == len(expected)
     assert all(text in each for text, each in zip(expected, warnings, strict=True))
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "affects_all"),
+    [
+        *((f"{each}Integration", Name(("I",)), True) for each in ("SAML2", "ExternalOAuth", "SCIM")),
+        ("AccountParameter", Binding(("WEEK_START OF ACCOUNT",)), True),
+        *(
+            (f"{each}PolicyAttachment", attachment(f"{each.upper()} POLICY", holder), holder is ACCOUNT)
+            for each in ("Network", "Authentication", "Password", "Session")
+            for holder in (ACCOUNT, object_part("USER", "U"))
+        ),
+    ],
+)
+def test_restricted_provider_must_list_kinds_that_affect_all_users(
+    kind: str, name: Name | Binding, *, affects_all: bool
+) -> None:
+    def reason(namespace: str, **lists: list[str]) -> str | None:
+        spec = {"authenticationType": "KeyPair", "allowedNamespaces": [OTHER], **lists}
+        request = AccessRequest(KINDS[kind], namespace, {}, (name,), None)
+        denied = check_access(ProviderConfigSpec.model_validate(spec), (OWN, "default"), request)
+        return denied.reason if denied else None
+
+    expected = "KindNotAllowed" if affects_all else None
+    assert (reason(OWN), reason(OTHER, allowedRoles=["*"]), reason(OTHER)) == (None, None, expected)
+    for field in ("allowedDatabases", "allowedSchemas", "allowedRoles"):
+        restriction = {field: ["X"]}
+        assert reason(OWN, **restriction) == reason(OWN, **restriction, allowedKinds=["*"]) == expected
+        assert reason(OTHER, **restriction, allowedKinds=[kind]) is None

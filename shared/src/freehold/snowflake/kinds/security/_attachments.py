@@ -45,6 +45,10 @@ def target_clause(binding: Binding) -> Sql:
     return sql.join((keyword, sql.name_sql(holder.name))) if holder.name else keyword
 
 
+def _targets_account(names: Iterable[object]) -> bool:
+    return any(isinstance(each, Binding) and not bindings.parse_attachment_target(each).name for each in names)
+
+
 def attachment_kind(
     spec: type[S],
     policy_type: str,
@@ -85,4 +89,5 @@ def attachment_kind(
         ),
         warnings=warnings,
         lockout=lockout,
+        affects_all_users=_targets_account,
     )

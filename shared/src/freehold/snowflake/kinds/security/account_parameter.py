@@ -217,4 +217,5 @@ ACCOUNT_PARAMETER = BindingKind(
     ),
     validate=_validate,
     lockout=Lockout(review=_review),
+    affects_all_users=lambda _names: True,
 )

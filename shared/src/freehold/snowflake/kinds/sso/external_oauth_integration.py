@@ -148,6 +148,7 @@ EXTERNAL_OAUTH_INTEGRATION = ObjectKind(
     holds_data=False,
     queries=(DESCRIBE,),
     show=INTEGRATION_SHOW,
+    affects_all_users=lambda _names: True,
     create=CreateOptions(after_name="TYPE = EXTERNAL_OAUTH", unique_fields=("issuer",)),
     alter=AlterOptions(discriminator="externalOAuthType"),
     adoption=adopts_only(column("type"), lambda type_: type_.startswith("EXTERNAL_OAUTH - "), "EXTERNAL_OAUTH"),

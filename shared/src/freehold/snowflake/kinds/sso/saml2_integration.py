@@ -105,6 +105,7 @@ SAML2_INTEGRATION = ObjectKind(
     recreation_cost="Snowflake generates a new certificate, which the identity provider must be given",
     queries=(DESCRIBE,),
     show=INTEGRATION_SHOW,
+    affects_all_users=lambda _names: True,
     status=StatusOptions(
         outputs={
             "snowflakeIssuerURL": describe_property("SAML2_SNOWFLAKE_ISSUER_URL"),

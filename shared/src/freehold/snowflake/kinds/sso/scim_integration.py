@@ -54,6 +54,7 @@ SCIM_INTEGRATION = ObjectKind(
     recreation_cost="its access tokens become invalid, so the identity provider needs a new one",
     queries=(DESCRIBE,),
     show=INTEGRATION_SHOW,
+    affects_all_users=lambda _names: True,
     status=StatusOptions(
         secret_outputs={
             # A token is valid for six months, also after another one has been generated.

@@ -10,7 +10,10 @@ from freehold_devstack.snowflake.sql.values import (
     Boolean,
     Choice,
     Integer,
+    Literal,
+    LiteralTypeError,
     ObjectReference,
+    QualifiedName,
     Scalar,
     ScalarType,
     Text,
@@ -24,6 +27,43 @@ TASK_SIZE = Choice({word: word for word in ("XSMALL", "SMALL", "MEDIUM", "LARGE"
 SNOWFLAKE_STORAGE = "SNOWFLAKE_MANAGED"
 """The value of EXTERNAL_VOLUME that selects Snowflake's own storage."""
 _TIMESTAMP_FORMAT = "YYYY-MM-DD HH24:MI:SS.FF3 TZHTZM"
+_POOL = ObjectReference("COMPUTE POOL", frozenset({"SYSTEM_COMPUTE_POOL_CPU", "SYSTEM_COMPUTE_POOL_GPU"}))
+_ON_BY_DEFAULT = (
+    "ALLOW_BIND_VALUES_ACCESS",
+    "ENABLE_AUTOMATIC_SENSITIVE_DATA_CLASSIFICATION_LOG",
+    "ENABLE_BUDGET_EVENT_LOGGING",
+    "ENABLE_CORTEX_ANALYST",
+    "ENABLE_EGRESS_COST_OPTIMIZER",
+    "ENABLE_UNHANDLED_EXCEPTIONS_REPORTING",
+)
+_OFF_BY_DEFAULT = (
+    "CLIENT_ENABLE_LOG_INFO_STATEMENT_PARAMETERS",
+    "CLIENT_METADATA_USE_SESSION_DATABASE",
+    "ENABLE_GET_DDL_USE_DATA_TYPE_ALIAS",
+    "ENABLE_NOTEBOOK_CREATION_IN_PERSONAL_DB",
+    "ENABLE_PERSONAL_DATABASE",
+    "ENABLE_PER_ACCOUNT_APP_SERVICE_PRIVATELINK_URL",
+    "ENABLE_SPCS_BLOCK_STORAGE_SNOWFLAKE_FULL_ENCRYPTION_ENFORCEMENT",
+    "ENABLE_TAG_PROPAGATION_EVENT_LOGGING",
+    "ENABLE_TRI_SECRET_AND_REKEY_OPT_OUT_FOR_IMAGE_REPOSITORY",
+    "ENABLE_TRI_SECRET_AND_REKEY_OPT_OUT_FOR_SPCS_BLOCK_STORAGE",
+    "PREVENT_LOAD_FROM_INLINE_URL",
+    "ROW_TIMESTAMP_DEFAULT",
+)
+"""Switches that are stored but have no effect."""
+
+
+@dataclass(frozen=True)
+class _NameInSchema:
+    """A fully qualified name, which is stored with quotes. The object is not looked up."""
+
+    sql_name: str = "STRING"
+
+    def read(self, literal: Literal) -> Scalar:
+        parts = QualifiedName().read(literal)
+        if not isinstance(parts, tuple) or len(parts) != len(("database", "schema", "name")):
+            raise LiteralTypeError
+        return ".".join('"' + str(each).replace('"', '""') + '"' for each in parts)
 
 
 @dataclass(frozen=True)
@@ -84,13 +124,13 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
         ParameterDefinition("DEFAULT_DDL_COLLATION", Text(), "", "collation used for all new columns"),
         ParameterDefinition(
             "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU",
-            ObjectReference("COMPUTE POOL", frozenset({"SYSTEM_COMPUTE_POOL_CPU", "SYSTEM_COMPUTE_POOL_GPU"})),
+            _POOL,
             "SYSTEM_COMPUTE_POOL_CPU",
             "preferred CPU compute pool for notebooks",
         ),
         ParameterDefinition(
             "DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU",
-            ObjectReference("COMPUTE POOL", frozenset({"SYSTEM_COMPUTE_POOL_CPU", "SYSTEM_COMPUTE_POOL_GPU"})),
+            _POOL,
             "SYSTEM_COMPUTE_POOL_GPU",
             "preferred GPU compute pool for notebooks",
         ),
@@ -306,6 +346,53 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
         ParameterDefinition("PERIODIC_DATA_REKEYING", Boolean(), False, "rekey old data every year"),
         ParameterDefinition("SSO_LOGIN_PAGE", Boolean(), False, "redirect logins to the identity provider"),
         ParameterDefinition("DISABLE_USER_PRIVILEGE_GRANTS", Boolean(), False, "disable granting privileges to users"),
+        *(ParameterDefinition(each, Boolean(), True, "feature switch") for each in _ON_BY_DEFAULT),
+        *(ParameterDefinition(each, Boolean(), False, "feature switch") for each in _OFF_BY_DEFAULT),
+        ParameterDefinition("ACTIVE_PYTHON_PROFILER", choice("LINE", "MEMORY"), "", "profiler of Python handlers"),
+        ParameterDefinition("ALLOWED_SPCS_WORKLOAD_TYPES", Text(), "ALL", "workloads allowed in compute pools"),
+        ParameterDefinition("DISALLOWED_SPCS_WORKLOAD_TYPES", Text(), "", "workloads denied in compute pools"),
+        ParameterDefinition("BASE_LOCATION_PREFIX", Text(), "", "path prefix of Iceberg tables"),
+        ParameterDefinition(
+            "CATALOG_SYNC", ObjectReference("CATALOG INTEGRATION"), "", "catalog that tables are synced to"
+        ),
+        ParameterDefinition("CORTEX_CODE_CLI_DAILY_EST_CREDIT_LIMIT_PER_USER", Integer(-1), -1, "daily credit limit"),
+        ParameterDefinition(
+            "CORTEX_CODE_DESKTOP_DAILY_EST_CREDIT_LIMIT_PER_USER", Integer(-1), -1, "daily credit limit"
+        ),
+        ParameterDefinition(
+            "CORTEX_CODE_SNOWSIGHT_DAILY_EST_CREDIT_LIMIT_PER_USER", Integer(-1), -1, "daily credit limit"
+        ),
+        ParameterDefinition("CSV_TIMESTAMP_FORMAT", Text(), "", "format of timestamps in downloads"),
+        ParameterDefinition("DATA_METRIC_SCHEDULE", Text(), "60 MINUTES", "schedule of data metric functions"),
+        ParameterDefinition("DEFAULT_DBT_VERSION", Text(), "1.9.4", "version of new dbt projects"),
+        ParameterDefinition(
+            "DEFAULT_NULL_ORDERING", choice("FIRST", "LAST"), "LAST", "position of NULL in sorted results"
+        ),
+        ParameterDefinition("DEFAULT_STREAMLIT_COMPUTE_POOL", _POOL, "SYSTEM_COMPUTE_POOL_CPU", "compute pool of apps"),
+        ParameterDefinition(
+            "DEFAULT_STREAMLIT_NOTEBOOK_WAREHOUSE",
+            ObjectReference("WAREHOUSE"),
+            "SYSTEM$STREAMLIT_NOTEBOOK_WH",
+            "warehouse of new notebooks",
+        ),
+        ParameterDefinition(
+            "EVENT_TABLE", _NameInSchema(), "snowflake.telemetry.events", "destination of logs and traces"
+        ),
+        ParameterDefinition("HYBRID_TABLE_LOCK_TIMEOUT", Integer(0), 3600, "seconds to wait for a row lock"),
+        ParameterDefinition("ICEBERG_VERSION_DEFAULT", Integer(2, 3), 2, "format version of new Iceberg tables"),
+        ParameterDefinition(
+            "LISTING_AUTO_FULFILLMENT_REPLICATION_REFRESH_SCHEDULE",
+            Text(),
+            "1440 MINUTE",
+            "refresh schedule of listings",
+        ),
+        ParameterDefinition("PYTHON_PROFILER_MODULES", Text(), "", "modules to profile"),
+        ParameterDefinition("PYTHON_PROFILER_TARGET_STAGE", _NameInSchema(), "", "stage for profiler reports"),
+        ParameterDefinition(
+            "READ_CONSISTENCY_MODE", choice("SESSION", "GLOBAL"), "SESSION", "consistency across sessions"
+        ),
+        ParameterDefinition("SQL_TRACE_QUERY_TEXT", choice("ON", "OFF"), "OFF", "include SQL text in traces"),
+        ParameterDefinition("USE_WORKSPACES_FOR_SQL", Text(), "unset", "default SQL editor"),
     )
 }
 

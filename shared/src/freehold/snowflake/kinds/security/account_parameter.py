@@ -13,11 +13,12 @@ from typing import Annotated, Any
 from freehold.api.resource import Domain
 from freehold.api.text import Names, OneOf
 from freehold.base import sql
+from freehold.base.identifiers import InvalidName, quote, split, split_in_schema
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import sizes
 from freehold.snowflake.model.capabilities import BindingStatements, CurrentLogin, ListQuery, Lockout, LoginReview
-from freehold.snowflake.model.codecs import Choice, Codec, Identifier
+from freehold.snowflake.model.codecs import Choice, Codec, Identifier, IdentifierLiteral, QualifiedName
 from freehold.snowflake.model.composite_fields import BOOLEAN, MAX_PARAMETER_LENGTH, NUMBER, SESSION_PARAMETERS, STRING
 from freehold.snowflake.model.fields import identifying, prop
 from freehold.snowflake.model.kind import BindingKind, Kind
@@ -29,6 +30,28 @@ from freehold.snowflake.model.steps import FieldDiff
 
 _MIN_TIMEOUT_SECONDS = 60
 """Shortest statement timeout of the account. It also limits Freehold's queries, because warehouses inherit it."""
+
+
+def _spell(parts: tuple[str, ...]) -> str:
+    return ".".join(quote(each) if {".", '"'} & set(each) else each for each in parts)
+
+
+def _name_parts(text: str) -> tuple[str, ...]:
+    """Return the parts of DATABASE.SCHEMA.NAME, or any other text as one part."""
+    try:
+        return split_in_schema(text)
+    except InvalidName:
+        return (text,)
+
+
+class _NameInSchema(QualifiedName):
+    """A qualified name that is read with quotes only where they are needed."""
+
+    def read(self, raw: object) -> str | None:
+        return _spell(split(str(raw))) if raw else None
+
+
+_NAME_IN_SCHEMA = _NameInSchema()
 
 
 @dataclass(frozen=True)
@@ -51,8 +74,10 @@ class _Type:
 
     def requirement(self, text: str) -> str | None:
         """Return a description of the valid values, or None if the text is one of them."""
+        if self.codec is _NAME_IN_SCHEMA and (len(parts := _name_parts(text)) == 1 or _spell(parts) != text):
+            return "DATABASE.SCHEMA.NAME, with quotes only around a part that contains a dot or a quote"
         if isinstance(self.allowed, range):
-            valid = re.fullmatch("0|[1-9][0-9]{0,9}", text) and int(text) in self.allowed
+            valid = re.fullmatch("0|-?[1-9][0-9]{0,9}", text) and int(text) in self.allowed
             return None if valid else f"an integer from {self.allowed.start} to {self.allowed[-1]}"
         return None if self.allowed is None or text in self.allowed else f"one of {', '.join(self.allowed)}"
 
@@ -67,38 +92,67 @@ def _choice(*values: str) -> _Type:
 
 _FLAG = _Type(BOOLEAN, ("true", "false"))
 _GENERAL_TYPES: Mapping[Codec, _Type] = {BOOLEAN: _FLAG, NUMBER: _number(), STRING: _Type(STRING)}
+_POOL = _Type(Identifier(), names="COMPUTE POOL")
 _GEO_FORMAT = _choice("GeoJSON", "WKT", "WKB", "EWKT", "EWKB")
 _LOG_LEVEL = _choice("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF")
 _TASK_SIZE = _Type(sizes.SIZE, sizes.ORDER[: sizes.rank("XXLARGE") + 1])
 _OAUTH_BLOCKS = ("EXTERNAL_OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST", "OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST")
 _FLAGS = (
-    "ALLOW_CLIENT_MFA_CACHING", "ALLOW_ID_TOKEN", "DISABLE_UI_DOWNLOAD_BUTTON", "DISABLE_USER_PRIVILEGE_GRANTS",
-    "ENABLE_IDENTIFIER_FIRST_LOGIN", "ENABLE_INTERNAL_STAGES_PRIVATELINK", "ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR",
-    "ENABLE_UNREDACTED_SECURE_OBJECT_ERROR", "ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES", "PERIODIC_DATA_REKEYING",
-    "PIPE_EXECUTION_PAUSED", "PREVENT_UNLOAD_TO_INLINE_URL", "PREVENT_UNLOAD_TO_INTERNAL_STAGES",
-    "REPLACE_INVALID_CHARACTERS", "REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_CREATION",
-    "REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_OPERATION", "SSO_LOGIN_PAGE", *_OAUTH_BLOCKS,
+    "ALLOW_BIND_VALUES_ACCESS", "ALLOW_CLIENT_MFA_CACHING", "ALLOW_ID_TOKEN",
+    "CLIENT_ENABLE_LOG_INFO_STATEMENT_PARAMETERS", "CLIENT_METADATA_USE_SESSION_DATABASE", "DISABLE_UI_DOWNLOAD_BUTTON",
+    "DISABLE_USER_PRIVILEGE_GRANTS", "ENABLE_AUTOMATIC_SENSITIVE_DATA_CLASSIFICATION_LOG",
+    "ENABLE_BUDGET_EVENT_LOGGING", "ENABLE_CORTEX_ANALYST", "ENABLE_DATA_COMPACTION", "ENABLE_EGRESS_COST_OPTIMIZER",
+    "ENABLE_GET_DDL_USE_DATA_TYPE_ALIAS", "ENABLE_ICEBERG_MERGE_ON_READ", "ENABLE_IDENTIFIER_FIRST_LOGIN",
+    "ENABLE_INTERNAL_STAGES_PRIVATELINK", "ENABLE_NOTEBOOK_CREATION_IN_PERSONAL_DB", "ENABLE_PERSONAL_DATABASE",
+    "ENABLE_PER_ACCOUNT_APP_SERVICE_PRIVATELINK_URL", "ENABLE_SPCS_BLOCK_STORAGE_SNOWFLAKE_FULL_ENCRYPTION_ENFORCEMENT",
+    "ENABLE_TAG_PROPAGATION_EVENT_LOGGING", "ENABLE_TRI_SECRET_AND_REKEY_OPT_OUT_FOR_IMAGE_REPOSITORY",
+    "ENABLE_TRI_SECRET_AND_REKEY_OPT_OUT_FOR_SPCS_BLOCK_STORAGE", "ENABLE_UNHANDLED_EXCEPTIONS_REPORTING",
+    "ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR", "ENABLE_UNREDACTED_SECURE_OBJECT_ERROR",
+    "ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES", "JS_TREAT_INTEGER_AS_BIGINT", "PERIODIC_DATA_REKEYING",
+    "PIPE_EXECUTION_PAUSED", "PREVENT_LOAD_FROM_INLINE_URL", "PREVENT_UNLOAD_TO_INLINE_URL",
+    "PREVENT_UNLOAD_TO_INTERNAL_STAGES", "REPLACE_INVALID_CHARACTERS", "REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_CREATION",
+    "REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_OPERATION", "ROW_TIMESTAMP_DEFAULT", "SSO_LOGIN_PAGE", *_OAUTH_BLOCKS,
 )  # fmt: skip
 
 PARAMETERS: Mapping[str, _Type] = {
     **{key: _GENERAL_TYPES[codec] for key, codec in SESSION_PARAMETERS.items() if not isinstance(codec, Choice)},
     **dict.fromkeys(_FLAGS, _FLAG),
+    "ACTIVE_PYTHON_PROFILER": _choice("LINE", "MEMORY"),
+    "ALLOWED_SPCS_WORKLOAD_TYPES": _Type(STRING),
+    "BASE_LOCATION_PREFIX": _Type(STRING),
     "BINARY_INPUT_FORMAT": _choice("HEX", "BASE64", "UTF8"),
     "BINARY_OUTPUT_FORMAT": _choice("HEX", "BASE64"),
     "CATALOG": _Type(Identifier(), names="INTEGRATION"),
+    "CATALOG_SYNC": _Type(IdentifierLiteral(), names="INTEGRATION"),
     "CLIENT_ENCRYPTION_KEY_SIZE": _Type(NUMBER, ("128", "256")),
     "CLIENT_PREFETCH_THREADS": _number(1, 10),
     "CLIENT_RESULT_CHUNK_SIZE": _number(16, 160),
     "CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY": _number(900, 3600),
     "CLIENT_TIMESTAMP_TYPE_MAPPING": _choice("TIMESTAMP_LTZ", "TIMESTAMP_NTZ"),
+    "CORTEX_CODE_CLI_DAILY_EST_CREDIT_LIMIT_PER_USER": _number(-1),
+    "CORTEX_CODE_DESKTOP_DAILY_EST_CREDIT_LIMIT_PER_USER": _number(-1),
+    "CORTEX_CODE_SNOWSIGHT_DAILY_EST_CREDIT_LIMIT_PER_USER": _number(-1),
     "CORTEX_ENABLED_CROSS_REGION": _Type(STRING),
     "CORTEX_MODELS_ALLOWLIST": _Type(STRING),
+    "CSV_TIMESTAMP_FORMAT": _Type(STRING),
+    "DATA_METRIC_SCHEDULE": _Type(STRING),
     "DATA_RETENTION_TIME_IN_DAYS": _number(0, 90),
+    "DEFAULT_DBT_VERSION": _Type(STRING),
     "DEFAULT_DDL_COLLATION": _Type(STRING),
+    "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU": _POOL,
+    "DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU": _POOL,
+    "DEFAULT_NULL_ORDERING": _choice("FIRST", "LAST"),
+    "DEFAULT_STREAMLIT_COMPUTE_POOL": _POOL,
+    "DEFAULT_STREAMLIT_NOTEBOOK_WAREHOUSE": _Type(Identifier(), names="WAREHOUSE"),
+    "DISALLOWED_SPCS_WORKLOAD_TYPES": _Type(STRING),
+    "EVENT_TABLE": _Type(_NAME_IN_SCHEMA, names="EVENT TABLE"),
     "EXTERNAL_VOLUME": _Type(Identifier(), names="EXTERNAL VOLUME"),
     "GEOGRAPHY_OUTPUT_FORMAT": _GEO_FORMAT,
     "GEOMETRY_OUTPUT_FORMAT": _GEO_FORMAT,
+    "HYBRID_TABLE_LOCK_TIMEOUT": _number(),
+    "ICEBERG_VERSION_DEFAULT": _number(2, 3),
     "JSON_INDENT": _number(0, 16),
+    "LISTING_AUTO_FULFILLMENT_REPLICATION_REFRESH_SCHEDULE": _Type(STRING),
     "LOG_EVENT_LEVEL": _LOG_LEVEL,
     "LOG_LEVEL": _LOG_LEVEL,
     "MAX_CONCURRENCY_LEVEL": _number(1),
@@ -107,19 +161,25 @@ PARAMETERS: Mapping[str, _Type] = {
     "MIN_DATA_RETENTION_TIME_IN_DAYS": _number(0, 90),
     "MULTI_STATEMENT_COUNT": _number(0, 1),
     "NETWORK_POLICY": _Type(STRING),
+    "PYTHON_PROFILER_MODULES": _Type(STRING),
+    "PYTHON_PROFILER_TARGET_STAGE": _Type(_NAME_IN_SCHEMA, names="STAGE"),
+    "READ_CONSISTENCY_MODE": _choice("SESSION", "GLOBAL"),
     "SERVERLESS_TASK_MAX_STATEMENT_SIZE": _TASK_SIZE,
     "SERVERLESS_TASK_MIN_STATEMENT_SIZE": _TASK_SIZE,
+    "SQL_TRACE_QUERY_TEXT": _choice("ON", "OFF"),
     "STATEMENT_TIMEOUT_IN_SECONDS": _number(0, 604_800),
     "STORAGE_SERIALIZATION_POLICY": _choice("COMPATIBLE", "OPTIMIZED"),
     "SUSPEND_TASK_AFTER_NUM_FAILURES": _number(),
     "TASK_AUTO_RETRY_ATTEMPTS": _number(0, 30),
     "TIMESTAMP_TYPE_MAPPING": _choice("TIMESTAMP_LTZ", "TIMESTAMP_NTZ", "TIMESTAMP_TZ"),
     "TRACE_LEVEL": _choice("ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"),
+    "TRANSACTION_DEFAULT_ISOLATION_LEVEL": _choice("READ COMMITTED"),
     "TWO_DIGIT_CENTURY_START": _number(1900, 2100),
     "UNSUPPORTED_DDL_ACTION": _choice("IGNORE", "FAIL"),
     "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE": _TASK_SIZE,
     "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS": _number(10, 604_800),
     "USER_TASK_TIMEOUT_MS": _number(0, 604_800_000),
+    "USE_WORKSPACES_FOR_SQL": _Type(STRING),
     "WEEK_OF_YEAR_POLICY": _number(0, 1),
     "WEEK_START": _number(0, 7),
 }
@@ -142,7 +202,7 @@ class AccountParameterSpec(SnowflakeSpec):
 
     key: Annotated[str, OneOf(sorted(PARAMETERS))] = identifying(required=True)
     """Name of the parameter."""
-    value: Annotated[str, Names(lambda spec: PARAMETERS[spec.key].names, "use")] = prop(
+    value: Annotated[str, Names(lambda spec: PARAMETERS[spec.key].names, "use", _name_parts)] = prop(
         "VALUE", show="value", observe=_observe, required=True, min_length=1, max_length=MAX_PARAMETER_LENGTH
     )
     """Value as a string, such as "true", "30" or UTC."""

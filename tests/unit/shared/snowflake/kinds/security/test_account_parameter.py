@@ -11,6 +11,8 @@ from freehold.snowflake.planner.validation import validate_spec
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.kind_cases import case_targets
 
+_NAMES = {"EVENT TABLE": ("D.S.E", 'd."a.b".e'), "STAGE": ("D.S.P",), "COMPUTE POOL": ("SYSTEM_COMPUTE_POOL_GPU",)}
+
 
 @pytest.mark.parametrize(
     ("key", "value", "error"),
@@ -19,6 +21,8 @@ from tests.harness.kind_cases import case_targets
         ("SIMULATED_DATA_SHARING_CONSUMER", "A", "would hide rows"),
         ("STATEMENT_TIMEOUT_IN_SECONDS", "1", "would cancel Freehold's own queries"),
         ("ALLOW_ID_TOKEN", "TRUE", "use one of true, false"),
+        ("EVENT_TABLE", "EVENTS", "use DATABASE.SCHEMA.NAME"),
+        ("EVENT_TABLE", 'D.S."E"', "use DATABASE.SCHEMA.NAME"),
         ("WEEK_START", "8", "use an integer from 0 to 7"),
         ("WEEK_START", "01", "use an integer from 0 to 7"),
     ],
@@ -31,9 +35,10 @@ def test_parameter_is_rejected(key: str, value: str, error: str) -> None:
 def test_every_parameter_is_read_as_it_was_set() -> None:
     rig, kind = ReconcilerRig(()), ACCOUNT_PARAMETER
     for key, declared in PARAMETERS.items():
-        if key in REFUSED or declared.names:
+        if key in REFUSED or (declared.names and declared.names not in _NAMES):
             continue
-        for value in (declared.allowed[0], declared.allowed[-1]) if declared.allowed else ("UTC",):
+        texts = _NAMES.get(declared.names or "", ("UTC",))
+        for value in (declared.allowed[0], declared.allowed[-1]) if declared.allowed else texts:
             spec = kind.spec.model_validate({"key": key, "value": str(value)})
             (target,) = case_targets(kind, spec)
             rig.sql(kind.build_create(target, spec).text)

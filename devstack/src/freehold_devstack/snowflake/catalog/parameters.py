@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from zoneinfo import available_timezones
 
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.sql.parser import Literal
 from freehold_devstack.snowflake.sql.values import (
     WAREHOUSE_SIZES,
     Boolean,
     Choice,
     Integer,
-    Literal,
     LiteralTypeError,
     ObjectReference,
     QualifiedName,

@@ -45,6 +45,10 @@ class Codec:
         """Return a spec value without the nested values that CREATE OR ALTER rejects."""
         return value
 
+    def observable_forms(self, canonical: Any, /) -> tuple[Any, ...]:
+        """Return the forms in which an applied value may be observed. A shared field tracks each of them."""
+        return (canonical,)
+
     def tracking_key(self, canonical: Any, /) -> str:
         """Return the key under which a value of a shared field is tracked."""
         return str(canonical)

@@ -541,7 +541,8 @@ def tracked_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
         return
     yield field.name, value
     if field.property.shared:
-        yield tracked_value_name(field.name, field.property, field.property.codec.canonical(value)), value
+        for form in field.property.codec.observable_forms(field.property.codec.canonical(value)):
+            yield tracked_value_name(field.name, field.property, form), value
     for name, part in field.property.codec.parts(value):
         yield f"{field.name}.{name}", part
     if isinstance(value, BaseModel):

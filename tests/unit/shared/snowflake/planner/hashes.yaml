@@ -77,7 +77,7 @@
   hashes:
     identity: lgwp45zudc2d4rvfz2peziwczlpthdifika5wcwvf6dqiaf4obra
     spec: ejefbggit3j3swki2a7jti3sttxkuccvw74b7wxtfwr32bdpm2lq
-    applied: agqvhhl2f7krb57zzrkd6ajd7blmirchuiyr7b6jsifgwdl3xida
+    applied: xqlzq22edbn6jsphnddewl6oom7yzwdop6izrbgsjr2pne7joulq
     value: null
 
 - kind: TableConstraint

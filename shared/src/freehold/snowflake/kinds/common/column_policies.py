@@ -263,6 +263,7 @@ class PolicyType(PolicyCodec):
         keyword: SQL keyword before the column list.
         uses_set: True if the policy is changed with SET ... FORCE and UNSET, false if with ADD and DROP.
         columns_optional: True if the column list may be empty. Unreported columns then mean an empty list.
+        tracks_columns: True if another kind can attach the same policy with other columns, which are then left alone.
     """
 
     sql_type: str
@@ -271,6 +272,14 @@ class PolicyType(PolicyCodec):
     uses_set: bool = False
     dropped_by_name: bool = False
     columns_optional: bool = False
+    tracks_columns: bool = False
+
+    def tracking_key(self, canonical: AttachedPolicy) -> str:
+        name = qualified(canonical.parts)
+        return f"{name}({','.join(canonical.columns)})" if self.tracks_columns and canonical.columns else name
+
+    def observable_forms(self, canonical: AttachedPolicy) -> tuple[AttachedPolicy, ...]:
+        return (canonical, AttachedPolicy(canonical.parts, None)) if self.tracks_columns else (canonical,)
 
     def field(self, *, altered_as: str = "") -> Any:
         """Declare the spec field for this policy type. `altered_as` replaces the object type in ALTER."""
@@ -338,7 +347,7 @@ class PolicyType(PolicyCodec):
         )
 
 
-ROW_ACCESS = PolicyType("ROW ACCESS POLICY", "columns", "ON", dropped_by_name=True)
+ROW_ACCESS = PolicyType("ROW ACCESS POLICY", "columns", "ON", dropped_by_name=True, tracks_columns=True)
 STORAGE_LIFECYCLE = PolicyType(StorageLifecyclePolicyUse.SQL_TYPE, "columns", "ON")
 AGGREGATION = PolicyType(
     AggregationPolicyUse.SQL_TYPE, "entity_key", "ENTITY KEY", uses_set=True, columns_optional=True

@@ -193,7 +193,7 @@
     - ALTER TABLE "DB"."SC"."T" ALTER COLUMN "C" UNSET MASKING POLICY
 - case: foreign policy is not replaced or unset
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT, maskingPolicy: {policy: G.P.M}}, {name: B, type: INT}], rowAccessPolicy: {policy: G.P.R, columns: [A]}}
-  tracked: [columns, 'columns[A].maskingPolicy', 'columns[A].maskingPolicy["G"."P"."M"]', 'columns[B].maskingPolicy', 'columns[B].maskingPolicy["G"."P"."M"]', rowAccessPolicy, 'rowAccessPolicy["G"."P"."R"]', aggregationPolicy, 'aggregationPolicy["G"."P"."A"]']
+  tracked: [columns, 'columns[A].maskingPolicy', 'columns[A].maskingPolicy["G"."P"."M"]', 'columns[B].maskingPolicy', 'columns[B].maskingPolicy["G"."P"."M"]', rowAccessPolicy, 'rowAccessPolicy["G"."P"."R"]', 'rowAccessPolicy["G"."P"."R"(A)]', aggregationPolicy, 'aggregationPolicy["G"."P"."A"]']
   show: {}
   details:
     columns: [{name: A, type: 'NUMBER(38,0)', 'null?': Y}, {name: B, type: 'NUMBER(38,0)', 'null?': Y}]
@@ -214,7 +214,7 @@
   update: ['ALTER TABLE "DB"."SC"."T" ALTER COLUMN "A" SET MASKING POLICY "G"."P"."M"']
 - case: row access policy is replaced atomically
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT}], rowAccessPolicy: {policy: G.P.NEW, columns: [A]}}
-  tracked: [columns, rowAccessPolicy, 'rowAccessPolicy["G"."P"."OLD"]']
+  tracked: [columns, rowAccessPolicy, 'rowAccessPolicy["G"."P"."OLD"]', 'rowAccessPolicy["G"."P"."OLD"(A)]']
   show: {}
   details:
     columns: [{name: A, type: 'NUMBER(38,0)', 'null?': Y}]
@@ -222,7 +222,7 @@
   update: ['ALTER TABLE "DB"."SC"."T" DROP ROW ACCESS POLICY "G"."P"."OLD", ADD ROW ACCESS POLICY "G"."P"."NEW" ON ("A")']
 - case: removed table policies are detached
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT}]}
-  tracked: [columns, rowAccessPolicy, 'rowAccessPolicy["G"."P"."R"]', aggregationPolicy, 'aggregationPolicy["G"."P"."A"]', joinPolicy, 'joinPolicy["G"."P"."J"]', storageLifecyclePolicy, 'storageLifecyclePolicy["G"."P"."L"]']
+  tracked: [columns, rowAccessPolicy, 'rowAccessPolicy["G"."P"."R"]', 'rowAccessPolicy["G"."P"."R"(A)]', aggregationPolicy, 'aggregationPolicy["G"."P"."A"]', joinPolicy, 'joinPolicy["G"."P"."J"]', storageLifecyclePolicy, 'storageLifecyclePolicy["G"."P"."L"]']
   show: {}
   details:
     columns: [{name: A, type: 'NUMBER(38,0)', 'null?': Y}]

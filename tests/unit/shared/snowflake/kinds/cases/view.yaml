@@ -45,7 +45,7 @@
   update: ["COMMENT ON COLUMN \"DB\".\"SC\".\"V\".\"A\" IS ''", ALTER VIEW "DB"."SC"."V" ALTER COLUMN "A" UNSET MASKING POLICY]
 - case: policy is replaced atomically
   spec: {name: V, databaseName: DB, schemaName: SC, columns: [{name: A, maskingPolicy: {policy: G.P.M2}}, {name: B}], rowAccessPolicy: {policy: G.P.R2, columns: [B]}, statement: 'SELECT 1, 2'}
-  tracked: [columns, 'columns[A]', 'columns[A].maskingPolicy', 'columns[A].maskingPolicy["G"."P"."M"]', 'columns[B]', rowAccessPolicy, 'rowAccessPolicy["G"."P"."R"]', statement]
+  tracked: [columns, 'columns[A]', 'columns[A].maskingPolicy', 'columns[A].maskingPolicy["G"."P"."M"]', 'columns[B]', rowAccessPolicy, 'rowAccessPolicy["G"."P"."R"]', 'rowAccessPolicy["G"."P"."R"(B)]', statement]
   show: {text: 'create view v (a, b) as select 1, 2'}
   details:
     columns: [{name: A, type: 'NUMBER(1,0)'}, {name: B, type: 'NUMBER(1,0)'}]
@@ -59,7 +59,7 @@
   update: [ALTER VIEW "DB"."SC"."V" ALTER COLUMN "A" SET PROJECTION POLICY "G"."P"."PP", ALTER VIEW "DB"."SC"."V" ADD ROW ACCESS POLICY "G"."P"."R" ON ("A"), ALTER VIEW "DB"."SC"."V" SET AGGREGATION POLICY "G"."P"."A", ALTER VIEW "DB"."SC"."V" SET JOIN POLICY "G"."P"."J"]
 - case: policies are detached
   spec: {name: V, databaseName: DB, schemaName: SC, statement: SELECT 1 AS A}
-  tracked: [rowAccessPolicy, 'rowAccessPolicy["G"."P"."R"]', aggregationPolicy, 'aggregationPolicy["G"."P"."A"]', joinPolicy, 'joinPolicy["G"."P"."J"]', statement]
+  tracked: [rowAccessPolicy, 'rowAccessPolicy["G"."P"."R"]', 'rowAccessPolicy["G"."P"."R"(B)]', aggregationPolicy, 'aggregationPolicy["G"."P"."A"]', joinPolicy, 'joinPolicy["G"."P"."J"]', statement]
   show: {text: create view v as select 1 as a}
   details: {policies: [{policy_db: G, policy_schema: P, policy_name: R, policy_kind: ROW_ACCESS_POLICY, ref_column_name: null}, {policy_db: G, policy_schema: P, policy_name: A, policy_kind: AGGREGATION_POLICY, ref_column_name: null}, {policy_db: G, policy_schema: P, policy_name: J, policy_kind: JOIN_POLICY, ref_column_name: null}]}
   update: [ALTER VIEW "DB"."SC"."V" DROP ROW ACCESS POLICY "G"."P"."R", ALTER VIEW "DB"."SC"."V" UNSET AGGREGATION POLICY, ALTER VIEW "DB"."SC"."V" UNSET JOIN POLICY]

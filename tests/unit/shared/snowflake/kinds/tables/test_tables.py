@@ -206,4 +206,5 @@ def test_attached_policies_are_tracked_by_name() -> None:
         'columns[A].maskingPolicy["G"."p"."M"]',
         "rowAccessPolicy",
         'rowAccessPolicy["G"."P"."R"]',
+        'rowAccessPolicy["G"."P"."R"(A)]',
     }

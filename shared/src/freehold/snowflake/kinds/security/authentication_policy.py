@@ -53,7 +53,7 @@ def _parse_group(raw: object) -> dict[str, str]:
 class _GroupCodec(Codec):
     """Codec for nested properties. Omitted ones are sent and compared with their defaults, so that none stays behind.
 
-    Properties that the model lacks are ignored.
+    SET keeps a nested property that it does not name. Properties that the model lacks are ignored.
     """
 
     def __init__(self, model: type[Model]) -> None:
@@ -68,8 +68,7 @@ class _GroupCodec(Codec):
 
     def render(self, value: Any) -> Sql:
         parts = ((self._fields[name].property, part) for name, part in self.canonical(value).items())
-        assignments = (each.assignment(part) for each, part in parts if each.create or part != each.server_default)
-        return sql.sql("({all})", all=sql.join(assignments))
+        return sql.sql("({all})", all=sql.join(each.assignment(part) for each, part in parts))
 
     def read(self, raw: object) -> object:
         entries = _parse_group(raw)
@@ -109,8 +108,8 @@ def _set_of(keyword: str, max_length: int, codec: Codec | None = None) -> Any:
 
 
 def _identities(keyword: str) -> Any:
-    """Declare a nested list for which the documentation has no ALL, so it is omitted unless it is set."""
-    return prop(keyword, codec=BracketedSet(), server_default=(ALL,), create=False, min_length=1, max_length=_MAX_ITEMS)
+    """Declare a nested list. Its reset value ALL is not documented, but the Terraform provider sends it too."""
+    return prop(keyword, codec=BracketedSet(), server_default=(ALL,), min_length=1, max_length=_MAX_ITEMS)
 
 
 # --- Spec ---
@@ -197,7 +196,7 @@ class WorkloadIdentityPolicy(Model):
     model_config = ConfigDict(json_schema_extra=with_cel_rules(all_is_alone("allowedProviders")))
 
     allowed_providers: list[Literal["ALL", "AWS", "AZURE", "GCP", "OIDC"]] | None = prop(
-        "ALLOWED_PROVIDERS", codec=BracketedSet(sql.keywords), server_default=(ALL,), min_length=1, max_length=5
+        "ALLOWED_PROVIDERS", codec=BracketedSet(), server_default=(ALL,), min_length=1, max_length=5
     )
     """Allowed identity providers."""
     allowed_aws_accounts: list[_AWSAccount] | None = _identities("ALLOWED_AWS_ACCOUNTS")

@@ -34,9 +34,9 @@
 - case: minimum versions
   spec: {databaseName: DB, schemaName: S, name: P, clientPolicy: {JDBC_DRIVER: {minimumVersion: 3.25.0}, GO_DRIVER: {minimumVersion: 1.14.1}}}
   create: CREATE AUTHENTICATION POLICY "DB"."S"."P" CLIENT_POLICY = (GO_DRIVER = (MINIMUM_VERSION = '1.14.1'), JDBC_DRIVER = (MINIMUM_VERSION = '3.25.0'))
-- case: omitted lists of identities are not sent
+- case: omitted lists of identities are sent as ALL
   spec: {databaseName: DB, schemaName: S, name: P, workloadIdentityPolicy: {allowedProviders: [AWS], allowedAwsAccounts: ['111122223333']}}
-  create: CREATE AUTHENTICATION POLICY "DB"."S"."P" WORKLOAD_IDENTITY_POLICY = (ALLOWED_PROVIDERS = (AWS) ALLOWED_AWS_ACCOUNTS = ('111122223333'))
+  create: CREATE AUTHENTICATION POLICY "DB"."S"."P" WORKLOAD_IDENTITY_POLICY = (ALLOWED_PROVIDERS = ('AWS') ALLOWED_AWS_ACCOUNTS = ('111122223333') ALLOWED_AZURE_ISSUERS = ('ALL') ALLOWED_OIDC_ISSUERS = ('ALL'))
 - case: order of drivers is ignored
   spec: {databaseName: DB, schemaName: S, name: P, clientPolicy: {JDBC_DRIVER: {minimumVersion: 3.25.0}, GO_DRIVER: {minimumVersion: 1.14.1}}}
   tracked: [clientPolicy]
@@ -62,6 +62,13 @@
   show: {name: P, comment: ''}
   details: {describe: [{property: WORKLOAD_IDENTITY_POLICY, value: '{ALLOWED_PROVIDERS=[ALL], ALLOWED_AWS_ACCOUNTS=[ALL], ALLOWED_AWS_PARTITIONS=[ALL], ALLOWED_AZURE_ISSUERS=[ALL], ALLOWED_OIDC_ISSUERS=[https://example.com]}'}]}
   update: []
+- case: removed list of identities is reset by name
+  spec: {databaseName: DB, schemaName: S, name: P, workloadIdentityPolicy: {allowedProviders: [OIDC]}}
+  tracked: [workloadIdentityPolicy]
+  show: {name: P, comment: ''}
+  details: {describe: [{property: WORKLOAD_IDENTITY_POLICY, value: '{ALLOWED_PROVIDERS=[OIDC], ALLOWED_AWS_ACCOUNTS=[ALL], ALLOWED_AWS_PARTITIONS=[ALL], ALLOWED_AZURE_ISSUERS=[ALL], ALLOWED_OIDC_ISSUERS=[https://example.com]}'}]}
+  update:
+    - ALTER AUTHENTICATION POLICY "DB"."S"."P" SET WORKLOAD_IDENTITY_POLICY = (ALLOWED_PROVIDERS = ('OIDC') ALLOWED_AWS_ACCOUNTS = ('ALL') ALLOWED_AZURE_ISSUERS = ('ALL') ALLOWED_OIDC_ISSUERS = ('ALL'))
 - case: added method is removed
   spec: {databaseName: DB, schemaName: S, name: P, authenticationMethods: [SAML]}
   tracked: [authenticationMethods]

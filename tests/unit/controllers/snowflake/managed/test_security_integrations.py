@@ -109,6 +109,17 @@ async def test_integration_of_another_grant_is_not_adopted(rig: ReconcilerRig) -
     assert "its type is API_AUTHENTICATION with OAUTH_GRANT AUTHORIZATION_CODE" in rig.sync_error(key)
 
 
+async def test_integration_without_a_grant_is_adopted(rig: ReconcilerRig) -> None:
+    rig.secrets["s"] = "uid", {"k": "secret"}
+    properties = "AUTH_TYPE = OAUTH2 ENABLED = TRUE OAUTH_CLIENT_ID = 'id' OAUTH_CLIENT_SECRET = 's'"
+    rig.sql(f"CREATE SECURITY INTEGRATION I TYPE = API_AUTHENTICATION {properties}", "R")
+    spec = {"name": "I", "oauthClientId": "id", "oauthClientSecretRef": {"name": "s", "key": "k"}}
+    adopt = {"managementPolicies": {"adoptionPolicy": "adopt"}}
+    key = rig.apply("APIAuthenticationIntegrationWithAuthorizationCodeGrant", "i", spec | adopt)
+    await rig.reconcile(key)
+    assert not rig.sync_error(key)
+
+
 async def test_issuer_of_another_integration_is_reported(rig: ReconcilerRig) -> None:
     keys = [rig.apply("ExternalOAuthIntegration", name.lower(), {**EXTERNAL, "name": name}) for name in "IJ"]
     assert len(await rig.reconcile(*keys)) == 1

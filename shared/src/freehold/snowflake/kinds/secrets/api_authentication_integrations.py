@@ -90,7 +90,7 @@ def _type_and_grant(observation: Observation) -> object:
     shown = observation.row.get("type")
     if shown != _TYPE:
         return shown
-    return f"{_TYPE} with OAUTH_GRANT {describe_property('OAUTH_GRANT', missing='')(observation) or 'unset'}"
+    return f"{_TYPE} with OAUTH_GRANT {describe_property('OAUTH_GRANT')(observation) or 'unset'}"
 
 
 S = TypeVar("S", bound=_APIAuthenticationSpec)
@@ -98,6 +98,8 @@ S = TypeVar("S", bound=_APIAuthenticationSpec)
 
 def _declare(spec: type[S], grant: str) -> ObjectKind[S]:
     expected = f"{_TYPE} with OAUTH_GRANT {grant}"
+    # OAUTH_GRANT is optional, except for a JWT bearer. Without it, each secret determines the flow.
+    accepted = {expected} if grant == "JWT_BEARER" else {expected, f"{_TYPE} with OAUTH_GRANT unset"}
     return ObjectKind(
         spec=spec,
         domain=Domain.ACCOUNT,
@@ -106,7 +108,7 @@ def _declare(spec: type[S], grant: str) -> ObjectKind[S]:
         queries=(DESCRIBE,),
         show=INTEGRATION_SHOW,
         create=CreateOptions(after_name=f"TYPE = {_TYPE} AUTH_TYPE = OAUTH2 OAUTH_GRANT = {grant}"),
-        adoption=adopts_only(_type_and_grant, lambda type_: type_ == expected, expected, queries=(DESCRIBE,)),
+        adoption=adopts_only(_type_and_grant, accepted.__contains__, expected, queries=(DESCRIBE,)),
     )
 
 

@@ -293,6 +293,13 @@ class CreateOptions(Part, Generic[S_contra]):
 StepRewriter = Callable[[Target, Observation, tuple[FieldDiff, ...], tuple[Step, ...]], tuple[Step, ...]]
 
 
+def unset_first(
+    _target: Target, _observation: Observation, _diffs: tuple[FieldDiff, ...], steps: tuple[Step, ...]
+) -> tuple[Step, ...]:
+    """Send UNSET before SET, for a kind whose new value may be rejected while a removed one is still set."""
+    return steps[::-1]
+
+
 @dataclass(frozen=True, kw_only=True)
 class Overlap(Generic[S_contra]):
     """A value that stays valid in a second field for some time after the spec replaces it, such as a public key.

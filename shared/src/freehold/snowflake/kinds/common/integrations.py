@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 
 from freehold.api.common import OwnName
 from freehold.snowflake.model.capabilities import Adoption, ObjectType, Query, ShowOptions
-from freehold.snowflake.model.fields import object_name, prop
-from freehold.snowflake.model.observation import FieldReader, Observation
+from freehold.snowflake.model.fields import described, object_name, prop
+from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation
+from freehold.snowflake.model.property import KEEP
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 
@@ -21,6 +23,10 @@ class IntegrationSpec(SnowflakeSpec):
     """Name of the integration in Snowflake. Case-sensitive."""
     enabled: bool = prop("ENABLED", show="enabled", default=True)
     """Enables the integration. While it is false, objects that use the integration do not work."""
+
+
+required_text = partial(described, missing=UNKNOWN, reset=KEEP, min_length=1, max_length=2048)
+"""Declare a string that a form of the integration requires, so that it cannot be unset."""
 
 
 def integration_type(category: str) -> ObjectType:

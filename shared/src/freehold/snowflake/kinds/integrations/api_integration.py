@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Iterator
-from functools import partial
 from typing import Annotated, Literal, get_args
 
 from pydantic import ConfigDict, Field
@@ -29,6 +28,7 @@ from freehold.snowflake.kinds.common.integrations import (
     IntegrationSpec,
     adopts_only,
     integration_type,
+    required_text,
 )
 from freehold.snowflake.kinds.common.references import SecretReference
 from freehold.snowflake.kinds.integrations import _azure
@@ -58,7 +58,6 @@ Certificate = Annotated[
     str, Field(min_length=1, max_length=1024), Names("SECRET", "use", split_exact, privilege="USAGE")
 ]
 
-_required_text = partial(described, missing=UNKNOWN, reset=KEEP, min_length=1, max_length=2048)
 
 # --- Authentication of users ---
 
@@ -140,13 +139,13 @@ class APIIntegrationSpec(IntegrationSpec):
         required=True,
     )
     """Type of the gateway, or git_https_api for Git."""
-    api_aws_role_arn: Text | None = _required_text("API_AWS_ROLE_ARN", pattern=arns.ROLE)
+    api_aws_role_arn: Text | None = required_text("API_AWS_ROLE_ARN", pattern=arns.ROLE)
     """ARN of the IAM role that can invoke the Amazon API Gateway."""
     azure_tenant_id: Text | None = _azure.tenant()
     """ID of the Azure tenant that owns the API Management service."""
-    azure_ad_application_id: Text | None = _required_text("AZURE_AD_APPLICATION_ID")
+    azure_ad_application_id: Text | None = required_text("AZURE_AD_APPLICATION_ID")
     """Application (client) ID of the Azure function app."""
-    google_audience: Text | None = _required_text("GOOGLE_AUDIENCE")
+    google_audience: Text | None = required_text("GOOGLE_AUDIENCE")
     """Audience claim of the tokens that are sent to the Google API Gateway."""
     api_key: SecretKeyReference | None = secret("API_KEY", observe=_observe_key, details=(DESCRIBE_QUERY,))
     """Secret key that contains the API key or subscription key of a gateway on AWS or Azure."""

@@ -19,7 +19,7 @@ from freehold.snowflake.kinds.common.integrations import (
     adopts_only,
     integration_type,
 )
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, unset_first
 from freehold.snowflake.model.codecs import OptionalString, StringSet
 from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.kind import ObjectKind
@@ -62,7 +62,7 @@ EMAIL_NOTIFICATION_INTEGRATION = ObjectKind(
     show=INTEGRATION_SHOW,
     create=CreateOptions(after_name="TYPE = EMAIL"),
     # UNSET goes first, so that a removed list of recipients does not conflict with the other list.
-    alter=AlterOptions(separator=" ", rewrite=lambda _target, _observation, _diffs, steps: steps[::-1]),
+    alter=AlterOptions(separator=" ", rewrite=unset_first),
     adoption=adopts_only(column("type"), "EMAIL".__eq__, "EMAIL"),
     rules=(
         Rule(

@@ -18,6 +18,7 @@ from freehold.snowflake.kinds.common.integrations import (
     IntegrationSpec,
     adopts_only,
     integration_type,
+    required_text,
 )
 from freehold.snowflake.kinds.integrations import _azure
 from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, StatusOptions
@@ -29,8 +30,7 @@ from freehold.snowflake.model.property import KEEP, Change, set_to
 
 _TYPE_PREFIX = "QUEUE - "
 
-_required_text = partial(described, missing=UNKNOWN, reset=KEEP, min_length=1, max_length=2048)
-_fixed_text = partial(_required_text, change=Change.RECREATE)
+_fixed_text = partial(required_text, change=Change.RECREATE)
 
 
 def _observe_provider(observation: Observation) -> object:
@@ -70,9 +70,9 @@ class QueueNotificationIntegrationSpec(IntegrationSpec):
         default="OUTBOUND",
     )
     """OUTBOUND for AWS_SNS and AZURE_EVENT_GRID, INBOUND for AZURE_STORAGE_QUEUE, either for GCP_PUBSUB."""
-    aws_sns_topic_arn: Text | None = _required_text("AWS_SNS_TOPIC_ARN", alias="awsSNSTopicARN", pattern=arns.TOPIC)
+    aws_sns_topic_arn: Text | None = required_text("AWS_SNS_TOPIC_ARN", alias="awsSNSTopicARN", pattern=arns.TOPIC)
     """ARN of the SNS topic."""
-    aws_sns_role_arn: Text | None = _required_text("AWS_SNS_ROLE_ARN", alias="awsSNSRoleARN", pattern=arns.ROLE)
+    aws_sns_role_arn: Text | None = required_text("AWS_SNS_ROLE_ARN", alias="awsSNSRoleARN", pattern=arns.ROLE)
     """ARN of the IAM role that can publish to the topic."""
     gcp_pub_sub_topic_name: Text | None = _fixed_text("GCP_PUBSUB_TOPIC_NAME")
     """Outbound Pub/Sub topic, as projects/PROJECT/topics/TOPIC."""

@@ -36,11 +36,11 @@ from freehold.snowflake.model.capabilities import (
     ShowOptions,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Boolean, Codec, Identifier, ScheduleCodec, StringSet
-from freehold.snowflake.model.fields import comment, custom, diffed, keyword_clause, object_name, prop, ref
+from freehold.snowflake.model.codecs import Codec, Identifier, ScheduleCodec, StringSet
+from freehold.snowflake.model.fields import comment, diffed, keyword_clause, object_name, prop, ref, suspended
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row
-from freehold.snowflake.model.property import KEEP, ItemDiff, Target
+from freehold.snowflake.model.property import KEEP, ItemDiff
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import RenamableSpec
 
@@ -194,10 +194,6 @@ def _observe_suspended(observation: Observation) -> object:
     return {"SUSPENDED": True, "STARTED": False, "NULL": False}.get(str(state or "NULL").upper(), UNKNOWN)
 
 
-def _alter_suspended(target: Target, desired: object, observed: object) -> tuple[Sql, ...]:
-    return () if observed is bool(desired) else (target.alter(sql.keywords("SUSPEND" if desired else "RESUME")),)
-
-
 # --- Kind ---
 
 
@@ -289,9 +285,7 @@ class FailoverGroupSpec(RenamableSpec):
     """Reference to a QueueNotificationIntegration. Alternative to errorIntegration."""
     comment: Text | None = comment(create=False, separate_statement=True)
     """Comment on the primary group."""
-    suspended: bool | None = custom(
-        alter=_alter_suspended, observe=_observe_suspended, source="show.secondary_state", codec=Boolean()
-    )
+    suspended: bool | None = suspended(_observe_suspended, "show.secondary_state")
     """Suspends the scheduled refreshes of a secondary group. Snowflake suspends them after a failover."""
     promote: Text | None = promotion(
         "the group fails over to this account, the other accounts become read-only, and changes since the last refresh "

@@ -10,7 +10,7 @@ from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, at_most_one, exactly_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split_in_schema, split_name_list, unquote
+from freehold.base.identifiers import split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.allowed_secrets import (
     AllowedSecretsCodec,
@@ -18,10 +18,11 @@ from freehold.snowflake.kinds.common.allowed_secrets import (
     parse_secret,
     validate_allowed_secrets,
 )
+from freehold.snowflake.kinds.common.handlers import IntegrationsCodec
 from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, integration_type
 from freehold.snowflake.kinds.common.references import APIAuthenticationReference, SecretReference
 from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions
-from freehold.snowflake.model.codecs import Codec, QualifiedNameSet
+from freehold.snowflake.model.codecs import QualifiedNameSet
 from freehold.snowflake.model.fields import comment, described, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.property import KEEP
@@ -29,23 +30,14 @@ from freehold.snowflake.model.property import KEEP
 _MAX_ITEMS = 100
 
 
-def _printed_names(raw: object) -> list[str]:
-    """Return the items of a list that DESCRIBE prints as `[A, B]`."""
-    return split_name_list(str(raw or "").removeprefix("[").removesuffix("]"))
-
-
-class _IntegrationsCodec(Codec):
-    """A set of names of integrations."""
+class _IntegrationsCodec(IntegrationsCodec):
+    """A set of names of integrations. The empty set is written as NONE."""
 
     def render(self, value: Any) -> Sql:
-        names = sql.join(map(sql.identifier, self.canonical(value)), ", ")
-        return sql.sql("({all})", all=names) if value else sql.keywords("NONE")
-
-    def canonical(self, value: Any) -> tuple[str, ...]:
-        return tuple(sorted(set(value)))
+        return super().render(self.canonical(value)) if value else sql.keywords("NONE")
 
     def read(self, raw: object) -> tuple[str, ...]:
-        return self.canonical(map(unquote, _printed_names(raw)))
+        return super().read(raw or "")
 
 
 _Qualified = Annotated[str, StringConstraints(min_length=1, max_length=1024)]

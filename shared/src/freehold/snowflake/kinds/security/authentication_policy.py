@@ -23,13 +23,12 @@ from freehold.snowflake.kinds.security._user_policies import (
     policy_kind,
     setting,
 )
-from freehold.snowflake.model.capabilities import AlterOptions, Lockout
+from freehold.snowflake.model.capabilities import AlterOptions, Lockout, unset_first
 from freehold.snowflake.model.codecs import Choice, Codec
 from freehold.snowflake.model.fields import comment, prop, ref
-from freehold.snowflake.model.observation import UNKNOWN, Observation
-from freehold.snowflake.model.property import Target, spec_fields
+from freehold.snowflake.model.observation import UNKNOWN
+from freehold.snowflake.model.property import spec_fields
 from freehold.snowflake.model.spec import InSchemaSpec, RenamableSpec
-from freehold.snowflake.model.steps import FieldDiff, Step
 
 TYPE = "AUTHENTICATION POLICY"
 
@@ -326,13 +325,6 @@ LOGIN_RULES = LoginRules(
 # --- Declaration ---
 
 
-def _unset_first(
-    _policy: Target, _observation: Observation, _diffs: tuple[FieldDiff, ...], steps: tuple[Step, ...]
-) -> tuple[Step, ...]:
-    """Send UNSET before SET, because Snowflake may reject a new value while a removed one is still set."""
-    return steps[::-1]
-
-
 def _requires_client(client: str, unless: str, field: str, subject: str) -> Rule:
     return Rule(
         f"{unless} || !has(self.clientTypes) || 'ALL' in self.clientTypes || '{client}' in self.clientTypes",
@@ -344,7 +336,7 @@ def _requires_client(client: str, unless: str, field: str, subject: str) -> Rule
 AUTHENTICATION_POLICY = policy_kind(
     AuthenticationPolicySpec,
     TYPE,
-    AlterOptions(separator=" ", create_or_alter=True, rewrite=_unset_first),
+    AlterOptions(separator=" ", create_or_alter=True, rewrite=unset_first),
     lockout=Lockout(review=LOGIN_RULES.review_edit),
     rules=(
         at_most_one("securityIntegrations", "securityIntegrationRefs"),

@@ -45,7 +45,7 @@ def subtype(keyword: str, type_: str, *, quoted: bool = False, **options: Unpack
 
 class _Roles(PrintedList):
     def render(self, value: Any) -> Sql:
-        return sql.sql("({all})", all=sql.join(map(sql.identifier, value), ", "))
+        return sql.identifier_list(value)
 
 
 class _BlockedRoles(_Roles):

@@ -160,12 +160,14 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
         return _block_unsafe_changes(subject, rejected)
     if not health_error and (blocked := _block_unobservable_changes(subject, observed)):
         return blocked
-    costs = [(each.name, each.cost) for each in spec_changes if each.cost]
+    # CREATE OR ALTER applies the whole spec, so it also reverts drift.
+    effects = diffs if statements.requires_create_or_alter(spec_changes) else spec_changes
+    costs = [(each.name, each.cost) for each in effects if each.cost]
     if costs and subject.confirmed_hash != subject.spec_hash:
         request = validation.format_confirmation_request(costs, subject.spec_hash)
         return Blocked(Reason.CONFIRMATION_REQUIRED, f"{subject}: {request}")
     detect_only = subject.spec.management_policies.drift_policy == "detect-only"
-    drift = () if detect_only else tuple(each for each in diffs if each not in spec_changes and _is_correctable(each))
+    drift = () if detect_only else _correctable(tuple(each for each in diffs if each not in spec_changes))
     to_apply = tuple(
         each for each in diffs if each in drift or (each in spec_changes and each.change is not Change.REPORT_ONLY)
     )
@@ -206,9 +208,21 @@ def is_promotion_used(subject: ReconcileInput, decision: Decision, observed: Obs
     return promotion_field(subject) in subject.changed and not subject.kind.role_conflict(subject.spec, observed)
 
 
-def _is_correctable(drift: FieldDiff) -> bool:
-    # The confirmation stays in the manifest, so it must not revert a later failover, for example.
-    return drift.change in _CORRECTABLE_CHANGES and not drift.cost
+def _correctable(drift: tuple[FieldDiff, ...]) -> tuple[FieldDiff, ...]:
+    """Return the drift that can be corrected at no cost.
+
+    A confirmation does not apply to drift. It stays in the manifest, and must not revert a later failover, for example.
+    """
+    changes = {Change.ALTER} if any(each.cost for each in drift) else _CORRECTABLE_CHANGES
+    return tuple(each for each in drift if each.change in changes and not each.cost)
+
+
+def _with_cost_remedy(subject: ReconcileInput, difference: FieldDiff) -> FieldDiff:
+    """Add the cause and the remedy to drift that is not corrected because of its cost."""
+    if not difference.cost or difference.remedy or is_spec_change(subject, difference):
+        return difference
+    remedy = f"if it is corrected, {difference.cost}; correct it in Snowflake, or declare the current value"
+    return replace(difference, remedy=remedy)
 
 
 def is_applied_but_unhealthy(subject: ReconcileInput, observed: Observation) -> bool:
@@ -237,7 +251,7 @@ def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[Fiel
     kind, target, spec = subject.kind, subject.target, subject.spec
     tracked = {*subject.tracked, *fields_set_on_deletion(subject)}
     diffs = tuple(
-        each
+        _with_cost_remedy(subject, each)
         for each in diff.diff_fields(kind, spec, observed, tracked, subject.unsent)
         if _is_actionable(subject, each)
     )

@@ -152,3 +152,26 @@ async def test_stream_waits_for_an_incremental_refresh_mode(rig: ReconcilerRig) 
     key = rig.apply("StreamOnDynamicTable", "s", LOCATION | {"dynamicTableName": "X"})
     assert await rig.reconcile(key) == []
     assert "has the refresh mode FULL" in rig.sync_error(key)
+
+
+async def with_replaced_query(rig: ReconcilerRig, mode: str) -> Key:
+    key = await create(rig, "DynamicTable", refreshMode="INCREMENTAL")
+    options = f"TARGET_LAG = DOWNSTREAM WAREHOUSE = W REFRESH_MODE = {mode}"
+    rig.sql(f"CREATE OR ALTER DYNAMIC TABLE D.S.X {options} AS {QUERY} WHERE B > 0", "R")
+    return key
+
+
+async def test_correction_of_free_drift_does_not_revert_costly_drift(rig: ReconcilerRig) -> None:
+    key = await with_replaced_query(rig, "ADAPTIVE")
+    assert await rig.reconcile(key) == []
+    assert "correct it in Snowflake, or declare the current value" in str(rig.stored(key)["status"]["conditions"])
+
+
+async def test_free_change_that_reverts_costly_drift_needs_confirmation(rig: ReconcilerRig) -> None:
+    key = await with_replaced_query(rig, "INCREMENTAL")
+    rig.stored(key)["spec"]["refreshMode"] = "ADAPTIVE"
+    rig.stored(key)["metadata"]["generation"] += 1
+    assert await rig.reconcile(key) == []
+    assert "if query is changed, the table is refreshed in full" in rig.sync_error(key)
+    annotate(rig, key, CONFIRM_CHANGE)
+    assert (len(await rig.reconcile(key)), rig.sync_error(key)) == (1, "")

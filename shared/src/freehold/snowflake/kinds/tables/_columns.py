@@ -182,6 +182,7 @@ class ObservedColumn:
         default: Default expression or IDENTITY clause.
         masking: Policy with its additional USING columns. Like `projection`, UNKNOWN if it was not queried.
         policy_argument: True if it is passed to a policy of the table or of another column.
+        masked: True if DESCRIBE names a masking policy. Unlike `masking`, this needs no warehouse.
         printed: True if the strings come from Snowflake, false if they come from a spec.
         unreported: The columns that DESCRIBE lacks, so that None does not prove that the value is unset.
     """
@@ -199,6 +200,7 @@ class ObservedColumn:
     unique: bool = False
     unreported: frozenset[str] = frozenset()
     policy_argument: bool = False
+    masked: bool = False
 
 
 class ColumnsCodec(Codec):
@@ -255,6 +257,7 @@ def _parse_column(row: Row, policy_rows: Sequence[Row] | None) -> ObservedColumn
         comment=_optional_str(row.get("comment")) or "",
         unreported=frozenset({"default", "expression"}.difference(row)),
         masking=masking,
+        masked="policy name" in row and bool(row.get("policy name")),
         policy_argument=column_policies.is_argument(policy_rows or (), name),
         projection=UNKNOWN if policy_rows is None else column_policies.find_policy(policy_rows, PROJECTION, name),
     )

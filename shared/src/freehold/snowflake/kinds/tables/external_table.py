@@ -138,7 +138,9 @@ def _diff_column(declared: ExternalColumn, current: ObservedColumn | None, track
         or not datatypes.matches(datatypes.parse(declared.type), current.type)
         or current.nullable == bool(declared.not_null)
     ):
-        return ItemDiff(path, declared.type, None, actions=(_drop(current.name), add), message="has another definition")
+        item = ItemDiff(path, declared.type, None, actions=(_drop(current.name), add), message="has another definition")
+        remedy = "it is dropped and added again, which would remove its masking policy; unset the policy first"
+        return replace(item, change=Change.DESTRUCTIVE, remedy=remedy) if current.masked else item
     if current.name == declared.name:
         return None
     names = sql.sql("{old} TO {new}", old=sql.identifier(current.name), new=sql.identifier(declared.name))

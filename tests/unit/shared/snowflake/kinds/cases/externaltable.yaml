@@ -30,6 +30,13 @@
   show: {stage: '@DB.SC.S', location: 's3://b/r/p/', file_format_type: PARQUET}
   update: [ALTER TABLE "DB"."SC"."X" DROP COLUMN "A", 'ALTER TABLE "DB"."SC"."X" ADD COLUMN "A" NUMBER(38,0) AS (VALUE:a::int)']
   details: {columns: [{name: VALUE, type: VARIANT}, {name: A, type: 'NUMBER(38,0)', expression: '(CAST(GET(VALUE, ''a'') AS NUMBER(38,0)))'}]}
+- case: masked column is not dropped and added again
+  spec: {name: X, databaseName: DB, schemaName: SC, location: '@DB.SC.S/p/', fileFormat: TYPE = PARQUET, columns: [{name: A, type: int, as: 'VALUE:a::int'}]}
+  tracked: ['columns[A].as.earlier']
+  show: {stage: '@DB.SC.S', location: 's3://b/r/p/', file_format_type: PARQUET}
+  details: {columns: [{name: VALUE, type: VARIANT}, {name: A, type: 'NUMBER(38,0)', policy name: DB.SC.P}]}
+  skipped_diffs: {'columns[A]': DESTRUCTIVE}
+  update: []
 - case: column is renamed
   spec: {name: X, databaseName: DB, schemaName: SC, location: '@DB.SC.S/p/', fileFormat: TYPE = PARQUET, columns: [{name: B, type: int, as: 'VALUE:a::int', previousName: A}]}
   tracked: []

@@ -105,16 +105,18 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
     @property
     def digests(self) -> Mapping[str, str]:
         """The stored value of the `Property.digest` column, by field name."""
-        columns = self.stored.show_output or {}
-        digested = (each for each in self._kind.fields if each.property.digest in columns)
-        return {each.name: columns[each.property.digest] for each in digested}
+        return self._kind.digests(self.stored.show_output or {})
 
     async def record_applied(self, observed: Observation) -> None:
-        """Record that an object that is not ready matches the spec. Digests may still change, so omit them."""
+        """Record that an object that is not ready matches the spec.
+
+        Digests may still change after an update, so they are omitted. Those of an unchanged object are kept.
+        """
         digests = {each.property.digest for each in self._kind.fields}
         row = {column: value for column, value in observed.row.items() if column not in digests}
         tracked = self._with_spare(self.applied) if self.stored.previous_key_expires_at else self.applied
-        if tracked != self.tracked or self.digests:
+        current = self._kind.digests(self._kind.status_columns(observed.row))
+        if tracked != self.tracked or (self.digests and self.digests != current):
             await self.write_fields(
                 last_applied_spec_hash=self.applied_hash,
                 tracked_parameters=tracked,

@@ -253,7 +253,8 @@ class SnowflakePlanner:
             causes = self._unapplied_provider_hint(resolved) or ([notes.pop()] if notes else [])
             raise ResourceDenied("; ".join(causes))
         self._check_manifest_conflicts(key, resolved.identities)
-        tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters
+        status = SnowflakeStatus.model_validate(resource.status)
+        tracked = status.tracked_parameters
         login = await self.logins.resolve(resolved.provider, spec.use_role)
         if renamed := await self._plan_rename(resource, resolved, spec, login):
             yield replace(renamed, notes=(*notes, *renamed.notes))
@@ -298,6 +299,7 @@ class SnowflakePlanner:
                 target,
                 claim,
                 login.role,
+                digests=kind.digests(status.show_output or {}),
                 force_new_hash=resource.annotations.get(FORCE_NEW_ANNOTATION),
                 confirmed_hash=resource.annotations.get(CONFIRM_CHANGE),
                 spec_hash=prepared.spec_hash,

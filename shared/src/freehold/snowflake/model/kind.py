@@ -305,6 +305,10 @@ class Kind(ABC):
         """Return the reason an owned object must not be dropped, even by force, or None."""
         return self.role_conflict(spec, observation) or (self.drop.veto(observation) if self.drop.veto else None)
 
+    def digests(self, columns: Mapping[str, str]) -> dict[str, str]:
+        """Return the value of each `Property.digest` column in the SHOW columns of a status, by field name."""
+        return {each.name: columns[each.property.digest] for each in self.fields if each.property.digest in columns}
+
     def status_columns(self, row: Row) -> dict[str, str]:
         """Return the non-volatile SHOW columns as strings, for the resource status."""
         return {

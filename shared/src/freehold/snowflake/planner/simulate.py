@@ -46,7 +46,8 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
         all_fields = frozenset({*subject.tracked, *hashes.field_hashes(subject.kind, subject.spec)})
         all_fields -= {promotion_field(subject)}
         return simulate(
-            replace(subject, claim=owned_claim, changed=all_fields, edited=frozenset(), unsent=all_fields), observed
+            replace(subject, claim=owned_claim, changed=all_fields, edited=frozenset(), unsent=all_fields, digests={}),
+            observed,
         )
     if isinstance(decision, Observe | RecordOwnership | ClearIntent):
         raise TypeError(f"unexpected decision {decision} for {subject}, which is already observed and claimed")

@@ -7,7 +7,7 @@ reference.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Annotated, Any, ClassVar, Literal, Unpack
 
@@ -19,7 +19,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, at_most_one, only_when, required_exactly_when
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.base.identifiers import quote, split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.iceberg import _columns
@@ -108,6 +108,24 @@ def _check_transform(text: str) -> None:
 
 def _partition_clause(transforms: Sequence[str]) -> Sql:
     return sql.sql("PARTITION BY ({all})", all=sql.join(map(lexer.to_sql, transforms), ", "))
+
+
+def _observe_partitions(observation: Observation) -> object:
+    """Observe the transforms of the current partition spec, in the form of a clustering key (BCR-2076)."""
+    row = observation.row
+    specs = {str(each["spec-id"]): each["fields"] for each in orjson.loads(str(row["partition_specs"]))}
+    return f"({', '.join(map(_transform, specs[str(row['current_partition_spec_id'])]))})"
+
+
+def _transform(field: Mapping[str, str]) -> str:
+    """Return the SQL of a partition field. Raise ValueError unless it has a name such as ID, ID_bucket_4 or AT_day."""
+    if field["transform"] == "identity":
+        return quote(field["name"])
+    function, _, width = field["transform"].removesuffix("]").partition("[")
+    suffix = f"_{function.replace('truncate', 'trunc')}" + (f"_{width}" if width else "")
+    if not field["name"].endswith(suffix):
+        raise ValueError(f"unrecognized partition field {field['name']!r}")
+    return f"{function}({f'{width}, ' if width else ''}{quote(field['name'].removesuffix(suffix))})"
 
 
 def _contact(purpose: str) -> Any:
@@ -203,12 +221,14 @@ class IcebergTableSpec(TableSpec):
         clause=_partition_clause,
         position=ClausePosition.AFTER_NAME,
         change=Change.RECREATE,
-        create_only=True,
+        observe=_observe_partitions,
+        source="show.partition_specs",
+        codec=_clustering.ClusteringKeyCodec(),
         check=_check_transform,
         min_length=1,
         max_length=50,
     )
-    """Partition transforms, such as REGION, BUCKET(16, ID) or DAY(PLACED_AT). They apply only at creation."""
+    """Partition transforms, such as REGION, BUCKET(16, ID) or DAY(PLACED_AT)."""
     path_layout: Literal["FLAT", "HIERARCHICAL"] | None = prop(
         "PATH_LAYOUT", codec=Choice(quoted=False), create_only=True, recreate_when=any_change
     )
@@ -383,13 +403,7 @@ ICEBERG_TABLE = ObjectKind(
     drop=TABLE.drop,
     adoption=Adoption(check=_adoption_blocker, queries=(_AS_TABLE,)),
     health=Health(check=_check_health),
-    write_only={
-        "partitionBy": (
-            lambda spec: spec.partition_by and _clustering.ClusteringKeyCodec().canonical(spec.partition_by),
-            None,
-        ),
-        "pathLayout": (lambda spec: spec.path_layout, "FLAT"),
-    },
+    write_only={"pathLayout": (lambda spec: spec.path_layout, "FLAT")},
     rules=_RULES,
     validate=_validate,
 )

@@ -88,6 +88,26 @@
   tracked: [catalogType]
   show: {iceberg_table_type: MANAGED}
   recreate: [catalogType]
+- case: reported partitions are no difference
+  spec: {<<: *managed, partitionBy: [id, 'bucket(4,"ID")', 'TRUNCATE(2, "a b")', DAY(AT)]}
+  tracked: [partitionBy]
+  show: &partitioned
+    current_partition_spec_id: 1
+    partition_specs: >-
+      [{"spec-id": 0, "fields": []}, {"spec-id": 1, "fields": [{"name": "ID", "transform": "identity"},
+      {"name": "ID_bucket_4", "transform": "bucket[4]"}, {"name": "a b_trunc_2", "transform": "truncate[2]"},
+      {"name": "AT_day", "transform": "day"}]}]
+  update: []
+- case: other partitions require recreation
+  spec: {<<: *managed, partitionBy: [ID]}
+  tracked: [partitionBy]
+  show: *partitioned
+  recreate: [partitionBy]
+- case: missing partitions require recreation
+  spec: {<<: *managed, partitionBy: [ID]}
+  tracked: [partitionBy]
+  show: {<<: *partitioned, current_partition_spec_id: 0}
+  recreate: [partitionBy]
 - case: other partitions are denied at admission
   old: {<<: *managed, partitionBy: [ID]}
   spec: {<<: *managed, partitionBy: ["BUCKET(4, ID)"]}

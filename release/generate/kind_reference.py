@@ -17,7 +17,7 @@ from freehold.api.resource import Resource
 from freehold.catalog.crd import NOT_SUPPORTED, build_crd, structural_schema
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
-from freehold.snowflake.kinds.registry import KINDS, unsupported_reason
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, Property, SpecField
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -200,7 +200,7 @@ def _field_properties(fields: Iterable[SpecField]) -> Iterator[tuple[str, Proper
     """Yield each supported field's name and property. A reference uses the property of the field it resolves to."""
     by_attribute = {each.attribute: each for each in fields}
     for each in by_attribute.values():
-        if not unsupported_reason(each):
+        if not each.property.unsupported:
             yield each.name, by_attribute.get(each.property.resolves_to or "", each).property
 
 

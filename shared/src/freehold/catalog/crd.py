@@ -10,7 +10,6 @@ from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
 from freehold.api.common import UNOBSERVED_GENERATION
 from freehold.api.model import Model, nested_model
 from freehold.api.resource import Resource, Rule
-from freehold.snowflake.kinds.registry import unsupported_reason
 from freehold.snowflake.model.property import Change, spec_fields
 
 _OMITTED_KEYWORDS = frozenset({"title", "additionalProperties", "$defs", "discriminator"})
@@ -93,7 +92,7 @@ def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[R
             _add_rules(node, _derive_rules(inner, node))
     for each in spec_fields(model):
         node = node_schema["properties"][each.name]
-        if reason := unsupported_reason(each):
+        if reason := each.property.unsupported:
             node["description"] = f"{NOT_SUPPORTED}: {reason}."
             yield Rule(f"!has(self.{each.name})", f"NotSupported: {reason}", each.name)
             continue

@@ -9,7 +9,6 @@ from typing import Any
 from pydantic import ValidationError
 
 from freehold.base.identifiers import InvalidName, qualified
-from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.validation import validate_spec
 from tests.reliability.properties.generators import prerequisites
@@ -160,9 +159,7 @@ class SpecEditor(SpecGenerator):
         if known is not None and not (known and node.item):
             return self._one_of(node, known)
         if node.reference_property and (target := node.reference_property.reference):
-            kind = (
-                self._rng.choice([each for each in target.kinds if each in KINDS]) if target.kinds[1:] else target.kind
-            )
+            kind = self._rng.choice(target.kinds) if target.kinds[1:] else target.kind
             names = list(prerequisites.declared_resources(kind))
             # All objects that the samples name are in the sample database.
             name = names[0] if kind == "Database" else self._rng.choice(names)

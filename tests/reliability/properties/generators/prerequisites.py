@@ -104,7 +104,7 @@ def referenced_kinds() -> list[str]:
 
 def _references_in(node: SchemaNode) -> Iterator[str]:
     if node.reference_property and node.reference_property.reference:
-        yield from (each for each in node.reference_property.reference.kinds if each in KINDS)
+        yield from node.reference_property.reference.kinds
     for each in (node.item,) if node.item else node.fields.values():
         yield from _references_in(each)
 

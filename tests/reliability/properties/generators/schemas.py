@@ -104,9 +104,7 @@ def _build_node(
     expressions = [each["rule"] for each in schema.get("x-kubernetes-validations", ())]
     forbidden = {match[1] for text in expressions if (match := _FORBIDDEN_FIELD.fullmatch(text))}
     checks = {each.attribute: each.property.check for each in spec_fields(model)}
-    references = (
-        each for each in spec_fields(model) if each.property.reference and each.property.reference.kind in KINDS
-    )
+    references = (each for each in spec_fields(model) if each.property.reference)
     reference_properties = {
         name: each.property for each in references for name in (each.attribute, each.property.resolves_to)
     }

@@ -21,7 +21,7 @@ from freehold.snowflake.client.session import Session
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.databases.database import DATABASE
 from freehold.snowflake.kinds.grants.grant_ownership import GRANT_OWNERSHIP
-from freehold.snowflake.kinds.registry import KINDS, check_prerequisites
+from freehold.snowflake.kinds.registry import KINDS, check_named_kinds
 from freehold.snowflake.kinds.tables.view import VIEW
 from freehold.snowflake.model.capabilities import (
     DESCRIBE,
@@ -158,7 +158,17 @@ def test_inconsistent_declaration_is_rejected(kind: Kind, changes: dict[str, Any
 
 def test_prerequisite_must_name_a_registered_kind() -> None:
     with pytest.raises(InvalidKind, match=r"kind Feed: prerequisite\.kind: unknown kind 'Tabel'"):
-        check_prerequisites({**KINDS, "Feed": replace(FEED, prerequisite=PREREQUISITE)})
+        check_named_kinds({**KINDS, "Feed": replace(FEED, prerequisite=PREREQUISITE)})
+
+
+@pytest.mark.parametrize(
+    ("kind", "missing", "path"),
+    [("StreamOnDirectoryTable", "ExternalStage", "stageRef"), ("Notebook", "GitRepository", "from.stageRef")],
+)
+def test_reference_must_name_a_registered_kind(kind: str, missing: str, path: str) -> None:
+    others = {name: each for name, each in KINDS.items() if name != missing}
+    with pytest.raises(InvalidKind, match=f"kind {kind}: spec.{path}: unknown kind '{missing}'"):
+        check_named_kinds({kind: KINDS[kind], **others})
 
 
 def test_forced_drop_uses_force_clause() -> None:

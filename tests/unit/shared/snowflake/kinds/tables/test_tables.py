@@ -126,7 +126,6 @@ def test_invalid_table_is_rejected_with_field_path(
 class _Item(Model):
     target: str | None = None
     table_ref: Reference | None = ref("Table", resolves_to="target")
-    unknown_ref: Reference | None = ref("UnknownKind", resolves_to="target")
     legacy: bool | None = unsupported("remove the field")
 
 
@@ -136,10 +135,12 @@ class _Spec(SnowflakeSpec):
     legacy: bool | None = unsupported("remove the field")
 
 
-def test_unsupported_fields_and_references_are_rejected_with_field_path() -> None:
-    references = {"tableRef": {"name": "x"}, "unknownRef": {"name": "x"}}
-    spec = _Spec.model_validate({"items": [{}, {**references, "legacy": True}], "item": references, "legacy": True})
-    expected = {"items[1].unknownRef", "items[1].legacy", "item.unknownRef", "legacy"}
+def test_unsupported_fields_are_rejected_with_field_path() -> None:
+    references = {"tableRef": {"name": "x"}}
+    spec = _Spec.model_validate(
+        {"items": [{}, {**references, "legacy": True}], "item": {"legacy": True}, "legacy": True}
+    )
+    expected = {"items[1].legacy", "item.legacy", "legacy"}
     assert {path for path, _ in unsupported_fields(spec)} == expected
 
 

@@ -117,13 +117,6 @@ def only_when(fields: Sequence[str], condition: str, message: str) -> Rule:
     return Rule(f"({absent}) || ({condition})", message, fields[0] if len(fields) == 1 else None)
 
 
-def required_only_when(field: str, condition: str, case: str) -> Rule:
-    """Return a rule that requires the field if a CEL condition is true, and forbids it otherwise. `case` names it."""
-    return Rule(
-        f"has(self.{field}) == ({condition})", f"{field} is required for {case}, and otherwise forbidden", field
-    )
-
-
 def required_exactly_when(field: str, condition: str, case: str) -> Rule:
     """Return a rule that requires a field if a CEL condition is true, and otherwise forbids it. `case` describes it."""
     return Rule(

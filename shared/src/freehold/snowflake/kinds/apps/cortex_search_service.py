@@ -28,7 +28,14 @@ from freehold.snowflake.model.capabilities import (
     Pending,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Choice, Codec, Identifier, OptionalString, TargetLag, parse_lag
+from freehold.snowflake.model.codecs import (
+    CaseInsensitive,
+    Choice,
+    Codec,
+    Identifier,
+    TargetLag,
+    parse_lag,
+)
 from freehold.snowflake.model.fields import clause, comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import (
@@ -94,11 +101,6 @@ def _columns(keyword: str, show: str, *, create: str, alter: str, ordered: bool)
     )
 
 
-class _ModelCodec(OptionalString):
-    def canonical(self, value: Any) -> str:
-        return str(value).lower()
-
-
 def _observe_suspended(observation: Observation) -> object:
     states = [describe_column(each)(observation) for each in ("indexing_state", "serving_state")]
     return tuple(each == "SUSPENDED" for each in states) if all(isinstance(each, str) for each in states) else UNKNOWN
@@ -136,7 +138,7 @@ class CortexSearchServiceSpec(InSchemaSpec):
     )
     """Maximum time that the index lags behind its sources, such as 1 hour. At least 1 minute."""
     embedding_model: Text | None = _fields.column_prop(
-        "EMBEDDING_MODEL", codec=_ModelCodec(), change=Change.RECREATE, reset=KEEP, min_length=1, max_length=255
+        "EMBEDDING_MODEL", codec=CaseInsensitive(), change=Change.RECREATE, reset=KEEP, min_length=1, max_length=255
     )
     """Model that computes the embeddings. Defaults to snowflake-arctic-embed-m-v1.5."""
     refresh_mode: Literal["FULL", "INCREMENTAL"] | None = prop(

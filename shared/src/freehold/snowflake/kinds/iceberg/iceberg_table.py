@@ -24,8 +24,9 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.iceberg import _columns
 from freehold.snowflake.kinds.iceberg._columns import IcebergColumn
-from freehold.snowflake.kinds.tables import _clustering
+from freehold.snowflake.kinds.tables import _clustering, _special_tables
 from freehold.snowflake.kinds.tables import _columns as table_columns
+from freehold.snowflake.kinds.tables._special_tables import TABLE_ROW, table_column
 from freehold.snowflake.kinds.tables.table import TABLE, TableSpec
 from freehold.snowflake.model.capabilities import (
     Adoption,
@@ -38,29 +39,14 @@ from freehold.snowflake.model.capabilities import (
 )
 from freehold.snowflake.model.codecs import Choice, Codec, IdentifierLiteral, OptionalString, QualifiedName
 from freehold.snowflake.model.composite_fields import PropertyGroup
-from freehold.snowflake.model.fields import Options, clause, comment, custom, items, keyword, parameter, prop, ref
+from freehold.snowflake.model.fields import Options, clause, comment, custom, items, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, FieldReader, Observation, column
+from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, column
 from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Target, any_change, set_to, spec_fields
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql import lexer
 
 _MANAGED, _SNOWFLAKE = "MANAGED", "SNOWFLAKE"
-
-_AS_TABLE = Query("table", TABLE.build_show)
-"""SHOW TABLES, which has the columns that SHOW ICEBERG TABLES lacks."""
-
-
-def _table_column(name: str) -> FieldReader:
-    def read(observation: Observation) -> object:
-        rows = (row for row in _AS_TABLE.rows(observation) if row.get("name") == observation.row.get("name"))
-        return next((row.get(name, UNKNOWN) for row in rows), UNKNOWN)
-
-    return read
-
-
-def _observe_transient(observation: Observation) -> object:
-    return {"TABLE": False, "TRANSIENT": True}.get(str(_table_column("kind")(observation)), UNKNOWN)
 
 
 class _CatalogTypeCodec(Codec):
@@ -177,13 +163,7 @@ class IcebergTableSpec(TableSpec):
     deletes its files. Dropping any other removes only the Snowflake object.
     """
 
-    transient: bool | None = keyword(
-        "TRANSIENT",
-        position=ClausePosition.BEFORE_TYPE,
-        observe=_observe_transient,
-        source="show tables.kind",
-        details=(_AS_TABLE.name,),
-    )
+    transient: bool | None = _special_tables.transient()
     """Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel."""
     columns: list[IcebergColumn] | None = items(  # type: ignore[assignment]
         IcebergColumn,
@@ -199,7 +179,7 @@ class IcebergTableSpec(TableSpec):
     )
     """Columns of a MANAGED table, as in a Table. A removed column is dropped only if it is listed in droppedColumns."""
     cluster_by: _clustering.ClusteringKey | None = _clustering.clustering_key(
-        observe=_table_column("cluster_by"), source="show tables.cluster_by", details=(_AS_TABLE.name,), on_change=True
+        observe=table_column("cluster_by"), source="show tables.cluster_by", details=(TABLE_ROW.name,), on_change=True
     )
     """Columns or expressions of the clustering key. Snowflake rewrites them, so only a missing key counts as drift."""
     change_tracking: bool | None = prop("CHANGE_TRACKING", create_only=True)
@@ -341,7 +321,7 @@ def _check_health(observation: Observation) -> Pending | None:
 def _adoption_blocker(observation: Observation) -> str | None:
     if observation.row.get("iceberg_table_type") == "NOT ICEBERG":
         return "it is not an Iceberg table"
-    return "it is a dynamic table" if _table_column("is_dynamic")(observation) == "Y" else None
+    return "it is a dynamic table" if table_column("is_dynamic")(observation) == "Y" else None
 
 
 def _is(*types: str) -> str:
@@ -394,14 +374,14 @@ ICEBERG_TABLE = ObjectKind(
         # POLICY_REFERENCES has the domain TABLE for all types of tables.
         Query(column_policies.DETAIL, lambda target: column_policies.QUERY.build(replace(target, object_type="TABLE"))),
         *(each for each in TABLE.queries if each.name not in (table_columns.DETAIL, column_policies.DETAIL)),
-        _AS_TABLE,
+        TABLE_ROW,
     ),
     show=ShowOptions(parameters="TABLE"),
     status=StatusOptions(volatile={"auto_refresh_status"}),
     create=TABLE.create,
     alter=replace(TABLE.alter, separator=" "),
     drop=TABLE.drop,
-    adoption=Adoption(check=_adoption_blocker, queries=(_AS_TABLE,)),
+    adoption=Adoption(check=_adoption_blocker, queries=(TABLE_ROW,)),
     health=Health(check=_check_health),
     write_only={"pathLayout": (lambda spec: spec.path_layout, "FLAT")},
     rules=_RULES,

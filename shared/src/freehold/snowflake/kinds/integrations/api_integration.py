@@ -13,7 +13,7 @@ from pydantic import ConfigDict, Field
 
 from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
-from freehold.api.resource import Domain, at_most_one, only_when, required_only_when, with_cel_rules
+from freehold.api.resource import Domain, at_most_one, only_when, required_exactly_when, with_cel_rules
 from freehold.api.text import Names, Text
 from freehold.base.identifiers import split_exact, split_in_schema
 from freehold.snowflake.kinds.common import arns
@@ -68,7 +68,7 @@ class UserAuthentication(Model):
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(
             *(
-                required_only_when(field, "self.type == 'OAUTH2'", "type OAUTH2")
+                required_exactly_when(field, "self.type == 'OAUTH2'", "type OAUTH2")
                 for field in ("authorizationEndpoint", "tokenEndpoint", "clientId", "clientSecret")
             ),
             only_when(
@@ -230,10 +230,10 @@ API_INTEGRATION = ObjectKind(
         queries=(DESCRIBE,),
     ),
     rules=(
-        required_only_when("apiAwsRoleArn", _AWS, "the AWS providers"),
-        required_only_when("azureTenantId", _AZURE, "azure_api_management"),
-        required_only_when("azureAdApplicationId", _AZURE, "azure_api_management"),
-        required_only_when("googleAudience", "self.apiProvider == 'google_api_gateway'", "google_api_gateway"),
+        required_exactly_when("apiAwsRoleArn", _AWS, "the AWS providers"),
+        required_exactly_when("azureTenantId", _AZURE, "azure_api_management"),
+        required_exactly_when("azureAdApplicationId", _AZURE, "azure_api_management"),
+        required_exactly_when("googleAudience", "self.apiProvider == 'google_api_gateway'", "google_api_gateway"),
         only_when(("apiKey",), f"{_AWS} || {_AZURE}", "apiKey requires an AWS provider or azure_api_management"),
         only_when(("apiUserAuthentication",), _GIT, "apiUserAuthentication requires git_https_api"),
         only_when(

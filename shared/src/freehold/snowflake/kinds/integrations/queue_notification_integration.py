@@ -9,7 +9,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Literal
 
-from freehold.api.resource import Domain, Rule, required_only_when
+from freehold.api.resource import Domain, Rule, required_exactly_when
 from freehold.api.text import Text
 from freehold.base import sql
 from freehold.snowflake.kinds.common import arns
@@ -133,7 +133,7 @@ QUEUE_NOTIFICATION_INTEGRATION = ObjectKind(
             "direction",
         ),
         *(
-            required_only_when(field, condition, form)
+            required_exactly_when(field, condition, form)
             for fields, condition, form in _FIELDS_BY_FORM
             for field in fields
         ),

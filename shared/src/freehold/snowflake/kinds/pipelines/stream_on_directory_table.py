@@ -5,10 +5,11 @@ Sources: CREATE STREAM, ALTER STREAM and SHOW STREAMS in the Snowflake SQL refer
 
 from __future__ import annotations
 
-from typing import Annotated, Literal
+from typing import Annotated
 
-from freehold.api.common import Name, ReferenceWithKind
+from freehold.api.common import Name
 from freehold.api.text import Names
+from freehold.snowflake.kinds.common.references import StageReference
 from freehold.snowflake.kinds.pipelines import _streams
 from freehold.snowflake.model.capabilities import (
     Prerequisite,
@@ -16,13 +17,6 @@ from freehold.snowflake.model.capabilities import (
 from freehold.snowflake.model.observation import Row
 
 _SOURCE = Names("STAGE", "use", within=_streams.source_schema)
-
-
-class StageReference(ReferenceWithKind):
-    """Reference to a stage resource."""
-
-    kind: Literal["InternalStage", "ExternalStage"] = "InternalStage"
-    """Kind of the resource."""
 
 
 def _check_directory(stage: Row) -> str | None:

@@ -19,11 +19,10 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse, StorageLifecyclePolicyUse
 from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION, LogLevel
-from freehold.snowflake.kinds.tables import _column_diff, _columns, _view_columns
+from freehold.snowflake.kinds.tables import _column_diff, _columns, _special_tables, _view_columns
 from freehold.snowflake.kinds.tables._clustering import ClusteringKey, clustering_key
 from freehold.snowflake.kinds.tables._columns import ObservedColumn
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
-from freehold.snowflake.kinds.tables.table import TABLE, observe_transient
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
@@ -38,7 +37,6 @@ from freehold.snowflake.model.fields import (
     checked,
     comment,
     custom,
-    keyword,
     parameter,
     prop,
     ref,
@@ -112,15 +110,6 @@ def _observe_suspended(observation: Observation) -> object:
     return {"SUSPENDED": True, "ACTIVE": False, "RUNNING": False}.get(state, UNKNOWN)
 
 
-_TABLE_ROW = Query("table", TABLE.build_show)
-"""SHOW TABLES, which alone shows whether a dynamic table is transient."""
-
-
-def _observe_transient(observation: Observation) -> object:
-    row = next((row for row in _TABLE_ROW.rows(observation) if row["name"] == observation.row["name"]), {})
-    return observe_transient(Observation(row))
-
-
 class DynamicTableColumn(ViewColumn):
     """A column of a dynamic table."""
 
@@ -174,13 +163,7 @@ def _diff_columns(spec: Any, observed: Sequence[ObservedColumn], tracked: Collec
 class DynamicTableSpec(RenamableSpec, InSchemaSpec):
     """A Snowflake dynamic table, which holds the result of a query and is refreshed automatically."""
 
-    transient: bool | None = keyword(
-        "TRANSIENT",
-        position=ClausePosition.BEFORE_TYPE,
-        observe=_observe_transient,
-        source="show tables.kind",
-        details=(_TABLE_ROW.name,),
-    )
+    transient: bool | None = _special_tables.transient()
     """Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel."""
     columns: list[DynamicTableColumn] | None = _view_columns.columns_field(
         DynamicTableColumn,
@@ -308,7 +291,7 @@ DYNAMIC_TABLE = ObjectKind(
     "the offsets of its streams are lost",
     statement_timeout=timedelta(minutes=5),
     privileges={"MODIFY LOG LEVEL": "logLevel"},
-    queries=(Query(_columns.DETAIL, Target.describe), column_policies.QUERY, _TABLE_ROW),
+    queries=(Query(_columns.DETAIL, Target.describe), column_policies.QUERY, _special_tables.TABLE_ROW),
     # The statement is hidden from a role without MONITOR.
     show=ShowOptions(parameters="TABLE", required_columns={"text"}),
     status=StatusOptions(volatile={"rows", "bytes", "text", "automatic_clustering", "data_timestamp"}),

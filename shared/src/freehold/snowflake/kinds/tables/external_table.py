@@ -23,11 +23,10 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import arns, column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse
 from freehold.snowflake.kinds.common.handlers import StagePath, format_stage_path, parse_stage_path
-from freehold.snowflake.kinds.tables import _column_diff, _columns, _constraints
+from freehold.snowflake.kinds.tables import _column_diff, _columns, _constraints, _special_tables
 from freehold.snowflake.kinds.tables._columns import ObservedColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
-    Broken,
     Health,
     ObjectType,
     Query,
@@ -378,12 +377,6 @@ def _validate(spec: ExternalTableSpec) -> Iterator[str]:
         yield f"spec.rowAccessPolicy.columns: must be [{_VALUE}], because the other columns are virtual"
 
 
-def _check_health(observation: Observation) -> Broken | None:
-    if observation.row.get("invalid") != "true":
-        return None
-    return Broken(str(observation.row.get("invalid_reason") or "Snowflake marked it as invalid"))
-
-
 EXTERNAL_TABLE = ObjectKind(
     spec=ExternalTableSpec,
     domain=Domain.SCHEMA,
@@ -408,7 +401,7 @@ EXTERNAL_TABLE = ObjectKind(
         volatile={"last_refreshed_on", "last_refresh_details"},
         outputs={"notificationChannel": column("notification_channel")},
     ),
-    health=Health(check=_check_health),
+    health=Health(check=_special_tables.check_invalid),
     rules=(
         *IN_SCHEMA_RULES,
         exactly_one("location", "stageName", "stageRef"),

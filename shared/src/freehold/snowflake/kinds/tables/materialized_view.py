@@ -16,7 +16,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse
-from freehold.snowflake.kinds.tables import _column_diff, _columns, _view_columns
+from freehold.snowflake.kinds.tables import _column_diff, _columns, _special_tables, _view_columns
 from freehold.snowflake.kinds.tables._clustering import ClusteringKey, clustering_key
 from freehold.snowflake.kinds.tables._columns import ObservedColumn
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
@@ -61,9 +61,7 @@ def _observe_suspended(observation: Observation) -> object:
 
 
 def _check_health(observation: Observation) -> Broken | None:
-    if observation.row.get("invalid") != "true" or _observe_suspended(observation) is True:
-        return None
-    return Broken(str(observation.row.get("invalid_reason") or "Snowflake marked it as invalid"))
+    return None if _observe_suspended(observation) is True else _special_tables.check_invalid(observation)
 
 
 def _observe_reclustering(observation: Observation) -> object:

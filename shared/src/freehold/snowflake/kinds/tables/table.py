@@ -68,7 +68,7 @@ def _uncluster_before_rename(
     return tuple(dict.fromkeys((*map(Step, alter_clustering(target, None, key)), *steps)))
 
 
-def observe_transient(observation: Observation) -> object:
+def _observe_transient(observation: Observation) -> object:
     """Observe TRANSIENT in a row of SHOW TABLES."""
     kind = observation.row.get("kind")
     return kind == "TRANSIENT" if kind in ("TABLE", "TRANSIENT", "TEMPORARY") else UNKNOWN
@@ -90,7 +90,7 @@ class TableSpec(RenamableSpec, InSchemaSpec):
     """A Snowflake table. A column is dropped only if it is listed in droppedColumns."""
 
     transient: bool | None = keyword(
-        "TRANSIENT", position=ClausePosition.BEFORE_TYPE, observe=observe_transient, source="show.kind"
+        "TRANSIENT", position=ClausePosition.BEFORE_TYPE, observe=_observe_transient, source="show.kind"
     )
     """Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel."""
     columns: list[TableColumn] = _column_items(

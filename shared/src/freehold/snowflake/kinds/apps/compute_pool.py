@@ -146,7 +146,10 @@ def _is_running_workload(row: Row) -> bool:
 def _jobs_veto(observation: Observation) -> str | None:
     """Block the DROP, which would abort the jobs. The count includes jobs that the role cannot see."""
     jobs = observation.row.get("num_jobs")
-    return None if str(jobs) == "0" else f"it runs {jobs} jobs. Wait until they end, or cancel them"
+    if str(jobs) == "0":
+        return None
+    count = jobs if str(jobs).isdigit() else "unknown"
+    return f"is not dropped because its number of running jobs is {count}. Wait until they end, or cancel them."
 
 
 COMPUTE_POOL = ObjectKind(

@@ -257,7 +257,7 @@ def _parse_column(row: Row, policy_rows: Sequence[Row] | None) -> ObservedColumn
         comment=_optional_str(row.get("comment")) or "",
         unreported=frozenset({"default", "expression"}.difference(row)),
         masking=masking,
-        masked="policy name" in row and bool(row.get("policy name")),
+        masked=bool(row.get("policy name")),
         policy_argument=column_policies.is_argument(policy_rows or (), name),
         projection=UNKNOWN if policy_rows is None else column_policies.find_policy(policy_rows, PROJECTION, name),
     )

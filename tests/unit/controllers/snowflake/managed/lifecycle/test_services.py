@@ -7,7 +7,7 @@ from typing import Any
 from freehold.api.annotations import CONFIRM_CHANGE
 from freehold.kube.objects import Key
 from freehold_devstack.snowflake.engine.seed import SeedAccount
-from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.fakes.estate import Estate
 
 SETUP = ("CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R", "CREATE DATABASE D", "CREATE WAREHOUSE W")
 HERE = {"databaseName": "D", "schemaName": "PUBLIC"}
@@ -21,16 +21,11 @@ FAILING = SPECIFICATION.replace("'true'", "'false'")
 SERVICE = {**HERE, "name": "S", "computePoolName": "P", "specification": SPECIFICATION}
 
 
-async def with_service(startup_seconds: int = 0, **spec: Any) -> tuple[ReconcilerRig, Key, Key]:
-    rig = ReconcilerRig(SETUP, SeedAccount(startup_seconds=startup_seconds))
+async def with_service(startup_seconds: int = 0, **spec: Any) -> tuple[Estate, Key, Key]:
+    rig = Estate(SETUP, SeedAccount(startup_seconds=startup_seconds))
     pool, service = rig.apply("ComputePool", "p", POOL), rig.apply("Service", "s", SERVICE | spec)
     await rig.reconcile(pool, service)
     return rig, pool, service
-
-
-def edit(rig: ReconcilerRig, key: Key, **fields: Any) -> None:
-    rig.stored(key)["spec"] |= fields
-    rig.stored(key)["metadata"]["generation"] += 1
 
 
 async def test_starting_service_is_not_ready_and_is_not_sent_again() -> None:
@@ -51,7 +46,7 @@ async def test_failed_service_is_left_alone_until_its_specification_changes() ->
     rig, _, service = await with_service(specification=FAILING)
     assert await rig.reconcile(service) == []
     assert "its status is FAILED" in rig.sync_error(service)
-    edit(rig, service, specification=SPECIFICATION)
+    rig.edit(service, specification=SPECIFICATION)
     assert (len(await rig.reconcile(service)), rig.sync_error(service)) == (1, "")
 
 
@@ -60,6 +55,25 @@ async def test_specification_that_another_user_replaced_is_restored_once() -> No
     rig.sql(f"ALTER SERVICE D.PUBLIC.S FROM SPECIFICATION $${FAILING}$$", "R")
     assert (len(await rig.reconcile(service)), rig.sync_error(service)) == (1, "")
     assert await rig.reconcile(service) == []
+
+
+async def test_plan_shows_a_replaced_specification() -> None:
+    rig, _, service = await with_service()
+    assert [each.statements for each in await rig.plan({service: SERVICE})] == [()]
+    rig.sql(f"ALTER SERVICE D.PUBLIC.S FROM SPECIFICATION $${SPECIFICATION.replace('80', '81')}$$", "R")
+    (entry,) = await rig.plan({service: SERVICE})
+    assert [each.split()[3:5] for each in entry.statements] == [["FROM", "SPECIFICATION"]]
+
+
+async def test_specification_that_was_replaced_while_the_service_was_pending_is_restored() -> None:
+    rig, _, service = await with_service()
+    rig.sql("ALTER COMPUTE POOL P SUSPEND", "R")
+    rig.sql("ALTER COMPUTE POOL P SET AUTO_RESUME = FALSE", "R")
+    await rig.reconcile(service)
+    assert "has the status PENDING" in rig.sync_error(service)
+    rig.sql("ALTER COMPUTE POOL P RESUME", "R")
+    rig.sql(f"ALTER SERVICE D.PUBLIC.S FROM SPECIFICATION $${SPECIFICATION.replace('80', '81')}$$", "R")
+    assert len(await rig.reconcile(service)) == 1
 
 
 async def test_replaced_specification_stays_reported_with_detect_only() -> None:
@@ -71,7 +85,7 @@ async def test_replaced_specification_stays_reported_with_detect_only() -> None:
 
 async def test_new_instance_family_needs_confirmation() -> None:
     rig, pool, _ = await with_service()
-    edit(rig, pool, instanceFamily="CPU_X64_S")
+    rig.edit(pool, instanceFamily="CPU_X64_S")
     assert await rig.reconcile(pool) == []
     assert "stops its services" in rig.sync_error(pool)
     rig.stored(pool)["metadata"]["annotations"] = {CONFIRM_CHANGE: rig.sync_error(pool).rpartition("=")[2].rstrip(".")}
@@ -85,12 +99,12 @@ async def test_pool_is_dropped_only_after_its_services() -> None:
 
 
 async def test_search_service_is_not_ready_while_its_index_cannot_be_refreshed() -> None:
-    rig = ReconcilerRig((*SETUP, "CREATE TABLE D.PUBLIC.T (BODY TEXT)"))
+    rig = Estate((*SETUP, "CREATE TABLE D.PUBLIC.T (BODY TEXT)"))
     spec = {**HERE, "name": "S", "on": "BODY", "warehouseName": "W", "targetLag": "1 day", "query": "SELECT * FROM T"}
     search = rig.apply("CortexSearchService", "s", spec)
     await rig.reconcile(search)
     assert rig.stored(search)["status"]["outputs"]["serviceQueryUrl"].endswith("/S:query")
     rig.sql("DROP TABLE D.PUBLIC.T")
-    edit(rig, search, comment="c")
+    rig.edit(search, comment="c")
     await rig.reconcile(search, search)
     assert "cannot refresh its index" in rig.sync_error(search)

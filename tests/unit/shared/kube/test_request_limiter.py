@@ -17,7 +17,7 @@ from freehold.kube.transport import (
     MAX_REQUESTS_PER_TENANT,
     RequestLimiter,
 )
-from tests.harness.fakes.virtual_time import VirtualTimeLoop
+from tests.harness.fakes.clock import VirtualTimeLoop
 
 REQUEST_COUNT = 50
 

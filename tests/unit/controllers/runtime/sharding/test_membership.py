@@ -17,7 +17,7 @@ from freehold.kube.objects import LEASES, Object
 from freehold.kube.sharding import SHARD_COUNT, SHARED_HOLDER, ShardAssignment, desired_shards, lease_holder
 from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.runtime.sharding.peers import replica_lease_name
-from tests.harness.fakes.virtual_time import VirtualTimeLoop
+from tests.harness.fakes.clock import VirtualTimeLoop
 from tests.unit.controllers.runtime.sharding.simulation import (
     GRACE_SECONDS,
     LEASE_SECONDS,

@@ -18,9 +18,9 @@ from freehold.kube.objects import LEASES
 from freehold.snowflake.client.rate_limiter import RateLimits
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, RateLimit
 from freehold_controllers.snowflake.rate_limits import RateLimitSharing
+from tests.harness.fakes.clock import VirtualTimeLoop
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.snowflake_client import ACCOUNT_KEY, VERIFIED_SETTINGS
-from tests.harness.fakes.virtual_time import VirtualTimeLoop
 
 LEASE = timedelta(seconds=15)
 WARMUP_SECONDS, MEASURED_SECONDS = 60, 30

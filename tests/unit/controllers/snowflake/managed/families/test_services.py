@@ -69,6 +69,7 @@ async def test_specification_that_was_replaced_while_the_service_was_pending_is_
     rig, _, service = await with_service()
     rig.sql("ALTER COMPUTE POOL P SUSPEND", "R")
     rig.sql("ALTER COMPUTE POOL P SET AUTO_RESUME = FALSE", "R")
+    rig.sql("ALTER SERVICE D.PUBLIC.S RESUME", "R")
     await rig.reconcile(service)
     assert "has the status PENDING" in rig.sync_error(service)
     rig.sql("ALTER COMPUTE POOL P RESUME", "R")

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+import itertools
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping
+from contextlib import suppress
 from copy import deepcopy
-from typing import Any
+from typing import Any, TypeVar
 
 import pytest
 
@@ -14,10 +16,21 @@ from freehold.cli.plan.output import PlanEntry
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
-from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS
+from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 _MAX_ROUNDS = 12
+
+
+class _AfterWrite(CrashPoint):
+    """A crash point that counts only writes."""
+
+    def before(self) -> None:
+        pass
+
+    def after(self) -> None:
+        self.count += 1
+        super().after()
 
 
 class Estate(ReconcilerRig):
@@ -61,10 +74,26 @@ class Estate(ReconcilerRig):
             self.seconds += IN_FLIGHT_SECONDS
             quiet = quiet + 1 if self._state() == before else 0
             if quiet > 1 or (
-                quiet and not any(self.stored(key).get("status") and self.sync_error(key) for key in self.keys)
+                quiet and not any(self._has_conditions(key) and self.sync_error(key) for key in self.keys)
             ):
                 return sent
         raise AssertionError(f"the resources do not settle: {self.errors}")
+
+    async def settle_until(self, point: _AfterWrite) -> list[str]:
+        """Settle until the crash, and return the write statements that were sent."""
+        sent: list[str] = []
+
+        def before_write(text: str) -> None:
+            sent.append(text)
+            if point.count + 1 == point.at:
+                self.sql(text, self.role)
+            point.after()
+
+        self.kube.crash_point, self.before_write = point, before_write
+        with suppress(ProcessCrashed):
+            await self.settle()
+        self.kube.crash_point, self.before_write = CrashPoint(0, done=False), lambda _text: None
+        return sent
 
     async def plan(self, specs: Mapping[Key, Mapping[str, Any]], *, prune: bool = False) -> list[PlanEntry]:
         """Return the entries of `freehold plan` for these manifests."""
@@ -79,6 +108,29 @@ class Estate(ReconcilerRig):
             policy = LoginPolicy(SNOWFLAKE_HOSTS)
             return list(await session.plan_snowflake(self.kube, manifests, policy, prune=prune, selector=None))
 
+    def _has_conditions(self, key: Key) -> bool:
+        return "conditions" in self.stored(key).get("status", {})
+
     def _state(self) -> object:
         claims = [each.model_copy(update={"create_attempt": None}) for each in self.claim_specs]
-        return claims, [(key, self.stored(key).get("status") and self.sync_error(key)[:30]) for key in self.keys]
+        return claims, [(key, self._has_conditions(key) and self.sync_error(key)[:30]) for key in self.keys]
+
+
+E = TypeVar("E", bound=Estate)
+
+
+async def crashed_estates(prepare: Callable[[], Awaitable[E]]) -> AsyncIterator[tuple[E, list[str]]]:
+    """Yield an estate and the statements sent so far, for a crash after each write of an operation.
+
+    A crash before a write leaves the same state as one after the previous write.
+
+    Args:
+        prepare: Returns a new estate with a change that is not reconciled yet.
+    """
+    for at in itertools.count(1):
+        estate, point = await prepare(), _AfterWrite(at, done=True)
+        sent = await estate.settle_until(point)
+        if not point.reached:
+            assert sent, "the operation sends no statement"
+            return
+        yield estate, sent

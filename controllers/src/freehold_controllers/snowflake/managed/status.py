@@ -138,9 +138,9 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
     async def tracking(self, changed: Collection[str], update: Update, observed: Observation) -> AsyncIterator[Update]:
         """Track the fields of an update, and yield the update to send. Record a value that is rejected as reused."""
         attempts = reused_values.plan_attempts(update, observed, self.tracked or {}, self.applied)
-        await self.track_fields(changed, attempts.records)
         try:
-            yield attempts.update
+            async with self._sending(changed, update, attempts.records):
+                yield attempts.update
         except SnowflakeError as error:
             rejected = [name for name, each in attempts.rejections.items() if each.matches(error.number, error.message)]
             await self.track_fields(
@@ -149,6 +149,24 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             if not attempts.rechecks.keys().isdisjoint(rejected):
                 message = f"{self}: checking whether an earlier statement caused Snowflake error {error}"
                 raise ReconcileError(Reason.RECONCILE_ERROR, message, suppress_event=True) from error
+            raise
+
+    @asynccontextmanager
+    async def _sending(
+        self, changed: Collection[str], update: Update, records: Mapping[str, str]
+    ) -> AsyncIterator[None]:
+        """Track the fields of an update. A promotion counts as used from now on, unless it is known to have failed.
+
+        After a crash, a promotion that was not sent looks like one that a later failover has reverted.
+        """
+        promotion = self._kind.failover.promotion if self._kind.failover else None
+        used = {each.name: self.applied[each.name] for each in update.diffs if each.name == promotion}
+        await self.track_fields(changed, {**records, **used})
+        try:
+            yield
+        except (ReconcileError, SnowflakeError) as error:
+            if used and (isinstance(error, ReconcileError) or error.outcome_known):
+                await self.track_fields(used)
             raise
 
     async def start_overlap(self, inputs: ReconcileInput, update: Update) -> ReconcileInput:

@@ -12,7 +12,7 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.hashes import spec_hash
 from freehold_devstack.snowflake.engine.seed import SeedAccount
-from tests.harness.fakes.estate import Estate
+from tests.harness.fakes.estate import Estate, crashed_estates
 
 GROUP, CONNECTION = "FAILOVER GROUP", "CONNECTION"
 PRIMARY_GROUP = {"objectTypes": ["DATABASES"], "allowedDatabases": ["D"], "allowedAccounts": ["FREEHOLD.DR"]}
@@ -116,6 +116,26 @@ async def test_adopted_secondary_is_not_promoted_by_a_confirmation_in_its_manife
     accounts.sql("CREATE FAILOVER GROUP X AS REPLICA OF FREEHOLD.DR.X", "R")
     assert await accounts.start(**PRIMARY_GROUP, promote="1", managementPolicies={"adoptionPolicy": "adopt"}) == []
     assert accounts.error.startswith("Unusable")
+
+
+@pytest.mark.parametrize("failback", [False, True], ids=["plain", "failback before the restart"])
+async def test_promotion_is_never_repeated_after_a_crash(failback: bool) -> None:
+    async def prepare() -> Accounts:
+        accounts = await secondary("FailoverGroup")
+        accounts.edit("x", promote="1")
+        accounts.confirm()
+        return accounts
+
+    async for accounts, sent in crashed_estates(prepare):
+        failed_back = failback and bool(sent)
+        if failed_back:
+            accounts.remote("ALTER FAILOVER GROUP X PRIMARY")
+        sent.extend(await accounts.settle())
+        if failed_back or not sent:
+            assert "set spec.promote to a new value" in accounts.error
+            assert await accounts.change(promote="2") == [accounts.promotion]
+        assert sent in ([], [accounts.promotion])
+        assert not accounts.error
 
 
 async def test_rejected_promotion_is_retried() -> None:

@@ -69,15 +69,15 @@ def sample_secrets() -> Mapping[str, Mapping[str, str]]:
 def crash_tested_kinds() -> tuple[Kind, ...]:
     """Return the object kinds that the crash test covers.
 
-    These are the most common kinds, plus enough others to cover every trait that affects a reconcile. The remaining
-    kinds use the same code paths.
+    These are the most common kinds, those whose template has a change of its own, and enough others to cover every
+    trait that affects a reconcile. The remaining kinds use the same code paths.
     """
     # An object that only a system role can create is indistinguishable from a foreign one, which uses that role.
     candidates = [kind for kind in KINDS.values() if kind.create_privilege]
     # The test creates many objects from one sample, so they can differ only in their names.
     candidates = [kind for kind in candidates if not kind.create.unique_fields]
     common = ("AccountRole", "Database", "FunctionJavascript", "Schema", "Table", "User", "Warehouse")
-    selected = [KINDS[name] for name in common]
+    selected = [KINDS[name] for name in (*common, "DynamicTable", "Service")]
     missing = {trait for kind in candidates for trait in _traits(kind)}.difference(*map(_traits, selected))
     while missing:
         best = max(candidates, key=lambda kind: len(missing & _traits(kind)))
@@ -121,6 +121,10 @@ def _traits(kind: Kind) -> set[tuple[str, object]]:
         "create_or_alter": kind.alter.create_or_alter,
         "safe_clause": kind.drop.safe_clause,
         "needs_create_or_alter": kind.needs_create_or_alter,
+        "created_on": kind.show.created_on,
+        "health": kind.health,
+        "cost": any(each.property.cost for each in kind.fields),
+        "digest": any(each.property.digest for each in kind.fields),
     }
     return {
         ("scope", kind.scope),
@@ -134,7 +138,7 @@ def sample_spec(kind: Kind, name: str, *, minimal: bool) -> dict[str, Any]:
 
     Args:
         name: Name of the object in Snowflake.
-        minimal: Omit optional fields.
+        minimal: Omit the optional fields that could conflict with `recreating_change`.
     """
     fields = {each.name: each for each in kind.fields}
     selected = {
@@ -151,7 +155,8 @@ def _is_required(kind: Kind, field: SpecField) -> bool:
     return (
         in_signature
         or field in kind.definition_fields
-        or any(rule.cel.startswith(f"has(self.{field.name}) == (") for rule in kind.rules)
+        # A rule may require either the reference or the name.
+        or field.property.reference is not None
         or field.property.change is Change.IDENTITY
         or kind.spec.model_fields[field.attribute].is_required()
     )

@@ -45,9 +45,6 @@ _ROLES = ResourceType("rbac.authorization.k8s.io", "v1", "roles", "Role")
 _LEASES = "freehold-leases"
 _SETUP_TIMEOUT_SECONDS = 180.0
 
-_NAMED_IN_SQL = {"Pipe": ("ExternalStage", "Table")}
-"""The kinds whose samples a sample names in a statement instead of a reference."""
-
 
 class ChaosEnvironment:
     """Async context manager that starts and stops all servers and lanes.
@@ -65,9 +62,7 @@ class ChaosEnvironment:
         """Configure an environment with `lanes` concurrent rounds for the given kinds."""
         self._lane_count = lanes
         self._kinds = kinds
-        named = [KINDS[each] for kind in kinds for each in _NAMED_IN_SQL.get(kind.name, ())]
-        referenced = referenced_kinds(kind for kind in (*kinds, *named) if not kind.has_bindings)
-        self._referenced = tuple({kind.name: kind for kind in (*referenced, *named)}.values())
+        self._referenced = referenced_kinds(kind for kind in kinds if not kind.has_bindings)
         self._installed, self._disable_others = select_kinds(*(kind.name for kind in (*kinds, *self._referenced)))
         self._stack = AsyncExitStack()
         self._control_plane: ControlPlane

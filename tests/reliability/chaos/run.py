@@ -230,13 +230,14 @@ class CrashRun:
             yield f"it doesn't end as an undisturbed run\n{_format_diff(actual.state, baseline.state)}"
         for text, outcome in () if self.scenario.operation.resources > 2 else actual.outcomes | baseline.outcomes:
             times, recorded = actual.outcomes[text, outcome], baseline.outcomes[text, outcome]
+            late = crash is not None and crash.timing is CrashTiming.LATE and crash.request.text == text
             if outcome != OK:
-                late = crash is not None and crash.timing is CrashTiming.LATE and crash.request.text == text
                 expected = (text.split()[0], outcome) in _RETRY_ERRORS or (late and outcome in _ALREADY_BOUND)
                 wrong = not recorded and not expected
             else:
                 # Some effects of a statement are not visible in SHOW.
-                wrong = times != recorded if _NOT_REPEATABLE.match(text) else not times
+                once = _NOT_REPEATABLE.match(text) or (self.scenario.operation.sends_once and not late)
+                wrong = times != recorded if once else not times
             if wrong:
                 yield f"{text} [{outcome}]: sent {times} times, but {recorded} times in the baseline run"
 

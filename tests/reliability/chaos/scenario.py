@@ -82,6 +82,7 @@ def all_scenarios() -> list[CrashScenario]:
         for operation in (*lifecycle.OPERATIONS, *succession.OPERATIONS)
         if operation.applies_to(template)
         and variant in operation.variants
+        and (template.only is None or f"{operation.name} {variant}" in template.only)
         and _has_variant(template, operation, variant)
     ]
     in_database = [

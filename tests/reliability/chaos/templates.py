@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
@@ -37,10 +37,14 @@ class ResourceTemplate:
 
     Attributes:
         fields: Spec fields in addition to the sample's.
+        changed: Fields that an update changes. By default, an object's comment changes.
+        only: The operations and variants to test, such as "update plain". All by default.
     """
 
     kind: Kind
     fields: Mapping[str, Any] = field(default_factory=dict)
+    changed: Mapping[str, Any] | None = None
+    only: Collection[str] | None = None
 
     @property
     def name(self) -> str:
@@ -68,7 +72,8 @@ class ResourceTemplate:
         """Return names that could be confused with this one: by LIKE wildcard, by case, or in another container."""
         *container, name = parts
         # Users whose names differ only in case would share a login name.
-        by_case = [] if self.kind.create.unique_fields else [(*container, name.lower())]
+        # The name of a service must be uppercase.
+        by_case = [] if self.kind.create.unique_fields or self.name == "Service" else [(*container, name.lower())]
         elsewhere = [(*[sample_manifests.FOREIGN_DATABASE] * len(container), name)] if container else []
         return [(*container, name.replace("_", "X")), *by_case, *elsewhere]
 
@@ -78,7 +83,7 @@ class ResourceTemplate:
 
     def change(self) -> Mapping[str, Any] | None:
         """Return the fields that an update changes, or None if there are none."""
-        return sample_manifests.alterable_change(self.kind)
+        return self.changed or sample_manifests.alterable_change(self.kind)
 
     def setup_statements(self, _parts: Parts) -> Sequence[str]:
         """Return the statements that create the prerequisites."""
@@ -125,7 +130,6 @@ class BindingTemplate(ResourceTemplate):
     Attributes:
         on: Type of that object.
         inside: Name parts of its database or schema.
-        changed: Fields that an update changes, or None if there are none.
         foreign_statements: Statements that bind it externally.
         rebinds: These statements set another value, regardless of the current one.
         show: Query that returns the binding.
@@ -133,7 +137,6 @@ class BindingTemplate(ResourceTemplate):
 
     on: str
     inside: Parts = ()
-    changed: Mapping[str, Any] | None = None
     foreign_statements: tuple[str, ...]
     rebinds: bool = False
     show: str
@@ -269,12 +272,17 @@ SETUP_STATEMENTS = (
     "CREATE DATABASE BOUND",
     "CREATE DATABASE ROLE BOUND.GRANTEE",
     *(f"CREATE MASKING POLICY BOUND.PUBLIC.{each} AS (V VARCHAR) RETURNS VARCHAR -> '*'" for each in _VALUES),
+    *(f"CREATE ROW ACCESS POLICY BOUND.PUBLIC.{each}_ROWS AS (V VARCHAR) RETURNS BOOLEAN -> TRUE" for each in _VALUES),
+    *(f"CREATE SESSION POLICY BOUND.PUBLIC.{each}_SESSIONS" for each in _VALUES),
     *(
         f"GRANT OWNERSHIP ON {each} TO ROLE {ROLE}"
         for each in ("DATABASE ROLE BOUND.GRANTEE", "SCHEMA BOUND.PUBLIC", "DATABASE BOUND")
     ),
 )
 """Statements that create the roles, containers, policies and tags that the bindings use."""
+
+_BINDING_CHANGES = [f"{each} {variant}" for each in ("create", "update", "delete") for variant in ("plain", "replaced")]
+"""Enough for a binding kind that differs from another one only in its statements and its query."""
 
 _BINDING_TEMPLATES = (
     BindingTemplate(
@@ -362,6 +370,31 @@ _BINDING_TEMPLATES = (
         show="DESCRIBE TABLE %",
     ),
     BindingTemplate(
+        KINDS["RowAccessPolicyApplication"],
+        {"policyName": "BOUND.PUBLIC.OURS_ROWS", "tableName": "%", "columns": ["C"]},
+        on="TABLE",
+        inside=("BOUND", "PUBLIC"),
+        changed={"policyName": "BOUND.PUBLIC.CHANGED_ROWS"},
+        foreign_statements=(
+            "ALTER TABLE % DROP ALL ROW ACCESS POLICIES",
+            "ALTER TABLE % ADD ROW ACCESS POLICY BOUND.PUBLIC.THEIRS_ROWS ON (C)",
+        ),
+        rebinds=True,
+        show="SELECT * FROM TABLE(BOUND.INFORMATION_SCHEMA.POLICY_REFERENCES("
+        "REF_ENTITY_NAME => '%', REF_ENTITY_DOMAIN => 'TABLE'))",
+        only=_BINDING_CHANGES,
+    ),
+    BindingTemplate(
+        KINDS["SessionPolicyAttachment"],
+        {"policyName": "BOUND.PUBLIC.OURS_SESSIONS", "targetType": "USER", "targetName": "%"},
+        on="USER",
+        changed={"policyName": "BOUND.PUBLIC.CHANGED_SESSIONS"},
+        foreign_statements=("ALTER USER % SET SESSION POLICY BOUND.PUBLIC.THEIRS_SESSIONS FORCE",),
+        rebinds=True,
+        show="SHOW SESSION POLICIES ON USER %",
+        only=_BINDING_CHANGES,
+    ),
+    BindingTemplate(
         KINDS["TableConstraint"],
         {"tableName": "%", "name": "UNIQUE_C", "type": "UNIQUE", "columns": ["C"]},
         on="TABLE",
@@ -370,13 +403,27 @@ _BINDING_TEMPLATES = (
         show="SHOW UNIQUE KEYS IN TABLE %",
     ),
 )
-"""One template per binding kind."""
+"""One template per binding kind. The attachment of a session policy also stands for those of the other user policies.
 
-_EXTRA_FIELDS = {"User": {"type": "PERSON", "password": {"name": SECRET, "key": "password"}, "disableMFA": True}}
-"""Write-only fields to cover: a secret, and a field that needs an ALTER after the CREATE."""
+AccountParameter has none, because concurrent runs would share its binding.
+"""
+
+_OPTIONS: Mapping[str, Mapping[str, Any]] = {
+    # A change that needs confirmation.
+    "DynamicTable": {"changed": {"query": "SELECT ID, CUSTOMER FROM SALES.RAW.ORDERS"}, "only": ["confirm plain"]},
+    # A field that is observed only by its digest.
+    "Service": {
+        "changed": {
+            "specification": sample_manifests.load_sample("Service")["spec"]["specification"].replace("80", "90")
+        },
+        "only": ["create plain", "update plain"],
+    },
+    # Write-only fields: a secret, and a field that needs an ALTER after the CREATE.
+    "User": {"fields": {"type": "PERSON", "password": {"name": SECRET, "key": "password"}, "disableMFA": True}},
+}
 
 TEMPLATES = (
-    *(ResourceTemplate(kind, _EXTRA_FIELDS.get(kind.name, {})) for kind in sample_manifests.crash_tested_kinds()),
+    *(ResourceTemplate(kind, **_OPTIONS.get(kind.name, {})) for kind in sample_manifests.crash_tested_kinds()),
     *_BINDING_TEMPLATES,
 )
 

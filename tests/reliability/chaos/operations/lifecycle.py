@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import partial
 
 from tests.harness import sample_manifests
 from tests.harness.polling import until
@@ -36,9 +37,15 @@ async def _change_immutable_field(case: CrashCase) -> None:
     await until(lambda: case.has_reason("a", "ImmutableField"), "the change to be rejected")
 
 
-async def _confirm_force_new(case: CrashCase) -> None:
-    (spec_hash,) = re.findall(r"freehold.dev/force-new=(\w+)", case.ready_condition()[1])
-    await case.annotate("a", "force-new", spec_hash)
+async def _request_costly_change(case: CrashCase) -> None:
+    await create(case)
+    await _update(case)
+    await until(lambda: case.has_reason("a", "ConfirmationRequired"), "the change to be held back")
+
+
+async def _confirm(case: CrashCase, annotation: str) -> None:
+    (spec_hash,) = re.findall(rf"freehold.dev/{annotation}=(\w+)", case.ready_condition()[1])
+    await case.annotate("a", annotation, spec_hash)
 
 
 async def _prepare_transfer(case: CrashCase) -> None:
@@ -68,8 +75,16 @@ OPERATIONS = (
     CrashOperation("adopt", _adopt, is_available, _create_unmanaged, variants=_UNCHANGED_BY_OTHERS),
     CrashOperation("update", _update, is_available, create, applies_to=lambda each: each.change()),
     CrashOperation(
+        "confirm",
+        partial(_confirm, annotation="confirm-change"),
+        is_available,
+        _request_costly_change,
+        applies_to=lambda each: any(one.property.cost for one in each.kind.fields if one.name in (each.change() or ())),
+        sends_once=True,
+    ),
+    CrashOperation(
         "force-new",
-        _confirm_force_new,
+        partial(_confirm, annotation="force-new"),
         is_available,
         _change_immutable_field,
         applies_to=lambda each: not each.kind.has_bindings and sample_manifests.recreating_change(each.kind),

@@ -47,6 +47,7 @@ class CrashOperation:
         variants: The variants to test, where the template has them.
         provider: The deletion settings of the resources' ProviderConfig.
         forbids: Regular expression for the statements that the operation must not cause, with or without a crash.
+        sends_once: A crash must not cause any statement to succeed again, unless the first one was still in flight.
         resources: Number of resources. The requests of several resources differ between runs, but the outcome does not.
         both_controllers: The resources belong to both domains.
     """
@@ -60,6 +61,7 @@ class CrashOperation:
     variants: Collection[ScenarioVariant] = tuple(ScenarioVariant)
     provider: Provider = Provider.DELETE
     forbids: str | None = None
+    sends_once: bool = False
     resources: int = 1
     both_controllers: bool = False
 

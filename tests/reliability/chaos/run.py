@@ -30,8 +30,8 @@ _NOT_REPEATABLE = re.compile(r"CREATE (?!OR ALTER)|DROP |REVOKE ")
 _ALREADY_EXISTS = "002002"
 _RETRY_ERRORS = frozenset({("CREATE", _ALREADY_EXISTS), ("ALTER", "003002")})
 """Expected errors of a repeated statement: the object already exists, or the password was already used."""
-_ALREADY_BOUND = frozenset({"003529", "999999"})
-"""Errors of a retry that a late statement has overtaken: the column has a masking policy, or the constraint exists."""
+_ALREADY_BOUND = frozenset({"003529", "003549", "999999"})
+"""Errors of a retry that a late statement has overtaken: the policy or constraint is already there, or replaced."""
 
 
 class CrashRun:

@@ -1,4 +1,4 @@
-"""Tests for statements that overtake one another: a GRANT after its REVOKE, and a CREATE before a DROP."""
+"""Tests for statements that overtake one another, such as a GRANT after its REVOKE, or a CREATE before a DROP."""
 
 from __future__ import annotations
 
@@ -40,6 +40,27 @@ async def test_grant_that_arrives_after_its_retry_was_revoked_is_revoked_too(est
     estate.kube.advance(timedelta(seconds=IN_FLIGHT_SECONDS))
     await estate.settle()
     assert (estate.sql("SHOW GRANTS TO ROLE READER"), estate.keys) == ([], [])
+
+
+async def test_policy_that_is_replaced_just_before_the_retry_is_ours(estate: Estate) -> None:
+    for each in ("CREATE WAREHOUSE W", "GRANT USAGE ON WAREHOUSE W TO ROLE R"):
+        estate.sql(each)
+    estate.warehouse = "W"
+    policies = (f"CREATE ROW ACCESS POLICY D.PUBLIC.{each} AS (V TEXT) RETURNS BOOLEAN -> TRUE" for each in "AB")
+    for each in ("CREATE DATABASE D", "CREATE TABLE D.PUBLIC.T (C TEXT)", *policies):
+        estate.sql(each, "R")
+    spec = {"policyName": "D.PUBLIC.A", "tableName": "D.PUBLIC.T", "columns": ["C"]}
+    key = estate.apply("RowAccessPolicyApplication", "rows", spec)
+    await estate.settle()
+    estate.before_write = lose_response
+    await estate.reconcile(estate.edit(key, policyName="D.PUBLIC.B"))
+
+    def arrive_late(text: str) -> None:
+        estate.sql(text, "R")
+
+    estate.before_write = arrive_late
+    assert await estate.reconcile(key) == []
+    assert (await estate.settle(), estate.errors) == ([], {})
 
 
 async def test_nothing_is_created_in_a_database_whose_drop_may_be_running(estate: Estate) -> None:

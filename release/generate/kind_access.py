@@ -46,6 +46,8 @@ def privilege_rows(kind: Kind) -> Iterator[tuple[str, str, str]]:
     """Yield the privilege, the object that it is on, and when it is needed, as Markdown."""
     if isinstance(kind, ObjectKind):
         yield from _object_rows(kind)
+    elif kind.system_role:
+        yield f"the role `{kind.system_role}`", "the account", "always"
     if kind.is_grant:
         yield "`MANAGE GRANTS`", "the account", "unless the role owns the object or role that is granted"
     if kind.show.required_privilege:
@@ -61,7 +63,7 @@ def privilege_rows(kind: Kind) -> Iterator[tuple[str, str, str]]:
         if names.verb == "use" and (needed := privilege_to_use(object_type, names)):
             paths.setdefault((needed, object_type), []).append(path)
         elif names.verb == "attachTo" and needs_ownership:
-            paths.setdefault(("OWNERSHIP", object_type), []).append(path)
+            paths.setdefault((names.privilege or "OWNERSHIP", object_type), []).append(path)
     for (needed, object_type), found in paths.items():
         note = ", or `USAGE` if it is external" if (needed, object_type) == ("READ", "STAGE") else ""
         yield f"`{needed}`{note}", f"the {object_type.lower()}", _for_fields(found)

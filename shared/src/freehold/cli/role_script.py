@@ -43,13 +43,14 @@ def role_script(
         warehouse_name = None if warehouse is None else split(warehouse)[0]
     except InvalidName as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
+    kinds = [parse_kind(each) for each in kind] if kind else list(KINDS.values())
     statements = script.required_grants(
-        [parse_kind(each) for each in kind] if kind else KINDS.values(),
+        kinds,
         role_name,
         absence,
         databases=databases,
         schemas=[(outer, inner) for outer, inner in schemas],
         warehouse=warehouse_name,
     )
-    for line in script.render_script(statements, role_name, absence, user):
+    for line in (*script.render_script(statements, role_name, absence, user), *script.system_role_notes(kinds)):
         console.out.print(line, markup=False)

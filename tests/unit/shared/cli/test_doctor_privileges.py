@@ -28,3 +28,11 @@ def test_privileges_of_fields_in_use_are_checked(kind: str, spec: dict[str, Any]
     used = {kind: [KINDS[kind].spec.model_validate({"name": "X", **spec})]}
     remedies = [each.remedy for each in evaluate_role("p", "R", HELD, [KINDS[kind]], used) if each.remedy]
     assert remedies == [f'GRANT {each} ON ACCOUNT TO ROLE "R"' for each in missing]
+
+
+@pytest.mark.parametrize("kind", ["AccountParameter", "PrimaryConnection"])
+@pytest.mark.parametrize(("role", "covered"), [("R", 0), ("ACCOUNTADMIN", 1)])
+def test_kind_that_requires_a_system_role_is_reported(kind: str, role: str, covered: int) -> None:
+    *problems, summary = evaluate_role("p", role, HELD, [KINDS[kind]], {kind: []})
+    assert [each.remedy.startswith("set spec.useRole to ACCOUNTADMIN") for each in problems] == [True] * (1 - covered)
+    assert f"for {covered} of 1 kinds" in summary.message

@@ -77,12 +77,20 @@ def evaluate_role(
             f"{prefix} lacks {format_names(sorted(missing_by_kind[kind]))} for {kind}",
             str(remedy),
         )
+    reserved = {kind.name: kind.system_role for kind in kinds if kind.system_role not in ("", role)}
+    for kind in sorted(reserved.keys() & used):
+        yield Finding(
+            FindingStatus.UNKNOWN,
+            f"{prefix} can create {kind} only if it inherits {reserved[kind]}",
+            f"set spec.useRole to {reserved[kind]}, and add it to the ProviderConfig's allowedRoles",
+        )
     if FULL_VISIBILITY_PRIVILEGES.isdisjoint(held):
         message = f"{prefix} cannot verify that an object does not exist, so deletions may be blocked with NotVisible"
         yield Finding(FindingStatus.WARNING, message, str(role_script.build_account_grant(["RESOLVE ALL"], role)))
-    unused = missing_by_kind.keys() - used
+    uncovered = missing_by_kind.keys() | reserved
+    unused = uncovered.difference(used)
     suffix = f"; missing for unused kinds: {format_names(sorted(unused))}" if unused else ""
-    covered = len(kinds) - len(missing_by_kind)
+    covered = len(kinds) - len(uncovered)
     yield Finding(FindingStatus.OK, f"{prefix} has the account privileges for {covered} of {len(kinds)} kinds{suffix}")
 
 

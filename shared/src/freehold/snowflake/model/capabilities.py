@@ -647,6 +647,7 @@ class BindingStatements(Part, Generic[S_contra]):
         is_built_in: Returns True for the row of a binding that Snowflake itself makes and that cannot be removed.
         skips_unsupported: Returns True for a spec whose bindings are skipped if the account does not support them.
         is_grant: `bind` is a GRANT. Snowflake may accept it without executing it, and its created_on proves nothing.
+        system_role: The only role that can bind, if no privilege allows that to other roles.
     """
 
     list_query: Callable[[Binding], ListQuery]
@@ -663,6 +664,7 @@ class BindingStatements(Part, Generic[S_contra]):
     is_built_in: Callable[[Binding, Row], bool] = lambda _binding, _row: False
     skips_unsupported: Callable[[Any], bool] = lambda _spec: False
     is_grant: bool = False
+    system_role: str = ""
 
     def errors(self, declared: Declared) -> Iterator[str]:
         yield from declared.check_fields("value_fields", self.value_fields)

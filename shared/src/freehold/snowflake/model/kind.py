@@ -444,6 +444,11 @@ class Kind(ABC):
         """The privilege on the container that allows creating an object, or None if there is no such privilege."""
         return None
 
+    @property
+    def system_role(self) -> str:
+        """The only role that can create an object or binding, or an empty string if a privilege is enough."""
+        return ""
+
     @abstractmethod
     def permission_hint(self, target: Target, role: str, message: str) -> str:
         """Return the remedy for a permission error of CREATE with this message, or an empty string."""
@@ -641,6 +646,10 @@ class ObjectKind(_TypedKind[S]):
         keyword = "INTEGRATION" if self.type.keyword.endswith(" INTEGRATION") else self.type.keyword
         return None if self.type.creator_role else f"CREATE {keyword}"
 
+    @property
+    def system_role(self) -> str:
+        return self.type.creator_role
+
     def permission_hint(self, target: Target, role: str, message: str) -> str:
         if f"operate on {self.scope.name.lower()} " not in message:
             return ""
@@ -680,6 +689,10 @@ class BindingKind(_TypedKind[S]):
     @property
     def object_type(self) -> str:
         return self.namespace
+
+    @property
+    def system_role(self) -> str:
+        return self.statements.system_role
 
     def resolve_names(self, spec: Any, namespace: str, kinds: Mapping[str, Kind]) -> NamesResolver:
         return self.bindings(spec, namespace, kinds)

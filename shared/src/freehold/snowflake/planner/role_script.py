@@ -90,7 +90,8 @@ def render_script(
     """Yield the lines of the script. If `user` is given, the role is granted to that user."""
     role_name = sql.identifier(role)
     yield "-- Creates Freehold's role. Run as ACCOUNTADMIN, which some grants require. Safe to run again."
-    yield "-- Standard Edition has no masking or row access policies. Omit their privileges, which it refuses."
+    yield "-- Snowflake may refuse the privileges for features that your edition lacks. Omit them. Masking, row access"
+    yield "-- and session policies and materialized views need Enterprise, and failover groups Business Critical."
     yield from (f"-- {line}" for line in _TRADE_OFFS[absence])
     yield f"CREATE ROLE IF NOT EXISTS {role_name};"
     for grant in statements:
@@ -99,6 +100,13 @@ def render_script(
     yield f"GRANT ROLE {role_name} TO ROLE SYSADMIN;"
     if user is not None:
         yield f"GRANT ROLE {role_name} TO USER {sql.identifier(user)};"
+
+
+def system_role_notes(kinds: Iterable[Kind]) -> Iterator[str]:
+    """Yield a comment line for each kind that no grant of the script is enough for."""
+    for kind in kinds:
+        if kind.system_role:
+            yield f"-- Not covered: {kind.name} requires the role {kind.system_role}. Set spec.useRole."
 
 
 def build_account_grant(privileges: Sequence[str], role: str) -> Sql:

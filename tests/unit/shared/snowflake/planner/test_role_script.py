@@ -11,7 +11,13 @@ from freehold.cli.main import app
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.planner.role_script import AbsenceProof, ScriptGrant, render_script, required_grants
+from freehold.snowflake.planner.role_script import (
+    AbsenceProof,
+    ScriptGrant,
+    render_script,
+    required_grants,
+    system_role_notes,
+)
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.sql.errors import SqlError
@@ -135,3 +141,8 @@ def test_command_prints_script() -> None:
 )
 def test_invalid_options_exit_with_usage_error(options: list[str]) -> None:
     assert RUNNER.invoke(app, ["role-script", *options]).exit_code == 2
+
+
+def test_kind_that_requires_a_system_role_is_named() -> None:
+    (note,) = system_role_notes([KINDS["AccountParameter"], KINDS["Warehouse"]])
+    assert "AccountParameter requires the role ACCOUNTADMIN" in note

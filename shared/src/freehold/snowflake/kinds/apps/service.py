@@ -270,7 +270,7 @@ SERVICE = ObjectKind(
     # Snowflake rejects the DROP of a service with block volumes, unless it is forced.
     holds_data=False,
     recreation_cost="its containers stop, its local data is lost, and its public endpoints get new URLs",
-    privileges={"BIND SERVICE ENDPOINT": NeededIf("a public endpoint", _may_have_public_endpoint)},
+    privileges={"BIND SERVICE ENDPOINT": NeededIf("specification with a public endpoint", _may_have_public_endpoint)},
     queries=(_ENDPOINTS,),
     status=StatusOptions(
         volatile={

@@ -270,6 +270,7 @@ ACCOUNT_PARAMETER = BindingKind(
         unbind=lambda binding, _force: sql.sql("ALTER ACCOUNT UNSET {key}", key=sql.keywords(_key(binding))),
         rebind=_set,
         value_fields=("value",),
+        system_role="ACCOUNTADMIN",
         permission_hint=lambda _binding: (
             "Only ACCOUNTADMIN can set it. Set spec.useRole to that role and add it to the ProviderConfig's "
             "allowedRoles."

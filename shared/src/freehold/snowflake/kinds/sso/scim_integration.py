@@ -32,7 +32,9 @@ class SCIMIntegrationSpec(IntegrationSpec):
     run_as_role: GrantedRole | None = mandatory(
         "RUN_AS_ROLE", codec=IdentifierLiteral(), recreate_when=operator.ne, default=None
     )
-    """Role that the identity provider acts as, and that owns the users and roles that it creates. Case-sensitive."""
+    """Role that the identity provider acts as, and that owns the users and roles that it creates. Case-sensitive. Grant
+    it to Freehold's role first.
+    """
     run_as_role_ref: Reference | None = ref("AccountRole", resolves_to="run_as_role")
     """Reference to an AccountRole resource. Alternative to runAsRole."""
     network_policy: NetworkPolicyName | None = described("NETWORK_POLICY", codec=IdentifierLiteral())

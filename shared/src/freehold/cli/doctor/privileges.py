@@ -87,10 +87,10 @@ def evaluate_role(
     if FULL_VISIBILITY_PRIVILEGES.isdisjoint(held):
         message = f"{prefix} cannot verify that an object does not exist, so deletions may be blocked with NotVisible"
         yield Finding(FindingStatus.WARNING, message, str(role_script.build_account_grant(["RESOLVE ALL"], role)))
-    uncovered = missing_by_kind.keys() | reserved
-    unused = uncovered.difference(used)
+    unused = missing_by_kind.keys() - used
     suffix = f"; missing for unused kinds: {format_names(sorted(unused))}" if unused else ""
-    covered = len(kinds) - len(uncovered)
+    suffix += f"; a system role is required for {format_names(sorted(reserved))}" if reserved else ""
+    covered = len(kinds) - len(missing_by_kind.keys() | reserved)
     yield Finding(FindingStatus.OK, f"{prefix} has the account privileges for {covered} of {len(kinds)} kinds{suffix}")
 
 

@@ -1,1 +1,1 @@
-"""Apache Iceberg tables, with their storage and their catalogs."""
+"""Iceberg."""

@@ -1,1 +1,1 @@
-"""Failover groups and connections, which have a primary in one account and secondaries in others."""
+"""Replication and failover."""

@@ -160,14 +160,14 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
         return _block_unsafe_changes(subject, rejected)
     if not health_error and (blocked := _block_unobservable_changes(subject, observed)):
         return blocked
-    # CREATE OR ALTER applies the whole spec, so it also reverts drift.
-    effects = diffs if statements.requires_create_or_alter(spec_changes) else spec_changes
-    costs = [(each.name, each.cost) for each in effects if each.cost]
+    sent = (each for change in spec_changes for each in statements.applied_with(subject.kind, change, diffs))
+    costs = [(each.name, each.cost) for each in sent if each.cost]
     if costs and subject.confirmed_hash != subject.spec_hash:
         request = validation.format_confirmation_request(costs, subject.spec_hash)
         return Blocked(Reason.CONFIRMATION_REQUIRED, f"{subject}: {request}")
     detect_only = subject.spec.management_policies.drift_policy == "detect-only"
-    drift = () if detect_only else _correctable(tuple(each for each in diffs if each not in spec_changes))
+    external = () if detect_only else (each for each in diffs if each not in spec_changes)
+    drift = tuple(each for each in external if _is_correctable(subject, each, diffs))
     to_apply = tuple(
         each for each in diffs if each in drift or (each in spec_changes and each.change is not Change.REPORT_ONLY)
     )
@@ -208,13 +208,13 @@ def is_promotion_used(subject: ReconcileInput, decision: Decision, observed: Obs
     return promotion_field(subject) in subject.changed and not subject.kind.role_conflict(subject.spec, observed)
 
 
-def _correctable(drift: tuple[FieldDiff, ...]) -> tuple[FieldDiff, ...]:
-    """Return the drift that can be corrected at no cost.
+def _is_correctable(subject: ReconcileInput, drift: FieldDiff, diffs: tuple[FieldDiff, ...]) -> bool:
+    """Return True if the drift can be corrected at no cost.
 
     A confirmation does not apply to drift. It stays in the manifest, and must not revert a later failover, for example.
     """
-    changes = {Change.ALTER} if any(each.cost for each in drift) else _CORRECTABLE_CHANGES
-    return tuple(each for each in drift if each.change in changes and not each.cost)
+    sent = statements.applied_with(subject.kind, drift, diffs)
+    return drift.change in _CORRECTABLE_CHANGES and not any(each.cost for each in sent)
 
 
 def _with_cost_remedy(subject: ReconcileInput, difference: FieldDiff) -> FieldDiff:

@@ -111,6 +111,14 @@ def _with_companions(kind: Kind, spec: SnowflakeSpec, diffs: tuple[FieldDiff, ..
             yield FieldDiff("", desired, desired, Change.ALTER, field=field)
 
 
+def applied_with(kind: Kind, diff: FieldDiff, diffs: tuple[FieldDiff, ...]) -> tuple[FieldDiff, ...]:
+    """Return the diffs that the statement for one of them corrects, including that one."""
+    if diff.change is Change.CREATE_OR_ALTER:
+        return diffs
+    companions = kind.alter.set_together.get(diff.field.name, ())
+    return (diff, *(each for each in diffs if each.field.name in companions)) if companions else (diff,)
+
+
 def build_item_steps(target: Target, diffs: Iterable[FieldDiff], phase: Phase) -> tuple[Step, ...]:
     """Build the steps for the item actions of one phase: one per verb, plus one per action that must be separate."""
     actions = [action for diff in diffs for action in diff.actions if action.phase is phase]

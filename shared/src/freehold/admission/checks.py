@@ -21,6 +21,7 @@ from freehold.api.annotations import (
     USER_ANNOTATIONS,
 )
 from freehold.api.resource import FREEHOLD_GROUP, ResourceType
+from freehold.base.identifiers import InvalidName
 from freehold.catalog import registry
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import (
@@ -28,6 +29,7 @@ from freehold.catalog.resolve import (
     Resolved,
     Unresolved,
     cross_schema_reference,
+    resolve_disclosed,
     resolve_provider,
     resolve_recipients,
 )
@@ -40,7 +42,7 @@ from freehold.kube.objects import NAMESPACES, Object
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.kinds.registry import unsupported_fields
 from freehold.snowflake.model.references import find_references
-from freehold.snowflake.model.touched import name_warnings
+from freehold.snowflake.model.touched import TouchedObject, name_warnings
 from freehold.snowflake.planner import allowlists, diff, hashes, validation
 from freehold.snowflake.planner.allowlists import AccessDenial, AccessRequest
 from freehold.snowflake.planner.statements import render_errors
@@ -163,6 +165,7 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
     """Deny a resource that the allow-lists of its ProviderConfig or the installation exclude."""
     kind, spec, namespace, tolerable = subject.kind, subject.spec, subject.namespace, True
     recipients: tuple[str, ...] | Unresolved = ()
+    disclosed: tuple[TouchedObject, ...] | Unresolved = ()
     if isinstance(kind, CustomKind):
         provider = await resolve_provider(namespace, spec, subject.get)
         request = AccessRequest(kind, namespace, {}, kind.names(spec), spec.use_role)
@@ -178,6 +181,14 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
         recipients = await resolve_recipients(kind, namespace, spec, subject.get)
         if not isinstance(recipients, Unresolved):
             request = replace(request, recipients=(*request.recipients, *recipients))
+        if isinstance(provider, Provider) and allowlists.restricts_containers(provider.spec):
+            try:
+                disclosed = await resolve_disclosed(kind, namespace, spec, subject.get)
+            except InvalidName as invalid:
+                yield error(Cause.INVALID, str(invalid), tolerable=True)
+                return
+            if not isinstance(disclosed, Unresolved):
+                request = replace(request, disclosed=disclosed)
     if isinstance(provider, Unresolved):
         # Not a denial: the ProviderConfig may follow in the same manifest, and denied resources are not applied again.
         foreign = provider.ref.namespace != namespace
@@ -187,8 +198,8 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
         # A denied resource must not take names from those who may use them.
         tolerable = tolerable and subject.old is not None and not await adds_claims(subject)
         yield error(denial.reason, denial.message, tolerable=tolerable)
-    elif isinstance(recipients, Unresolved):
-        yield missing_dependency(str(recipients))
+    elif missing := next((each for each in (recipients, disclosed) if isinstance(each, Unresolved)), None):
+        yield missing_dependency(str(missing))
     else:
         yield Finding(Severity.OK, (f"ProviderConfig {provider.namespace}/{provider.name} allows this resource",))
 

@@ -6,7 +6,7 @@ that is invalid in Snowflake raises `InvalidName`.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from functools import partial
 from typing import TypeVar
@@ -32,7 +32,13 @@ from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.model.touched import names_recipients, touched_objects
+from freehold.snowflake.model.touched import (
+    TouchedObject,
+    disclosed_types,
+    discloses,
+    names_recipients,
+    touched_objects,
+)
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
 
 T = TypeVar("T")
@@ -132,17 +138,37 @@ async def resolve_recipients(
     """Resolve the account roles that the fields of an object give access to. These fields have the verb `grantTo`."""
     if kind.has_bindings or not names_recipients(kind.spec):
         return ()
+    touched = await _resolve_touched({"ROLE"}, namespace, spec, get)
+    if isinstance(touched, Unresolved):
+        return touched
+    return tuple(each.name[0] for each in touched if (each.type, each.verb) == ("ROLE", "grantTo"))
+
+
+async def resolve_disclosed(
+    kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter
+) -> tuple[TouchedObject, ...] | Unresolved:
+    """Resolve the other objects whose contents a resource can send out of the account. See `discloses`."""
+    if not (types := disclosed_types(kind.spec)):
+        return ()
+    touched = await _resolve_touched(types, namespace, spec, get)
+    return touched if isinstance(touched, Unresolved) else tuple(each for each in touched if discloses(each.declared))
+
+
+async def _resolve_touched(
+    types: Collection[str], namespace: str, spec: SnowflakeSpec, get: ResourceGetter
+) -> tuple[TouchedObject, ...] | Unresolved:
+    """Return the objects that a spec names. Only references to the given object types are resolved."""
     names: dict[str, tuple[str, ...]] = {}
     try:
-        for ref in (each for each in find_references(spec, namespace) if KINDS[each.kind].object_type == "ROLE"):
-            role = KINDS[ref.kind]
-            obj = await _get_required(ref, role.resource.path, get)
-            role_spec = _parse_spec(ref, partial(role.spec.model_validate, obj.spec))
-            (name,) = await _resolve_names(role, ref.namespace, role_spec, get)
-            names[ref.field] = role.target_for(name).parts
+        for ref in (each for each in find_references(spec, namespace) if KINDS[each.kind].object_type in types):
+            other = KINDS[ref.kind]
+            obj = await _get_required(ref, other.resource.path, get)
+            other_spec = _parse_spec(ref, partial(other.spec.model_validate, obj.spec))
+            (name,) = await _resolve_names(other, ref.namespace, other_spec, get)
+            names[ref.field] = other.target_for(name).parts
     except _ResolveError as error:
         return Unresolved(error.ref, error.problem)
-    return tuple(each.name[0] for each in touched_objects(spec, names) if (each.type, each.verb) == ("ROLE", "grantTo"))
+    return touched_objects(spec, names)
 
 
 async def resolve_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Provider | Unresolved:

@@ -106,6 +106,25 @@ def names_recipients(model: type[Model]) -> bool:
     return any(isinstance(each, Names) and each.verb == "grantTo" for each in declared)
 
 
+def discloses(declared: Declaration | None) -> bool:
+    """Return True if a field lets its resource send the contents of the named object out of the account.
+
+    Code and integrations can send a secret to any host. A database that is attached to a group is replicated.
+    """
+    return isinstance(declared, Names) and (
+        declared.type == "SECRET" or (declared.type, declared.verb) == ("DATABASE", "attachTo")
+    )
+
+
+@cache
+def disclosed_types(model: type[Model]) -> frozenset[str]:
+    """Return the object types that the fields of a model disclose, at any depth. See `discloses`."""
+    declared = (_declaration(model, attribute, "value") for attribute in model.model_fields)
+    nested = filter(None, (nested_model(info.annotation) for info in model.model_fields.values()))
+    own = frozenset(str(each.type) for each in declared if isinstance(each, Names) and discloses(each))
+    return own.union(*map(disclosed_types, nested))
+
+
 @cache
 def _declaration(model: type[Model], attribute: str, position: Position) -> Declaration | None:
     return next(iter(declarations(model.model_fields[attribute]).get(position, ())), None)

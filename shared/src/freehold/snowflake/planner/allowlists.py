@@ -14,6 +14,7 @@ from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.provider.config import LabelSelector, LabelSelectorRequirement, ProviderConfigSpec
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
@@ -51,6 +52,7 @@ class AccessRequest:
         recipients: Account roles that receive something without appearing in the bindings, such as a new owner.
         references: Referenced resources, including parents.
         reverts_on_delete: The acting role becomes a recipient when the resource is deleted.
+        disclosed: Other objects whose contents the resource can send out of the account.
     """
 
     kind: Kind | CustomKind
@@ -61,6 +63,7 @@ class AccessRequest:
     recipients: tuple[str, ...] = ()
     references: tuple[ResourceRef, ...] = ()
     reverts_on_delete: bool = False
+    disclosed: tuple[TouchedObject, ...] = ()
 
     @classmethod
     def from_spec(
@@ -179,6 +182,7 @@ def _violations(
         for container in (_container(*reference) for reference in _named_objects(request.kind.object_class, name)):
             yield from _container_violations(provider, *container)
         yield from _broad_scope_violations(provider, name)
+    yield from _disclosure_violations(provider, request)
     if request.role and request.role != provider.role and not _allows(provider.allowed_roles or (), request.role):
         yield "RoleNotAllowed", "allowedRoles", f"role {qualified([request.role])}"
     for role in _account_roles(request):
@@ -202,6 +206,22 @@ def _needs_listed_kind(provider: ProviderConfigSpec, provider_namespace: str, re
     roles = provider.allowed_roles or (ALLOW_ALL if request.namespace == provider_namespace else ())
     lists = (provider.allowed_databases or ALLOW_ALL, provider.allowed_schemas or ALLOW_ALL, roles)
     return not all(map(_allows, lists))
+
+
+def restricts_containers(provider: ProviderConfigSpec) -> bool:
+    """Return True if the ProviderConfig allows only some databases or schemas."""
+    return not (_allows(provider.allowed_databases or ALLOW_ALL) and _allows(provider.allowed_schemas or ALLOW_ALL))
+
+
+def _disclosure_violations(
+    provider: ProviderConfigSpec, request: AccessRequest
+) -> Iterator[tuple[DenialReason, str, str]]:
+    for each in request.disclosed:
+        place = f"in spec.{each.field}"
+        for reason, field, description in _container_violations(provider, *_container(each.type, each.name)):
+            yield reason, field, f"{description} {place}"
+        if each.type == "DATABASE" and not _allows(provider.allowed_schemas or ALLOW_ALL):
+            yield "SchemaNotAllowed", "allowedSchemas", f"every schema of database {qualified(each.name)} {place}"
 
 
 def _broad_scope_violations(

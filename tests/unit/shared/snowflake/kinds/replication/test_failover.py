@@ -196,3 +196,37 @@ async def test_database_leaves_a_group_only_by_a_confirmed_change() -> None:
     assert await accounts.settle() == []
     assert "the removed databases (D) are dropped in every target account" in accounts.error
     assert await accounts.change() == ['ALTER FAILOVER GROUP "X" REMOVE "D" FROM ALLOWED_DATABASES']
+
+
+@pytest.mark.parametrize("drift", [False, True])
+async def test_integration_types_do_not_remove_an_object_type_without_confirmation(drift: bool) -> None:
+    accounts = Accounts("FailoverGroup")
+    types = ["API INTEGRATIONS"]
+    await accounts.start(objectTypes=["INTEGRATIONS"], allowedIntegrationTypes=types, allowedAccounts=["FREEHOLD.DR"])
+    accounts.sql(
+        "ALTER FAILOVER GROUP X SET OBJECT_TYPES = DATABASES, INTEGRATIONS ALLOWED_DATABASES = D "
+        f"ALLOWED_INTEGRATION_TYPES = {'STORAGE' if drift else 'API'} INTEGRATIONS",
+        "R",
+    )
+    if not drift:
+        accounts.edit("x", allowedIntegrationTypes=[*types, "STORAGE INTEGRATIONS"])
+    assert await accounts.settle() == []
+    if not drift:
+        assert "databases are dropped" in accounts.error
+        assert await accounts.change()
+        assert not accounts.error
+
+
+@pytest.mark.parametrize("members", [{"allowedDatabases": ["E"]}, {"allowedDatabaseRefs": [{"name": "e"}]}])
+@pytest.mark.parametrize(
+    ("lists", "reason"), [({"allowedDatabases": ["D"]}, "Database"), ({"allowedSchemas": ["S"]}, "Schema")]
+)
+async def test_database_outside_the_allow_lists_is_not_replicated(
+    members: dict[str, Any], lists: dict[str, Any], reason: str
+) -> None:
+    accounts = Accounts("FailoverGroup")
+    accounts.apply_provider_config(allowedKinds=["FailoverGroup"], **lists)
+    accounts.apply("Database", "e", {"name": "E"})
+    spec = {"name": "X", "objectTypes": ["DATABASES"], "allowedAccounts": ["FREEHOLD.DR"], **members}
+    assert await accounts.reconcile(accounts.apply("FailoverGroup", "x", spec)) == []
+    assert accounts.error.startswith(f"{reason}NotAllowed")

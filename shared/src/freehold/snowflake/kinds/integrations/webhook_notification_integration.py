@@ -2,6 +2,8 @@
 
 Sources: CREATE NOTIFICATION INTEGRATION (webhooks) and ALTER NOTIFICATION INTEGRATION (webhooks) in the Snowflake SQL
 reference.
+
+The URL, the body and the headers often contain a token, also in an adopted integration, so they are never shown.
 """
 
 from __future__ import annotations
@@ -37,7 +39,7 @@ _SECRET_PLACEHOLDER = "SNOWFLAKE_WEBHOOK_SECRET"  # noqa: S105  # Snowflake repl
 
 class _HeadersCodec(Codec):
     def render(self, value: Mapping[str, str]) -> Sql:
-        pairs = (sql.join(map(sql.literal, pair), " = ") for pair in value.items())
+        pairs = (sql.join((sql.literal(name), sql.literal(text, secret=True)), " = ") for name, text in value.items())
         return sql.sql("({all})", all=sql.join(pairs, ", "))
 
     def read(self, raw: object) -> Any:
@@ -64,6 +66,7 @@ class WebhookNotificationIntegrationSpec(IntegrationSpec):
         missing=UNKNOWN,
         alias="webhookURL",
         reset=KEEP,
+        secret=True,
         required=True,
         max_length=2048,
         pattern="^https://",
@@ -78,11 +81,15 @@ class WebhookNotificationIntegrationSpec(IntegrationSpec):
     webhook_secret_ref: Reference | None = ref("SecretWithGenericString", resolves_to="webhook_secret", qualified=True)
     """Reference to a SecretWithGenericString resource. Alternative to webhookSecret."""
     webhook_body_template: Text | None = described(
-        "WEBHOOK_BODY_TEMPLATE", codec=OptionalString(), max_length=16_384, pattern="SNOWFLAKE_WEBHOOK_MESSAGE"
+        "WEBHOOK_BODY_TEMPLATE",
+        codec=OptionalString(),
+        secret=True,
+        max_length=16_384,
+        pattern="SNOWFLAKE_WEBHOOK_MESSAGE",
     )
     """Body of the request. It must contain SNOWFLAKE_WEBHOOK_MESSAGE, and requires a Content-Type header."""
     webhook_headers: dict[Text, Annotated[Text, Field(max_length=4096)]] | None = described(
-        "WEBHOOK_HEADERS", codec=_HeadersCodec(), check=_check_headers, min_length=1, max_length=32
+        "WEBHOOK_HEADERS", codec=_HeadersCodec(), check=_check_headers, secret=True, min_length=1, max_length=32
     )
     """HTTP headers of the request."""
     comment: Text | None = comment()

@@ -165,3 +165,36 @@ async def test_changed_copy_statement_states_the_cost_of_recreating_the_pipe(rig
     rig.stored(key)["metadata"]["generation"] += 1
     assert await rig.reconcile(key) == []
     assert "load history" in rig.sync_error(key)
+
+
+async def test_tokens_of_an_adopted_webhook_are_not_shown(rig: ReconcilerRig) -> None:
+    rig.sql(
+        "CREATE NOTIFICATION INTEGRATION I TYPE = WEBHOOK ENABLED = TRUE "
+        "WEBHOOK_URL = 'https://hooks.slack.com/services/hidden' WEBHOOK_BODY_TEMPLATE = 'hidden "
+        "SNOWFLAKE_WEBHOOK_MESSAGE' WEBHOOK_HEADERS = ('Authorization' = 'hidden', 'Content-Type' = 'text/plain')",
+        "R",
+    )
+    spec = {"name": "I", "webhookURL": "https://hooks.slack.com/services/hidden2"}
+    key = rig.apply("WebhookNotificationIntegration", "i", spec | {"managementPolicies": {"adoptionPolicy": "adopt"}})
+    assert len(await rig.reconcile(key, key)) == 1
+    assert "hidden" not in str((rig.stored(key)["status"], rig.events))
+
+
+@pytest.mark.parametrize("database", ["D", "OTHER"])
+@pytest.mark.parametrize(
+    ("kind", "fields"),
+    [
+        ("WebhookNotificationIntegration", lambda name: {"webhookURL": "https://a", "webhookSecret": name}),
+        ("WebhookNotificationIntegration", lambda _: {"webhookURL": "https://a", "webhookSecretRef": {"name": "k"}}),
+        ("APIIntegration", lambda name: GIT | {"allowedAuthenticationSecrets": [name]}),
+        ("GitRepository", lambda name: IN_SCHEMA | {"origin": "https://a", "gitCredentials": name}),
+        ("Notebook", lambda name: IN_SCHEMA | {"secrets": [{"variableName": "v", "secretName": name}]}),
+    ],
+)
+async def test_secret_must_be_in_an_allowed_database(rig: ReconcilerRig, kind: str, fields: Any, database: str) -> None:
+    rig.apply_provider_config(allowedDatabases=["D"])
+    secret = {"databaseName": database, "schemaName": "PUBLIC", "name": "K", "secretString": {"name": "s", "key": "k"}}
+    rig.apply("SecretWithGenericString", "k", secret)
+    key = rig.apply(kind, "i", {"name": "I"} | fields(f"{database}.PUBLIC.K"))
+    await rig.reconcile(key)
+    assert rig.sync_error(key).startswith("DatabaseNotAllowed") == (database == "OTHER")

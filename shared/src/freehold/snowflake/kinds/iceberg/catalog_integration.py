@@ -139,11 +139,16 @@ class _AuthenticationCodec(PropertyGroup):
 _AUTHENTICATION = _AuthenticationCodec(RestAuthentication)
 
 
-def _diff_authentication(spec: Any, observed: Mapping[str, object], _tracked: Collection[str]) -> Iterator[ItemDiff]:
+def _diff_authentication(spec: Any, observed: Mapping[str, object], tracked: Collection[str]) -> Iterator[ItemDiff]:
     """Yield the differences in restAuthentication. ALTER can replace only the secret."""
     for field in spec_fields(RestAuthentication) if spec.rest_authentication else ():
         metadata, value, path = field.property, field.value(spec.rest_authentication), f".{field.name}"
-        if value is None or metadata.create_only:
+        if metadata.create_only:
+            continue
+        if value is None:
+            # Snowflake would still send the secret to a token endpoint that was removed from the spec.
+            if not metadata.secret and f"restAuthentication{path}" in tracked and observed.get(metadata.sql):
+                yield ItemDiff(path, None, observed[metadata.sql], Change.RECREATE)
             continue
         if metadata.secret:
             clause = sql.sql("REST_AUTHENTICATION = ({secret})", secret=metadata.assignment(value))

@@ -203,7 +203,8 @@ def _observe_location(observation: Observation) -> object:
 
 
 def _check_file_format(text: str) -> None:
-    tokens = [each.text for each in lexer.tokenize(text)]
+    lexer.check_no_pipe_operator(scanned := lexer.tokenize(text))
+    tokens = [each.text for each in scanned]
     if tokens[:2] not in (["TYPE", "="], ["FORMAT_NAME", "="]) or not tokens[2:] or ";" in tokens:
         raise ValueError("must be TYPE = <type> with its options, or FORMAT_NAME = '<name>'")
     if _format_type(text) == "XML":

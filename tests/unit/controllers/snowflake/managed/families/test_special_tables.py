@@ -175,3 +175,10 @@ async def test_free_change_that_reverts_costly_drift_needs_confirmation(rig: Rec
     assert "if query is changed, the table is refreshed in full" in rig.sync_error(key)
     annotate(rig, key, CONFIRM_CHANGE)
     assert (len(await rig.reconcile(key)), rig.sync_error(key)) == (1, "")
+
+
+async def test_file_format_cannot_chain_a_statement(rig: ReconcilerRig) -> None:
+    chained = {"fileFormat": "TYPE = JSON ->> DROP TABLE D.PUBLIC.T"}
+    key = rig.apply("ExternalTable", "x", LOCATION | SPECS["ExternalTable"] | chained)
+    await rig.reconcile(key)
+    assert "starts a second statement" in rig.sync_error(key)

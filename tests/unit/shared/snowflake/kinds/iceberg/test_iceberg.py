@@ -101,3 +101,15 @@ async def test_stopped_refresh_is_reported(rig: ReconcilerRig) -> None:
 def test_type_that_iceberg_lacks_is_rejected(text: str) -> None:
     with pytest.raises(InvalidDataType):
         parse_type(text)
+
+
+async def test_removed_token_endpoint_requires_recreation(rig: ReconcilerRig) -> None:
+    secret = {"name": "s", "key": "token"}
+    oauth = {"type": "OAUTH", "oauthClientID": "c", "oauthClientSecret": secret, "oauthAllowedScopes": ["all"]}
+    key = await create(
+        rig, "CatalogIntegration", CATALOG | {"restAuthentication": oauth | {"oauthTokenURI": "https://old"}}
+    )
+    rig.stored(key)["spec"]["restAuthentication"] = oauth
+    rig.stored(key)["metadata"]["generation"] += 1
+    assert await rig.reconcile(key) == []
+    assert rig.sync_error(key).startswith("ImmutableField")

@@ -10,4 +10,6 @@ spec:
   warehouseRef: {name: loading}
   targetLag: 1 hour
   initialize: ON_SCHEDULE
-  query: SELECT 'a1' AS ID, 'returns' AS TOPIC, 'Return goods within 30 days' AS BODY
+  query: |
+    SELECT ID::VARCHAR AS ID, LINES:topic::VARCHAR AS TOPIC, LINES:question::VARCHAR AS BODY
+    FROM SALES.RAW.ORDERS

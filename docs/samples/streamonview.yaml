@@ -7,4 +7,4 @@ spec:
   name: NEW_REGIONS
   viewRef: {name: regions}
   appendOnly: true
-  comment: Regions that were added
+  comment: Regions of new orders

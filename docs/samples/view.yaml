@@ -9,7 +9,6 @@ spec:
     - {name: REGION}
     - {name: CURRENCY, comment: What is paid in}
   statement: |
-    SELECT 'EU', 'EUR'
-    UNION ALL
-    SELECT 'US', 'USD'
-  comment: Where we sell
+    SELECT LINES:region::VARCHAR, LINES:currency::VARCHAR
+    FROM SALES.RAW.ORDERS
+  comment: Where each order was placed

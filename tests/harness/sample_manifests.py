@@ -40,7 +40,12 @@ GATEWAY_INTEGRATION = (
 )
 """Statements for the integration that the sample of ExternalFunction names. The sample of APIIntegration is for Git."""
 
-QUERIED_KINDS = {"DynamicTable": ("Table",), "MaterializedView": ("ExternalTable",)}
+QUERIED_KINDS = {
+    "CortexSearchService": ("Table",),
+    "DynamicTable": ("Table",),
+    "MaterializedView": ("ExternalTable",),
+    "View": ("Table",),
+}
 """The kinds whose samples the query of a sample reads. No reference shows this dependency."""
 
 

@@ -117,6 +117,8 @@ def specs() -> dict[tuple[str, str], dict[str, Any]]:
         del spec["objectName"]
         spec["objectRef"] = {"kind": target, **ref(target)}
     found["AccountRoleAssignment", ref("AccountRoleAssignment")["name"]]["toRole"] = "DATA_STEWARD"
+    # A view breaks when the table in its query is renamed.
+    found["View", ref("View")["name"]]["statement"] = "SELECT 'EU', 'EUR'"
     parents = {"databaseRef": ref("Database"), "schemaRef": ref("Schema")}
     lines, analyst = {"name": "lines"}, {"accountRoleRef": ref("AccountRole")}
     tables = {"objectTypePlural": "TABLES", "inSchemaRef": ref("Schema")}

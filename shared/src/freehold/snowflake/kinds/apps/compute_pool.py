@@ -174,6 +174,8 @@ COMPUTE_POOL = ObjectKind(
                 is_blocking=_is_running_workload,
                 remedy="drop its services first, or run ALTER COMPUTE POOL ... STOP ALL, which drops all of them",
                 forceable=False,
+                # Snowflake rejects the DROP for the services that the role cannot see, and the veto covers the jobs.
+                complete=True,
             ),
         ),
         veto=_jobs_veto,

@@ -56,7 +56,8 @@ async def tracked_after_renames(
     for path, marker in hashes.write_only_markers(kind, spec).items():
         if marker in tracked or not isinstance(value := kind.write_only[path][0](spec), str):
             continue
-        for named in (each for field, each in objects_by_field(spec, claim.identity.account.key) if field == path):
+        objects = objects_by_field(spec, claim.identity.account.key)
+        for named in (each for field, each in objects if f"{field}.".startswith(f"{path}.")):
             for earlier in earlier_identities(named, await _renames_since(store, named, claim.ownership.created_on)):
                 if (old := hashes.write_only_marker(path, value.replace(named.fqn, earlier.fqn, 1))) in tracked:
                     tracked = {marker if name == old else name: each for name, each in tracked.items()}

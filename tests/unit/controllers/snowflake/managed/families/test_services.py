@@ -109,3 +109,12 @@ async def test_search_service_is_not_ready_while_its_index_cannot_be_refreshed()
     rig.edit(search, comment="c")
     await rig.reconcile(search, search)
     assert "cannot refresh its index" in rig.sync_error(search)
+
+
+async def test_notebook_follows_the_rename_of_its_stage() -> None:
+    rig = Estate(SETUP)
+    stage = rig.apply("InternalStage", "files", {**HERE, "name": "F"})
+    rig.apply("Notebook", "n", {**HERE, "name": "N", "from": {"stageRef": {"name": "files"}}, "mainFile": "n.ipynb"})
+    await rig.settle()
+    rig.edit(stage, name="G", previousName="F")
+    assert (len(await rig.settle()), rig.errors) == (1, {})

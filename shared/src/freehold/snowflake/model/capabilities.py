@@ -373,7 +373,7 @@ class DropBlocker:
         name: Returns the display name of a row.
         remedy: Message that explains the risk and what to do before the DROP.
         enforced_by_snowflake: Snowflake itself rejects the DROP. The query then runs only to explain that error.
-        complete: The query returns every row regardless of the role's privileges, or hidden rows are protected otherwise.
+        complete: The query returns every row regardless of the role's privileges, or another check covers the rest.
         forceable: The `freehold.dev/force-destroy` annotation overrides the check.
         object: Returns the type and name parts of a row's object, if that can be a retained object.
         optional: See `Listing`.

@@ -88,7 +88,9 @@ async def permission_remedy(
     if noun == "account":
         return await _account_remedy(observer, hint, error, needed, creating=verb == "CREATE")
     # MODIFY cannot be granted on every object for which a hint names it, such as a shared database.
-    is_target = (hint is None or hint.privilege in ("OWNERSHIP", "MODIFY")) and _is_target(observer, noun, name)
+    # A hint for READ or WRITE calls a repository STAGE, which GRANT rejects.
+    needs_owner = hint is None or hint.privilege in ("OWNERSHIP", "MODIFY", "READ", "WRITE")
+    is_target = needs_owner and _is_target(observer, noun, name)
     # The error has no qualifiers. A container is refused for the privilege to create in it, and not for USAGE.
     used = None if noun in ("database", "schema") else _find_used(touched, noun, name)
     is_ambiguous = used and is_target and verb != "CREATE" and used.type == kind.securable

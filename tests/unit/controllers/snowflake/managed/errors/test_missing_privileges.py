@@ -70,10 +70,11 @@ def transfer(rig: ReconcilerRig, keys: Sequence[Key]) -> list[Key]:
     """Transfer the objects other than containers to the role OTHER, and return the keys of those transferred."""
     rig.sql("ALTER SCHEMA SALES.RAW DISABLE MANAGED ACCESS", "R")
     # A share cannot be transferred, and a running task or pipe must be suspended first.
+    # A transferred external volume counts as replaced, because its OWNERSHIP grant is the proof of ownership.
     keys = [
         key
         for key in keys
-        if key.kind not in ("Database", "Schema", "Share")
+        if key.kind not in ("Database", "ExternalVolume", "Schema", "Share")
         and not (KINDS[key.kind].has_bindings or KINDS[key.kind].suspension)
     ]
     for key in keys:

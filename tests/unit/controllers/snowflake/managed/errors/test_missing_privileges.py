@@ -135,7 +135,8 @@ async def test_advised_grants_let_every_transferred_sample_be_altered(hints: boo
     advised = await follow_advice(rig, keys)
     for key in keys:
         name = rig.stored(key)["status"]["fullyQualifiedName"]
-        assert any(name in each for each in advised), key
+        # Snowflake's own hint, such as OPERATE on a service, quotes a name only if necessary.
+        assert any(name.replace('"', "") in each.replace('"', "") for each in advised), (key, advised)
 
 
 COLUMN = {"name": "ID", "type": "INT"}

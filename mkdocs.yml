@@ -92,10 +92,6 @@ nav:
           - reference/kinds/passwordpolicyattachment.md
           - reference/kinds/sessionpolicy.md
           - reference/kinds/sessionpolicyattachment.md
-      - "Apache Iceberg tables, with their storage and their catalogs":
-          - reference/kinds/catalogintegration.md
-          - reference/kinds/externalvolume.md
-          - reference/kinds/icebergtable.md
       - "Apps and AI":
           - reference/kinds/computepool.md
           - reference/kinds/cortexsearchservice.md
@@ -117,10 +113,6 @@ nav:
           - reference/kinds/secondarydatabase.md
           - reference/kinds/share.md
           - reference/kinds/shareddatabase.md
-      - "Failover groups and connections, which have a primary in one account and secondaries in others":
-          - reference/kinds/failovergroup.md
-          - reference/kinds/primaryconnection.md
-          - reference/kinds/secondaryconnection.md
       - "Functions and procedures":
           - reference/kinds/externalfunction.md
           - reference/kinds/functionjava.md
@@ -147,6 +139,10 @@ nav:
           - reference/kinds/grantprivilegestoaccountrole.md
           - reference/kinds/grantprivilegestodatabaserole.md
           - reference/kinds/grantprivilegestoshare.md
+      - "Iceberg":
+          - reference/kinds/catalogintegration.md
+          - reference/kinds/externalvolume.md
+          - reference/kinds/icebergtable.md
       - "Integrations":
           - reference/kinds/apiintegration.md
           - reference/kinds/emailnotificationintegration.md
@@ -163,6 +159,10 @@ nav:
           - reference/kinds/streamontable.md
           - reference/kinds/streamonview.md
           - reference/kinds/task.md
+      - "Replication and failover":
+          - reference/kinds/failovergroup.md
+          - reference/kinds/primaryconnection.md
+          - reference/kinds/secondaryconnection.md
       - "Secrets and external access":
           - reference/kinds/apiauthenticationintegrationwithauthorizationcodegrant.md
           - reference/kinds/apiauthenticationintegrationwithclientcredentials.md

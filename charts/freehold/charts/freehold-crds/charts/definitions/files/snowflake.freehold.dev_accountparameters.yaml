@@ -146,45 +146,84 @@ spec:
                 description: Name of the parameter. Once the object exists, an edit must resolve to the same object.
                 enum:
                 - ABORT_DETACHED_QUERY
+                - ACTIVE_PYTHON_PROFILER
+                - ALLOWED_SPCS_WORKLOAD_TYPES
+                - ALLOW_BIND_VALUES_ACCESS
                 - ALLOW_CLIENT_MFA_CACHING
                 - ALLOW_ID_TOKEN
                 - AUTOCOMMIT
+                - BASE_LOCATION_PREFIX
                 - BINARY_INPUT_FORMAT
                 - BINARY_OUTPUT_FORMAT
                 - CATALOG
+                - CATALOG_SYNC
+                - CLIENT_ENABLE_LOG_INFO_STATEMENT_PARAMETERS
                 - CLIENT_ENCRYPTION_KEY_SIZE
                 - CLIENT_MEMORY_LIMIT
                 - CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX
+                - CLIENT_METADATA_USE_SESSION_DATABASE
                 - CLIENT_PREFETCH_THREADS
                 - CLIENT_RESULT_CHUNK_SIZE
                 - CLIENT_RESULT_COLUMN_CASE_INSENSITIVE
                 - CLIENT_SESSION_KEEP_ALIVE
                 - CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY
                 - CLIENT_TIMESTAMP_TYPE_MAPPING
+                - CORTEX_CODE_CLI_DAILY_EST_CREDIT_LIMIT_PER_USER
+                - CORTEX_CODE_DESKTOP_DAILY_EST_CREDIT_LIMIT_PER_USER
+                - CORTEX_CODE_SNOWSIGHT_DAILY_EST_CREDIT_LIMIT_PER_USER
                 - CORTEX_ENABLED_CROSS_REGION
                 - CORTEX_MODELS_ALLOWLIST
+                - CSV_TIMESTAMP_FORMAT
+                - DATA_METRIC_SCHEDULE
                 - DATA_RETENTION_TIME_IN_DAYS
                 - DATE_INPUT_FORMAT
                 - DATE_OUTPUT_FORMAT
+                - DEFAULT_DBT_VERSION
                 - DEFAULT_DDL_COLLATION
+                - DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU
+                - DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU
+                - DEFAULT_NULL_ORDERING
+                - DEFAULT_STREAMLIT_COMPUTE_POOL
+                - DEFAULT_STREAMLIT_NOTEBOOK_WAREHOUSE
                 - DISABLE_UI_DOWNLOAD_BUTTON
                 - DISABLE_USER_PRIVILEGE_GRANTS
+                - DISALLOWED_SPCS_WORKLOAD_TYPES
+                - ENABLE_AUTOMATIC_SENSITIVE_DATA_CLASSIFICATION_LOG
+                - ENABLE_BUDGET_EVENT_LOGGING
+                - ENABLE_CORTEX_ANALYST
+                - ENABLE_DATA_COMPACTION
+                - ENABLE_EGRESS_COST_OPTIMIZER
+                - ENABLE_GET_DDL_USE_DATA_TYPE_ALIAS
+                - ENABLE_ICEBERG_MERGE_ON_READ
                 - ENABLE_IDENTIFIER_FIRST_LOGIN
                 - ENABLE_INTERNAL_STAGES_PRIVATELINK
+                - ENABLE_NOTEBOOK_CREATION_IN_PERSONAL_DB
+                - ENABLE_PERSONAL_DATABASE
+                - ENABLE_PER_ACCOUNT_APP_SERVICE_PRIVATELINK_URL
+                - ENABLE_SPCS_BLOCK_STORAGE_SNOWFLAKE_FULL_ENCRYPTION_ENFORCEMENT
+                - ENABLE_TAG_PROPAGATION_EVENT_LOGGING
+                - ENABLE_TRI_SECRET_AND_REKEY_OPT_OUT_FOR_IMAGE_REPOSITORY
+                - ENABLE_TRI_SECRET_AND_REKEY_OPT_OUT_FOR_SPCS_BLOCK_STORAGE
+                - ENABLE_UNHANDLED_EXCEPTIONS_REPORTING
                 - ENABLE_UNLOAD_PHYSICAL_TYPE_OPTIMIZATION
                 - ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR
                 - ENABLE_UNREDACTED_SECURE_OBJECT_ERROR
                 - ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES
                 - ERROR_ON_NONDETERMINISTIC_MERGE
                 - ERROR_ON_NONDETERMINISTIC_UPDATE
+                - EVENT_TABLE
                 - EXTERNAL_OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST
                 - EXTERNAL_VOLUME
                 - GEOGRAPHY_OUTPUT_FORMAT
                 - GEOMETRY_OUTPUT_FORMAT
+                - HYBRID_TABLE_LOCK_TIMEOUT
+                - ICEBERG_VERSION_DEFAULT
                 - JDBC_TREAT_DECIMAL_AS_INT
                 - JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC
                 - JDBC_USE_SESSION_TIMEZONE
                 - JSON_INDENT
+                - JS_TREAT_INTEGER_AS_BIGINT
+                - LISTING_AUTO_FULFILLMENT_REPLICATION_REFRESH_SCHEDULE
                 - LOCK_TIMEOUT
                 - LOG_EVENT_LEVEL
                 - LOG_LEVEL
@@ -199,19 +238,25 @@ spec:
                 - ODBC_TREAT_DECIMAL_AS_INT
                 - PERIODIC_DATA_REKEYING
                 - PIPE_EXECUTION_PAUSED
+                - PREVENT_LOAD_FROM_INLINE_URL
                 - PREVENT_UNLOAD_TO_INLINE_URL
                 - PREVENT_UNLOAD_TO_INTERNAL_STAGES
+                - PYTHON_PROFILER_MODULES
+                - PYTHON_PROFILER_TARGET_STAGE
                 - QUERY_TAG
                 - QUOTED_IDENTIFIERS_IGNORE_CASE
+                - READ_CONSISTENCY_MODE
                 - REPLACE_INVALID_CHARACTERS
                 - REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_CREATION
                 - REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_OPERATION
                 - ROWS_PER_RESULTSET
+                - ROW_TIMESTAMP_DEFAULT
                 - S3_STAGE_VPCE_DNS_NAME
                 - SEARCH_PATH
                 - SERVERLESS_TASK_MAX_STATEMENT_SIZE
                 - SERVERLESS_TASK_MIN_STATEMENT_SIZE
                 - SIMULATED_DATA_SHARING_CONSUMER
+                - SQL_TRACE_QUERY_TEXT
                 - SSO_LOGIN_PAGE
                 - STATEMENT_QUEUED_TIMEOUT_IN_SECONDS
                 - STATEMENT_TIMEOUT_IN_SECONDS
@@ -231,12 +276,14 @@ spec:
                 - TIME_OUTPUT_FORMAT
                 - TRACE_LEVEL
                 - TRANSACTION_ABORT_ON_ERROR
+                - TRANSACTION_DEFAULT_ISOLATION_LEVEL
                 - TWO_DIGIT_CENTURY_START
                 - UNSUPPORTED_DDL_ACTION
                 - USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE
                 - USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS
                 - USER_TASK_TIMEOUT_MS
                 - USE_CACHED_RESULT
+                - USE_WORKSPACES_FOR_SQL
                 - WEEK_OF_YEAR_POLICY
                 - WEEK_START
                 type: string

@@ -554,8 +554,8 @@ spec:
                 maxItems: 50
                 minItems: 1
                 type: array
-                description: Partition transforms, such as REGION, BUCKET(16, ID) or DAY(PLACED_AT). They apply only at creation.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                description: Partition transforms, such as REGION, BUCKET(16, ID) or DAY(PLACED_AT). Changing it requires
+                  the freehold.dev/force-new annotation, which drops and recreates the object.
               pathLayout:
                 enum:
                 - FLAT

@@ -327,7 +327,8 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: Kinds that may use this ProviderConfig. Empty or "*" allows all kinds.
+                description: Kinds that may use this ProviderConfig. Empty or "*" allows all kinds. If databases, schemas
+                  or roles are restricted, kinds that affect all users, such as SAML2Integration, must be listed by name.
               allowedRefNamespaces:
                 items:
                   maxLength: 513

@@ -167,7 +167,8 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that the identity provider acts as, and that owns the users and roles that it creates. Case-sensitive.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Grant it to Freehold's role first. Changing it requires the freehold.dev/force-new annotation, which drops
+                  and recreates the object.
               runAsRoleRef:
                 description: Reference to an AccountRole resource. Alternative to runAsRole.
                 properties:

@@ -45,6 +45,7 @@ nav:
       - guides/access.md
       - guides/dbt.md
       - guides/tables.md
+      - guides/confirming-changes.md
       - guides/postgresql.md
       - guides/gitops.md
       - guides/renaming.md

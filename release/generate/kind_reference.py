@@ -12,7 +12,7 @@ from inspect import cleandoc
 from types import MappingProxyType
 from typing import Any
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
+from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
 from freehold.api.resource import Resource
 from freehold.catalog.crd import NOT_SUPPORTED, build_crd, structural_schema
 from freehold.catalog.registry import DECLARED_KINDS
@@ -129,6 +129,8 @@ def page(resource: Resource, sample: str | None) -> str:
             "",
             *table(_SNOWFLAKE_HEADINGS, (row for row in applied if any(row[1:]))),
         ]
+        lines += _cost_lines(kind)
+        lines += _output_lines(kind)
         lines += [
             "## Privileges",
             "",
@@ -143,6 +145,30 @@ def page(resource: Resource, sample: str | None) -> str:
 _PRIVILEGES_PREFACE = (
     "The role of the ProviderConfig needs these privileges. [`freehold role-script`](../cli.md#freehold-role-script) "
     "prints the grants on the account, and on the databases and schemas that you name."
+)
+
+
+def _cost_lines(kind: Kind) -> Iterator[str]:
+    if names := [f"`{name}`" for name, prop in _field_properties(kind.fields) if prop.cost]:
+        link = f"[`{CONFIRM_CHANGE}`](../../guides/confirming-changes.md#costly-changes)"
+        yield from (f"These fields can require {link}: {', '.join(names)}.", "")
+    if kind.recreation_cost:
+        link = "[recreated](../../guides/confirming-changes.md#recreation)"
+        yield from (f"If the object is {link}, {kind.recreation_cost}.", "")
+
+
+def _output_lines(kind: Kind) -> Iterator[str]:
+    paths = [
+        *(f"- `.status.outputs.{name}`" for name in kind.status.outputs),
+        *(f"- `.secretOutputs.{name}`, which is never in the status" for name in kind.status.secret_outputs),
+    ]
+    if paths:
+        yield from ("## Outputs", "", _OUTPUTS_PREFACE, "", *paths, "")
+
+
+_OUTPUTS_PREFACE = (
+    "Snowflake generates these values, where they apply. A [FieldExport](../../guides/field-exports.md) can copy them "
+    "to a Secret."
 )
 
 

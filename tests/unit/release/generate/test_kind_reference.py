@@ -102,6 +102,19 @@ def test_page_links_to_snowflake(kind: str, path: str) -> None:
     assert f"(https://docs.snowflake.com/en/sql-reference/sql/{path})" in _page(kind)
 
 
+@pytest.mark.parametrize(
+    ("kind", "text"),
+    [
+        ("Pipe", "- `.status.outputs.notificationChannel`"),
+        ("SCIMIntegration", "- `.secretOutputs.accessToken`"),
+        ("Pipe", "#recreation), its load history"),
+        ("ComputePool", "#costly-changes): `instanceFamily`, `placementGroup`."),
+    ],
+)
+def test_page_names_outputs_and_costs(kind: str, text: str) -> None:
+    assert text in _page(kind)
+
+
 def test_navigation_lists_every_kind_under_a_short_title() -> None:
     config = yaml.safe_load(update_navigation((ROOT / "mkdocs.yml").read_text()))
     _, *sections = next(each["Kinds"] for each in config["nav"] if "Kinds" in each)

@@ -161,7 +161,7 @@ async def _account_remedy(
 ) -> str:
     kind = observer.kind
     creates_in_account = creating and kind.scope is Scope.ACCOUNT
-    if creates_in_account and kind.create_privilege is None:
+    if (creates_in_account and kind.create_privilege is None) or (kind.has_bindings and kind.system_role):
         return kind.permission_hint(observer.target, observer.role, error.message)
     candidates = {*needed, kind.create_privilege} if creates_in_account and kind.create_privilege else {*needed}
     named = {hint.privilege} if hint else set()

@@ -17,6 +17,7 @@ from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.runtime.worker import Result, RetryableError
 from freehold_controllers.snowflake.managed.drop import explain_drop_error
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 
 @pytest.fixture
@@ -87,6 +88,15 @@ async def test_missing_create_privilege_suggests_grant(
 def test_create_privilege_is_granted_on_container(kind: str, parts: tuple[str, ...], grant: str) -> None:
     error = f"Insufficient privileges to operate on {KINDS[kind].scope.name.lower()} 'd'"
     assert KINDS[kind].permission_hint(KINDS[kind].target(parts), "my role", error) == f"Run {grant}."
+
+
+async def test_account_parameter_without_accountadmin_suggests_use_role() -> None:
+    rig = ReconcilerRig(["CREATE ROLE R"])
+    key = rig.apply("AccountParameter", "p", {"key": "TIMEZONE", "value": "UTC"})
+
+    await rig.reconcile(key)
+
+    assert "Only ACCOUNTADMIN can set it. Set spec.useRole" in rig.sync_error(key)
 
 
 def test_remedy_names_required_system_role() -> None:

@@ -154,18 +154,29 @@ def snowflake(context: typer.Context) -> None:
 
 @app.command()
 def sql(
-    statement: Annotated[str, typer.Argument(help="SQL statement to run.")],
+    statement: Annotated[str, typer.Argument(help="SQL statement to run, or - for a script on standard input.")],
     role: Annotated[str, typer.Option(help="Role to run the statement as.")] = "ACCOUNTADMIN",
     name: NameOption = None,
 ) -> None:
-    """Run a statement in the demo's Snowflake account, outside of Freehold, and print its rows as JSON."""
+    """Run SQL in the demo's Snowflake account, outside of Freehold, and print the rows as JSON. An error stops it."""
     with _connect_emulator(name) as emulator:
-        try:
-            rows = emulator.sql(statement, role=role)
-        except ControlApiError as error:
-            raise DevstackError("the statement failed:", error.explanation(role)) from error
-    for row in rows:
-        sys.stdout.write(f"{json.dumps(row)}\n")
+        for each in _split_script(sys.stdin.read()) if statement == "-" else [statement]:
+            try:
+                rows = emulator.sql(each, role=role)
+            except ControlApiError as error:
+                raise DevstackError("the statement failed:", error.explanation(role)) from error
+            sys.stdout.writelines(f"{json.dumps(row)}\n" for row in rows)
+
+
+def _split_script(script: str) -> list[str]:
+    # The emulator is slow to import, and the other commands do not need it.
+    from freehold_devstack.snowflake.engine.dispatch import split_request  # noqa: PLC0415
+    from freehold_devstack.snowflake.sql.errors import SqlError  # noqa: PLC0415
+
+    try:
+        return [each.text for each in split_request(script, 0)]
+    except SqlError as error:
+        raise DevstackError(f"cannot split the script into statements: {error}") from error
 
 
 @app.command()

@@ -11,6 +11,7 @@ accounts:
         rsa_public_key: ${PUBLIC_KEY}
     statements:
       - GRANT CREATE DATABASE, CREATE WAREHOUSE, CREATE ROLE, RESOLVE ALL ON ACCOUNT TO ROLE FREEHOLD
+      - ALTER USER FREEHOLD SET TYPE = SERVICE
       - CREATE DATABASE LEGACY COMMENT = 'Created manually'
   # Offers the share that docs/scenarios/analytics-platform reads.
   - organization: ACME

@@ -188,5 +188,8 @@ async def test_sql_command_runs_statement_in_demo_account(tmp_path: Path, monkey
     async with run_emulator(folder, "--seed=seed.yaml", f"--port={free_port()}", "--ready-file=ready.json"):
         result = await asyncio.to_thread(CliRunner().invoke, cli.app, ["sql", "SHOW ROLES LIKE 'PUB%'"])
         assert json.loads(result.stdout)["name"] == "PUBLIC"
+        script = "-- first; a comment\nCREATE ROLE PIPED; -- another\nSHOW ROLES LIKE 'PIPED';\n"
+        result = await asyncio.to_thread(CliRunner().invoke, cli.app, ["sql", "-"], script)
+        assert json.loads(result.stdout.splitlines()[-1])["name"] == "PIPED"
         with pytest.raises(DevstackError, match="002003"):
             await asyncio.to_thread(cli.sql, "DROP DATABASE NONE")

@@ -18,6 +18,8 @@ spec:
   credentials:
     secretRef: {name: snowflake, key: private_key.pem}
   allowedRoles: ["*"]
+  # Detaches and drops everything with its resource. For production, see README.md.
+  deletion: {default: Delete}
 ---
 # Lets Freehold's controllers read that Secret.
 apiVersion: rbac.authorization.k8s.io/v1

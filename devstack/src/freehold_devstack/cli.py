@@ -176,7 +176,7 @@ def _split_script(script: str) -> list[str]:
     try:
         return [each.text for each in split_request(script, 0)]
     except SqlError as error:
-        raise DevstackError(f"cannot split the script into statements: {error}") from error
+        raise DevstackError("cannot split the script into statements:", str(error)) from error
 
 
 @app.command()

@@ -418,6 +418,7 @@ values:
   APIAuthenticationIntegrationWithJWTBearer.oauthClientSecretRef: *keys
   ExternalOAuthIntegration.rsaPublicKey: *public
   ExternalOAuthIntegration.rsaPublicKey2: *public
+  oauthAuthorizationEndpoint: [https://a.example.com/authorize, "https://b.example.com/it's;--$$"]
   oauthClientRSAPublicKey: *public
   oauthClientRSAPublicKey2: *public
   oauthRefreshTokenValidity: [3600, 36000]

@@ -120,9 +120,16 @@ def _described_group(keyword: str) -> FieldReader:
         if not (isinstance(text, str) and text.startswith("{") and text.endswith("}")):
             return UNKNOWN
         entries = (each.split("=", 1) for each in _ENTRY_SEPARATOR.split(text[1:-1]))
-        return {key: None if value == "null" else value for key, value in entries}
+        return {key: _described_value(value) for key, value in entries}
 
     return read
+
+
+def _described_value(text: str) -> str | None:
+    """Return a value of a group. A list is sorted, because its order has no meaning."""
+    if text.startswith("[") and text.endswith("]"):
+        return f"[{', '.join(sorted({each.strip() for each in text[1:-1].split(',')}))}]"
+    return None if text == "null" else text
 
 
 class _AuthenticationCodec(PropertyGroup):

@@ -122,9 +122,10 @@ baseSpecs:
     - {}
     - {targetLag: null, scheduler: DISABLE, columns: [{name: ID}, {name: CUSTOMER, type: VARCHAR(200), comment: c}, {name: PLACED_AT}]}
   ExternalOAuthIntegration:
-    - {}
-    - {allowedRoleRefs: null}
-    - {jwsKeysURL: null, rsaPublicKey: MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEUlHJig7ivGWTbmdGRtKIasIfD2p8V7FLZ9AkU+G0zhuA4dop8lR+rj3vDdlg3QBnniqyKr7F8xOnIVZmSSc5cw==}
+    # The sample exists, and an issuer can have only one integration.
+    - {issuer: other}
+    - {issuer: other, allowedRoleRefs: null}
+    - {issuer: other, jwsKeysURL: null, rsaPublicKey: MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEUlHJig7ivGWTbmdGRtKIasIfD2p8V7FLZ9AkU+G0zhuA4dop8lR+rj3vDdlg3QBnniqyKr7F8xOnIVZmSSc5cw==}
   CortexSearchService: [{}, {primaryKey: [ID]}]
   Notebook: [{}, {runtimeName: SYSTEM$BASIC_RUNTIME}, {from: null}]
   Service:
@@ -375,6 +376,8 @@ values:
   FunctionScala.body: *jvm_bodies
   ProcedureJava.body: *jvm_bodies
   ProcedureScala.body: *jvm_bodies
+  FunctionJava.runtimeVersion: ["11", "17"]
+  FunctionScala.runtimeVersion: ["2.12", "2.13"]
   FunctionJava.handler: &jvm_handlers [Main.run, com.example.Main.run]
   FunctionScala.handler: *jvm_handlers
   ProcedureJava.handler: *jvm_handlers

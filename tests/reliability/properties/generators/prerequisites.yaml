@@ -562,6 +562,7 @@ rejections:
     - ^Table DriftDetected. columns.* exists but is not in the spec
     - ^Streamlit (?!.*'computePool(Ref)?').* A container runtime needs COMPUTE_POOL
     - ^ExternalTable (?!.*'tableFormat').* AUTO_REFRESH is not supported with
+    - ^IcebergTable (?!.*'partitionBy').* Partition by and Cluster by cannot be specified together
     - ^Sequence ImmutableField.* ordering is "NOORDER"
     - ^Warehouse (?!.*'warehouseSize').* invalid property combination .*'WAREHOUSE_SIZE'
     - ^Warehouse (?!.*'resourceConstraint').* invalid property combination 'RESOURCE_CONSTRAINT'='MEMORY_16X'

@@ -20,6 +20,8 @@ a primary and its members:
   - {sql: ALTER FAILOVER GROUP h ADD d TO ALLOWED_DATABASES, error: '999999', text: already in the group G}
   - {sql: ALTER FAILOVER GROUP g MOVE DATABASES d TO FAILOVER GROUP h, status: *done}
   - {sql: SHOW DATABASES IN FAILOVER GROUP h, rows: [{name: D}]}
+  - ALTER DATABASE d RENAME TO e
+  - {sql: SHOW DATABASES IN FAILOVER GROUP h, rows: [{name: E}]}
   - {sql: DROP FAILOVER GROUP h, status: H successfully dropped.}
   - sql: ALTER FAILOVER GROUP g SET OBJECT_TYPES = INTEGRATIONS ALLOWED_INTEGRATION_TYPES = API INTEGRATIONS REPLICATION_SCHEDULE = '20 MINUTE'
     error: '001003'

@@ -208,6 +208,7 @@ TYPE = ObjectType(
     lifecycle=LifecycleHooks(
         normalize=_normalize,
         after_create=_after_create,
+        after_rename=replication.rename_in_failover_groups,
         before_drop=_before_drop,
         before_drop_restrict=check_unreferenced,
         before_or_alter=_check_create_or_alter,

@@ -31,6 +31,14 @@ def is_replica(database: CatalogObject) -> bool:
     return isinstance(database.properties.get(PRIMARY), Mapping)
 
 
+def rename_in_failover_groups(context: Context, old: CatalogObject, new: CatalogObject) -> None:
+    """Keep a renamed database in its group. Groups store names, which are valid in every account after a failover."""
+    for group in context.catalog.members("FAILOVER GROUP"):
+        if old.name in (names := as_strings(group.properties.get("ALLOWED_DATABASES"))):
+            renamed = tuple(new.name if each == old.name else each for each in names)
+            context.catalog.set_properties(group, {"ALLOWED_DATABASES": renamed})
+
+
 # --- Replicas ---
 
 

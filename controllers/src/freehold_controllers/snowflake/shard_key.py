@@ -31,11 +31,12 @@ _BINDING_TARGET_FIELDS = "on[A-Z].*|(object|table|view|target)(Name|Ref)|future|
 """Pattern for the fields that name a binding's target."""
 
 _SCOPE_FIELDS_BY_KIND: Mapping[str, str] = {
+    "AccountParameter": "key",
     "AccountRoleAssignment": "role(Name|Ref)",
     "DatabaseRoleAssignment": "databaseRole(Ref)?",
     "GrantPrivilegesToShare": "share(Ref)?",
 }
-"""Patterns for the kinds whose bindings are listed by role or grantee."""
+"""Patterns for the kinds whose bindings are listed by key, role or grantee."""
 
 _SHARD_BY_ANNOTATION = {str(shard): shard for shard in range(SHARD_COUNT)}
 

@@ -17,7 +17,7 @@ from freehold.snowflake.kinds.common.security_integrations import (
     irremovable,
     mandatory,
 )
-from freehold.snowflake.kinds.sso._fields import DISABLE_IF_KEPT, OptionalPem, flag
+from freehold.snowflake.kinds.sso._fields import OptionalPem, flag
 from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, OptionalString
 from freehold.snowflake.model.fields import comment, described
@@ -101,6 +101,7 @@ SAML2_INTEGRATION = ObjectKind(
     domain=Domain.ACCOUNT,
     type=SECURITY_INTEGRATION,
     holds_data=False,
+    # It also stays enabled, because a retained authentication policy may allow no other way to log in.
     orphan_by_default=True,
     recreation_cost="Snowflake generates a new certificate, which the identity provider must be given",
     queries=(DESCRIBE,),
@@ -115,7 +116,6 @@ SAML2_INTEGRATION = ObjectKind(
         }
     ),
     create=CreateOptions(after_name="TYPE = SAML2", unique_fields=("issuer",)),
-    drop=DISABLE_IF_KEPT,
     adoption=adopts_only(_configured_type, lambda type_: type_ == "SAML2", "SAML2", queries=(DESCRIBE,)),
     warnings=_warnings,
 )

@@ -103,6 +103,20 @@ async def test_user_is_not_disabled_on_request_or_if_freehold_logs_in_with_it(ri
     assert await rig.remove(key) == []
 
 
+async def test_single_sign_on_still_works_after_its_resources_are_deleted(rig: Rig) -> None:
+    rig.sql("CREATE USER FREEHOLD TYPE = SERVICE")
+    policy = {**IN_SCHEMA, "name": "P", "authenticationMethods": ["SAML"]}
+    attachment = {"policyRef": {"name": "x"}, "targetType": "ACCOUNT", "userType": "PERSON"}
+    keys = [
+        await rig.create("SAML2Integration", load_sample("SAML2Integration")["spec"]),
+        await rig.create("AuthenticationPolicy", policy),
+        await rig.create("AuthenticationPolicyAttachment", attachment),
+    ]
+    assert [await rig.remove(each) for each in reversed(keys)] == [[], [], []]
+    assert [each["name"] for each in rig.sql("SHOW AUTHENTICATION POLICIES ON ACCOUNT", role="R")] == ["P"]
+    assert [str(each["enabled"]).lower() for each in rig.sql("SHOW SECURITY INTEGRATIONS", role="R")] == ["true"]
+
+
 async def test_disabling_is_recorded_before_the_statement(rig: Rig) -> None:
     def crash_afterward(text: str) -> None:
         rig.sql(text, role="R")
@@ -186,6 +200,7 @@ async def test_role_is_retained_only_if_all_that_it_owns_is_retained(rig: Rig) -
 async def test_deleting_all_samples_finishes_and_keeps_data_and_protection(rig: Rig, reverse: bool) -> None:
     # The rig has no second account and allows no privileged role.
     skipped = (
+        "AccountParameter",
         "SecondaryDatabase",
         "SharedDatabase",
         "ResourceMonitor",

@@ -242,8 +242,8 @@ async def test_lifecycle_with_names_that_need_quotes(estate: Estate, quoted: boo
         estate.rewrite_rows = with_quoted_names
 
     def special(name: str) -> str:
-        # A Streamlit app needs an uppercase warehouse, and a JavaScript function needs a JavaScript name.
-        if name == "INITIALS":
+        # A Streamlit app needs an uppercase warehouse, and a JavaScript routine needs a JavaScript name.
+        if name in ("EMPTY_TABLE", "INITIALS"):
             return name.lower()
         return f'{name} "1".2' if name == "LOADING" else f'{name.lower()} "1".2'
 

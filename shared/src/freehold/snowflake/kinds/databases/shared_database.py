@@ -124,7 +124,7 @@ def _validate(spec: SharedDatabaseSpec) -> tuple[str, ...]:
     return tuple(
         f"spec.{each.name}: cannot be combined with fromListing; remove the field"
         for each in spec_fields(SharedDatabaseSpec)
-        if spec.from_listing and each.property.managed and each.value(spec) is not None
+        if spec.from_listing and (each.property.managed or each.property.reference) and each.value(spec) is not None
     )
 
 

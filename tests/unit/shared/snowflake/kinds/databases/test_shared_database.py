@@ -1,4 +1,4 @@
-"""Validation of the share name of a SharedDatabase."""
+"""Validation of the source of a SharedDatabase."""
 
 from __future__ import annotations
 
@@ -16,6 +16,14 @@ def test_share_name_with_account_is_accepted(share: str) -> None:
 @pytest.mark.parametrize("share", ["S", "A.B.C.S", '"o r g".ACC.S', 'ORG."a;c".S'])
 def test_share_name_without_valid_account_is_rejected(share: str) -> None:
     assert _errors(share)[0].startswith("spec.fromShare: ")
+
+
+@pytest.mark.parametrize("field", ["externalVolumeRef", "catalogRef"])
+def test_listing_with_reference_is_rejected(field: str) -> None:
+    spec = SHARED_DATABASE.spec.model_validate({"name": "D", "fromListing": "GZ1", field: {"name": "a"}})
+    assert validation.validate_spec(SHARED_DATABASE, spec) == (
+        f"spec.{field}: cannot be combined with fromListing; remove the field",
+    )
 
 
 def _errors(share: str) -> tuple[str, ...]:

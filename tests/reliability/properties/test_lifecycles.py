@@ -44,6 +44,12 @@ def _goals(kind: Kind) -> Iterator[tuple[str, str]]:
             yield "removed", name
 
 
+def _references_to(kind: Kind, name: str) -> list[str]:
+    """Return the fields that are an alternative to a field with a plain name."""
+    attributes = {each.attribute for each in kind.fields if each.name == name}
+    return [each.name for each in kind.fields if each.property.resolves_to in attributes]
+
+
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
 async def test_lifecycles_set_change_and_remove_every_field(env: PropertyEnvironment, kind: Kind) -> None:
     runner, goals = LifecycleRunner(), set(_goals(kind))
@@ -52,6 +58,9 @@ async def test_lifecycles_set_change_and_remove_every_field(env: PropertyEnviron
         uncovered = sorted({name for _, name in (goals - runner.fields or goals)})
         # Sometimes request a single field, because fields can conflict with each other.
         wanted = rng.sample(uncovered, 1 if number % 3 == 2 else len(uncovered))
+        if len(wanted) == 1 and ("changed", wanted[0]) in runner.fields:
+            # A required name can only be removed by replacing it with a reference.
+            wanted += _references_to(kind, wanted[0])
         await runner.run(env, kind, f"{kind.name}/{number}", wanted)
         assert not runner.failures, runner.failures[0]
         if goals <= runner.fields and runner.completed >= MIN_COMPLETED:

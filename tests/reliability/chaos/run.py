@@ -222,7 +222,9 @@ class CrashRun:
     def _baseline_differences(self, actual: Recording, baseline: Recording) -> Iterator[str]:
         """Yield a violation for each difference from the baseline run."""
         crash, variant, concurrent = self.log.crash, self.scenario.variant, self.scenario.operation.resources > 1
-        if crash and crash.request.writes and not self.log.crashed and not concurrent:
+        # A short grace period may end before a reconcile reports it in the status.
+        optional = crash and self.case.provider is Provider.DEFAULTS and crash.request.text.endswith("/status")
+        if crash and crash.request.writes and not self.log.crashed and not concurrent and not optional:
             yield f"the baseline run sent the request {crash.request}, but this run did not"
         if variant is ScenarioVariant.REPLACED or variant.rebuilds:
             return

@@ -403,7 +403,7 @@ _BINDING_TEMPLATES = (
         show="SHOW UNIQUE KEYS IN TABLE %",
     ),
 )
-"""One template per binding kind. The attachment of a session policy also stands for those of the other user policies.
+"""One template per binding kind. The attachment of a session policy also covers those of the other user policies.
 
 AccountParameter has none, because concurrent runs would share its binding.
 """

@@ -17,7 +17,7 @@ import typer
 from freehold.base.identity import Identity
 from freehold.claims.model import Claim, CreateAttempt
 from freehold.claims.rules import StaleClaims, find_stale_claims
-from freehold.snowflake.kinds.tables import _column_diff
+from freehold.snowflake.kinds.tables import column_diff
 from freehold.snowflake.observer import preflight
 from freehold.snowflake.planner import decide
 from freehold.snowflake.planner.decide_deletion import decide_deletion
@@ -61,7 +61,7 @@ def _ignore_pinned_claims(held: Sequence[Claim], identities: Sequence[Identity])
 def _drop_undeclared_columns(spec: Any, live: Mapping[str, Any], tracked: Collection[str]) -> object:
     """Drop undeclared columns as if they were listed in droppedColumns."""
     others = [name for name in live if name not in (spec.dropped_columns or ())]
-    return _column_diff.diff_dropped_columns(
+    return column_diff.diff_dropped_columns(
         spec.model_copy(update={"dropped_columns": others}), list(live.values()), tracked
     )
 
@@ -78,7 +78,7 @@ MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "child resources are ignored": lambda: patch.object(drop, "child_resources", lambda *_: []),
     "unmanaged contents are ignored": lambda: patch.object(preflight, "check_contents", _skip_step),
     "identity change is allowed": lambda: patch.object(claims, "find_stale_claims", _ignore_pinned_claims),
-    "undeclared columns are dropped": lambda: patch.object(_column_diff, "_diff_undeclared", _drop_undeclared_columns),
+    "undeclared columns are dropped": lambda: patch.object(column_diff, "_diff_undeclared", _drop_undeclared_columns),
     "sent fields are not tracked": lambda: patch.object(ManagedStatusWriter, "track_fields", _skip_step),
 }
 """Patches by description of the injected bug."""

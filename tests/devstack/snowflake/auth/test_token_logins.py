@@ -208,10 +208,12 @@ async def test_oauth_token_can_use_any_role_with_any_role_mode(
 
 async def test_integration_from_sql_decides_oauth_logins(seed: Seed, start: StartEmulator, connect: Connect) -> None:
     seed.accounts[0].statements = [
-        "CREATE SECURITY INTEGRATION I TYPE = EXTERNAL_OAUTH ENABLED = TRUE EXTERNAL_OAUTH_TYPE = CUSTOM "
-        f"EXTERNAL_OAUTH_ISSUER = '{ISSUER}' EXTERNAL_OAUTH_JWS_KEYS_URL = '{ISSUER}/keys' "
-        "EXTERNAL_OAUTH_TOKEN_USER_MAPPING_CLAIM = 'sub' EXTERNAL_OAUTH_SNOWFLAKE_USER_MAPPING_ATTRIBUTE = LOGIN_NAME "
-        "EXTERNAL_OAUTH_AUDIENCE_LIST = 'other' EXTERNAL_OAUTH_ALLOWED_ROLES_LIST = ('OPERATOR')"
+        (
+            "CREATE SECURITY INTEGRATION I TYPE = EXTERNAL_OAUTH ENABLED = TRUE EXTERNAL_OAUTH_TYPE = CUSTOM "
+            f"EXTERNAL_OAUTH_ISSUER = '{ISSUER}' EXTERNAL_OAUTH_JWS_KEYS_URL = '{ISSUER}/keys' "
+            "EXTERNAL_OAUTH_TOKEN_USER_MAPPING_CLAIM = 'sub' EXTERNAL_OAUTH_SNOWFLAKE_USER_MAPPING_ATTRIBUTE = LOGIN_NAME "
+            "EXTERNAL_OAUTH_AUDIENCE_LIST = 'other' EXTERNAL_OAUTH_ALLOWED_ROLES_LIST = ('OPERATOR')"
+        )
     ]
     emulator = await start()
     assert emulator.issuer is not None

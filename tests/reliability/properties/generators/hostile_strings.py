@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 
 from freehold.snowflake.kinds.iceberg._columns import parse_type
-from freehold.snowflake.kinds.tables._columns import parse_column_type
+from freehold.snowflake.kinds.tables.table_columns import parse_column_type
 from freehold.snowflake.sql import datatypes, lexer, returns
 
 MAX_NAME_LENGTH = 255

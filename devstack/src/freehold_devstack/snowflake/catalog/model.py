@@ -573,7 +573,7 @@ class ObjectType:
 
     Attributes:
         kind, plural: The SQL keywords, such as "DATABASE" and "DATABASES".
-        abstract: Whether the type stands for all types of its namespace. It has no objects of its own, and no CREATE.
+        abstract: Whether the type matches all types of its namespace. It has no objects of its own, and no CREATE.
         container: Kind of the containing object.
         namespace: The set in which names must be unique within a container. Defaults to the kind.
         granted_as: The kind in SHOW GRANTS. Defaults to the kind with underscores.

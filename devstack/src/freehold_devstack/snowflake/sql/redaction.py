@@ -33,10 +33,10 @@ _NAMES = "|".join(sorted(SECRET_PROPERTIES))
 _GAP = r"(?:\s|--[^\n]*|//[^\n]*|/\*.*?(?:\*/|\Z))*"
 _STRING = r"""(?:'(?:[^'\\]|\\.|'')*(?:'|\Z)|"(?:[^"]|"")*(?:"|\Z)|\$\$.*?(?:\$\$|\Z))"""
 _BARE = r"[^\s'\"(,;)]+"
-_NAMED_SECRET = r'SECRET\s+"'
+_OBJECT_NAME = r'SECRET\s+"'
 """The object type followed by a name, as in `DROP SECRET "S"`."""
 _SECRET_ASSIGNMENT = re.compile(
-    rf'\b({_NAMES})("?{_GAP}=>?{_GAP})(?:{_STRING}|{_BARE})|\b(?!{_NAMED_SECRET})({_NAMES})({_GAP}){_STRING}',
+    rf'\b({_NAMES})("?{_GAP}=>?{_GAP})(?:{_STRING}|{_BARE})|\b(?!{_OBJECT_NAME})({_NAMES})({_GAP}){_STRING}',
     re.IGNORECASE | re.DOTALL,
 )
 

@@ -13,7 +13,7 @@ from freehold.base.identity import Binding
 from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof
 from freehold.snowflake.kinds.compute.warehouse import WAREHOUSE
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.kinds.tables._columns import DETAIL
+from freehold.snowflake.kinds.tables.table_columns import DETAIL
 from freehold.snowflake.model.capabilities import Broken, DropBlocker, DropOptions, Health, Unmanageable
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation, Parameter
 from freehold.snowflake.model.property import Change

@@ -22,11 +22,11 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     property_getter,
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
-from freehold_devstack.snowflake.objects.loading.stage import is_external
-from freehold_devstack.snowflake.objects.secrets.external_access import (
+from freehold_devstack.snowflake.objects.integrations.external_access import (
     INTEGRATIONS,
     format_secrets,
 )
+from freehold_devstack.snowflake.objects.loading.stage import is_external
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.parser import (

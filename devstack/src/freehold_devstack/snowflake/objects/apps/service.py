@@ -50,7 +50,7 @@ from freehold_devstack.snowflake.objects.apps.common import (
     stored,
     warehouse_getter,
 )
-from freehold_devstack.snowflake.objects.secrets.external_access import (
+from freehold_devstack.snowflake.objects.integrations.external_access import (
     INTEGRATIONS,
     resolve_external_access,
 )

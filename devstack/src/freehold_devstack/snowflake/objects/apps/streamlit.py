@@ -42,7 +42,7 @@ from freehold_devstack.snowflake.objects.apps.common import (
     version_cells,
     warehouse_getter,
 )
-from freehold_devstack.snowflake.objects.secrets.external_access import (
+from freehold_devstack.snowflake.objects.integrations.external_access import (
     INTEGRATIONS,
     SECRETS,
     SecretMap,

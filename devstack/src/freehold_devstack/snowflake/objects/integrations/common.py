@@ -1,4 +1,4 @@
-"""The parts that all categories of integrations share, and the INTEGRATION keyword that stands for any of them.
+"""The parts that all categories of integrations share, and the INTEGRATION keyword that matches any of them.
 
 Integrations of all categories share one namespace. See https://docs.snowflake.com/en/sql-reference/sql/create-integration
 """

@@ -5,6 +5,12 @@ from dataclasses import replace
 from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause, ObjectProperty, PropertyValues
 from freehold_devstack.snowflake.catalog.model import AlterAction, Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.objects.integrations.external_access import (
+    INTEGRATIONS,
+    SECRETS,
+    SecretMap,
+    resolve_external_access,
+)
 from freehold_devstack.snowflake.objects.routines import external
 from freehold_devstack.snowflake.objects.routines.languages import (
     JAVASCRIPT,
@@ -27,12 +33,6 @@ from freehold_devstack.snowflake.objects.routines.signature import (
     returns_of,
 )
 from freehold_devstack.snowflake.objects.routines.sql_bodies import check_function_body
-from freehold_devstack.snowflake.objects.secrets.external_access import (
-    INTEGRATIONS,
-    SECRETS,
-    SecretMap,
-    resolve_external_access,
-)
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser
 from freehold_devstack.snowflake.sql.scripting import check_block

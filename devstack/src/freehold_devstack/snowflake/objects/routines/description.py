@@ -5,11 +5,11 @@ from collections.abc import Iterator, Sequence
 from freehold_devstack.snowflake.catalog.model import Context, ShowColumn
 from freehold_devstack.snowflake.catalog.show_columns import CREATED_ON, NAME, property_getter
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
+from freehold_devstack.snowflake.objects.integrations.external_access import format_secrets
 from freehold_devstack.snowflake.objects.routines import external, jvm
 from freehold_devstack.snowflake.objects.routines.languages import HANDLER_LANGUAGES, PYTHON, SQL
 from freehold_devstack.snowflake.objects.routines.python import resolve_packages
 from freehold_devstack.snowflake.objects.routines.signature import arguments_of, returns_of
-from freehold_devstack.snowflake.objects.secrets.external_access import format_secrets
 from freehold_devstack.snowflake.sql.parser import format_identifier, format_name
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text
 from freehold_devstack.snowflake.sql.values import Scalar, Value

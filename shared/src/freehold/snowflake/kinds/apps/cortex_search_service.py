@@ -80,7 +80,7 @@ class _ColumnsCodec(Codec):
 
 
 def _columns(keyword: str, show: str, *, create: str, alter: str, ordered: bool) -> Any:
-    """Declare a list of columns. In `create` and `alter`, `{}` stands for the list."""
+    """Declare a list of columns. In `create` and `alter`, `{}` is replaced by the list."""
 
     def render(form: str, names: Sequence[str]) -> Sql:
         return sql.keywords(f"{keyword} {form.format(', '.join(names))}")

@@ -12,15 +12,14 @@ from freehold.api.common import ArgumentName
 from freehold.api.model import Model
 from freehold.api.text import Text
 from freehold.base import sql
-from freehold.base.identifiers import needs_quotes, qualified, quote
+from freehold.base.identifiers import needs_quotes, quote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.argument_names import is_quoted_in, with_exact_names
 from freehold.snowflake.model import composite_fields
-from freehold.snowflake.model.capabilities import DropBlocker
 from freehold.snowflake.model.codecs import Codec, DataTypeCodec
 from freehold.snowflake.model.fields import checked, clause
-from freehold.snowflake.model.observation import DESCRIBE_QUERY, Row, describe_column
-from freehold.snowflake.model.property import Change, ClausePosition, Target
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, describe_column
+from freehold.snowflake.model.property import Change, ClausePosition
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType
 
@@ -161,28 +160,3 @@ def signature_warnings(spec: HasSignature) -> tuple[str, ...]:
         for index, each in enumerate(_arguments(spec))
         if needs_quotes(each.name) and not is_quoted_in(spec.body, each.name)
     )
-
-
-def _references_query(target: Target) -> Sql:
-    return sql.sql(
-        "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => {name}))",
-        database=sql.identifier(target.parts[0]),
-        name=sql.literal(target.name.text),
-    )
-
-
-def _format_reference(row: Row) -> str:
-    parts = (row.get(f"ref_{part}_name") for part in ("database", "schema", "entity"))
-    column = row.get("ref_column_name")
-    entity = f"{str(row.get('ref_entity_domain')).lower()} {qualified(str(each) for each in parts if each)}"
-    return f"column {quote(str(column))} of {entity}" if column else entity
-
-
-ATTACHMENT_BLOCKER = DropBlocker(
-    _references_query,
-    name=_format_reference,
-    remedy="detach the policy from these objects first",
-    enforced_by_snowflake=True,
-    forceable=False,
-)
-"""Drop blocker for the objects that a policy is attached to. Snowflake does not drop an attached policy."""

@@ -8,6 +8,7 @@ import orjson
 
 from freehold.api.resource import Domain
 from freehold.api.text import SqlText, Text
+from freehold.snowflake.kinds.common.policy_references import ATTACHMENT_BLOCKER
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
 from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, DropOptions, ObjectType
@@ -74,7 +75,7 @@ MASKING_POLICY = ObjectKind(
     short_names=("mp",),
     queries=(DESCRIBE,),
     alter=AlterOptions(create_or_alter=True),
-    drop=DropOptions(blockers=(_policy_body.ATTACHMENT_BLOCKER,)),
+    drop=DropOptions(blockers=(ATTACHMENT_BLOCKER,)),
     rules=IN_SCHEMA_RULES,
     validate=_validate,
     warnings=_policy_body.signature_warnings,

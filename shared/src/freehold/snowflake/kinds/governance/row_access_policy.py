@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from freehold.api.resource import Domain
 from freehold.api.text import SqlText, Text
+from freehold.snowflake.kinds.common.policy_references import ATTACHMENT_BLOCKER
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
 from freehold.snowflake.model.capabilities import DESCRIBE, DropOptions, ObjectType
@@ -31,7 +32,7 @@ ROW_ACCESS_POLICY = ObjectKind(
     holds_data=False,
     short_names=("rap",),
     queries=(DESCRIBE,),
-    drop=DropOptions(blockers=(_policy_body.ATTACHMENT_BLOCKER,)),
+    drop=DropOptions(blockers=(ATTACHMENT_BLOCKER,)),
     rules=IN_SCHEMA_RULES,
     validate=_policy_body.signature_errors,
     warnings=_policy_body.signature_warnings,

@@ -14,8 +14,8 @@ from pydantic import ConfigDict
 
 from freehold.api.text import SqlText, Text
 from freehold.base import sql
-from freehold.snowflake.kinds.tables import _column_diff, _columns
-from freehold.snowflake.kinds.tables._columns import ObservedColumn, TableColumn
+from freehold.snowflake.kinds.tables import column_diff, table_columns
+from freehold.snowflake.kinds.tables.table_columns import ObservedColumn, TableColumn
 from freehold.snowflake.model.fields import attribute, checked
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import AlterAction, Change, ItemDiff, tracked_item_name
@@ -38,7 +38,7 @@ _BARE_TYPE_NAME = re.compile(r'"(?:[^"]|"")*"|\b(\w+)(?=\s*(?:$|[,)]|NOT\s+NULL)
 def parse_type(text: str) -> DataType:
     """Return a column type as DESCRIBE reports it. Raises InvalidDataType."""
     reported = _BARE_TYPE_NAME.sub(lambda match: _REPORTED_AS.get((match[1] or "").upper(), match[0]), text)
-    data_type = _columns.parse_column_type(reported)
+    data_type = table_columns.parse_column_type(reported)
     _check_supported(data_type, text)
     return data_type
 
@@ -96,16 +96,18 @@ def observe(observation: Observation) -> object:
     details = observation.details or {}
     rows = tuple(
         {**row, "default": row["write default"]} if "write default" in row else row
-        for row in details.get(_columns.DETAIL, ())
+        for row in details.get(table_columns.DETAIL, ())
     )
-    return _columns.observe_columns(replace(observation, details={**details, _columns.DETAIL: rows})) or UNKNOWN
+    return (
+        table_columns.observe_columns(replace(observation, details={**details, table_columns.DETAIL: rows})) or UNKNOWN
+    )
 
 
 def diff(spec: Any, observed: Sequence[ObservedColumn], tracked: Collection[str]) -> Iterator[ItemDiff]:
     """Yield the differences of `diff_columns`. Unlike in a table, ALTER can set any default."""
     columns: Sequence[IcebergColumn] = spec.columns or ()
     by_default_path = {tracked_item_name("", each.name, "default"): each for each in columns}
-    for each in _column_diff.diff_columns(spec, observed, tracked) if columns else ():
+    for each in column_diff.diff_columns(spec, observed, tracked) if columns else ():
         column = by_default_path.get(each.path)
         if column is None or (each.change is Change.REPORT_ONLY and each.observed is not None):
             yield each
@@ -116,5 +118,5 @@ def diff(spec: Any, observed: Sequence[ObservedColumn], tracked: Collection[str]
             else sql.keywords("DROP WRITE DEFAULT")
         )
         clause = sql.sql("COLUMN {name} {change}", name=sql.identifier(column.name), change=change)
-        action = AlterAction(_column_diff.ALTER, clause, separate_statement=True)
+        action = AlterAction(column_diff.ALTER, clause, separate_statement=True)
         yield ItemDiff(each.path, each.desired, each.observed, actions=(action,))

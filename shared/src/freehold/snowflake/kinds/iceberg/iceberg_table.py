@@ -24,9 +24,8 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.iceberg import _columns
 from freehold.snowflake.kinds.iceberg._columns import IcebergColumn
-from freehold.snowflake.kinds.tables import _clustering, _special_tables
-from freehold.snowflake.kinds.tables import _columns as table_columns
-from freehold.snowflake.kinds.tables._special_tables import TABLE_ROW, table_column
+from freehold.snowflake.kinds.tables import clustering, special_tables, table_columns
+from freehold.snowflake.kinds.tables.special_tables import TABLE_ROW, table_column
 from freehold.snowflake.kinds.tables.table import TABLE, TableSpec
 from freehold.snowflake.model.capabilities import (
     Adoption,
@@ -163,7 +162,7 @@ class IcebergTableSpec(TableSpec):
     deletes its files. Dropping any other removes only the Snowflake object.
     """
 
-    transient: bool | None = _special_tables.transient()
+    transient: bool | None = special_tables.transient()
     """Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel."""
     columns: list[IcebergColumn] | None = items(  # type: ignore[assignment]
         IcebergColumn,
@@ -178,7 +177,7 @@ class IcebergTableSpec(TableSpec):
         max_length=2000,
     )
     """Columns of a MANAGED table, as in a Table. A removed column is dropped only if it is listed in droppedColumns."""
-    cluster_by: _clustering.ClusteringKey | None = _clustering.clustering_key(
+    cluster_by: clustering.ClusteringKey | None = clustering.clustering_key(
         observe=table_column("cluster_by"), source="show tables.cluster_by", details=(TABLE_ROW.name,), on_change=True
     )
     """Columns or expressions of the clustering key. Snowflake rewrites them, so only a missing key counts as drift."""
@@ -203,7 +202,7 @@ class IcebergTableSpec(TableSpec):
         change=Change.RECREATE,
         observe=_observe_partitions,
         source="show.partition_specs",
-        codec=_clustering.ClusteringKeyCodec(),
+        codec=clustering.ClusteringKeyCodec(),
         check=_check_transform,
         min_length=1,
         max_length=50,

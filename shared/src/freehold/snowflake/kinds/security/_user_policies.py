@@ -11,7 +11,7 @@ from freehold.api.resource import Domain, Rule
 from freehold.base import sql
 from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.governance._policy_body import ATTACHMENT_BLOCKER
+from freehold.snowflake.kinds.common.policy_references import ATTACHMENT_BLOCKER
 from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, DropOptions, Lockout, ObjectType
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import Options, described
@@ -50,7 +50,7 @@ class BracketedSet(Codec):
 
     Args:
         render_item: Renders an item other than ALL.
-        null: The items that `null` stands for. None if it is not recognized.
+        null: The items that `null` means. None if it is not recognized.
     """
 
     def __init__(self, render_item: Callable[[str], Sql] = sql.literal, *, null: tuple[str, ...] | None = None) -> None:

@@ -23,7 +23,7 @@ from freehold.base import sql
 from freehold.base.identifiers import split_exact, split_in_schema
 from freehold.base.identity import digest
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.tables._columns import expression_hash
+from freehold.snowflake.kinds.tables.table_columns import expression_hash
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import checked, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row

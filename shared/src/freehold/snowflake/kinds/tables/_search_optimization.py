@@ -9,7 +9,7 @@ from typing import Any
 from freehold.base import sql
 from freehold.base.identifiers import needs_quotes, quote
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.tables import _columns
+from freehold.snowflake.kinds.tables import table_columns
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import AlterAction, ItemDiff, Target
@@ -62,7 +62,7 @@ def observe(observation: Observation) -> object:
     if rows is None:
         return UNKNOWN
     # Snowflake may omit required quotes. Restore them, because these entries are used in DROP statements.
-    names = (str(row["name"]) for row in (observation.details or {}).get(_columns.DETAIL, ()))
+    names = (str(row["name"]) for row in (observation.details or {}).get(table_columns.DETAIL, ()))
     quoted = {name: quote(name) for name in names if needs_quotes(name)}
     return frozenset(_normalize(f"{row['method']}({quoted.get(str(row['target']), row['target'])})") for row in rows)
 

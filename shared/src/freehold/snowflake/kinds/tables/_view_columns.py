@@ -28,8 +28,8 @@ from freehold.snowflake.kinds.common.column_policies import (
     ProjectionPolicyUse,
     references_query,
 )
-from freehold.snowflake.kinds.tables._column_diff import ColumnPair, column_policy_diff, unmask_actions
-from freehold.snowflake.kinds.tables._columns import (
+from freehold.snowflake.kinds.tables.column_diff import ColumnPair, column_policy_diff, unmask_actions
+from freehold.snowflake.kinds.tables.table_columns import (
     DETAIL,
     MASKING,
     PROJECTION,

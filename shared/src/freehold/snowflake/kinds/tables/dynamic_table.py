@@ -19,10 +19,10 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse, StorageLifecyclePolicyUse
 from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION, LogLevel
-from freehold.snowflake.kinds.tables import _column_diff, _columns, _special_tables, _view_columns
-from freehold.snowflake.kinds.tables._clustering import ClusteringKey, clustering_key
-from freehold.snowflake.kinds.tables._columns import ObservedColumn
+from freehold.snowflake.kinds.tables import _view_columns, column_diff, special_tables, table_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
+from freehold.snowflake.kinds.tables.clustering import ClusteringKey, clustering_key
+from freehold.snowflake.kinds.tables.table_columns import ObservedColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
@@ -113,7 +113,7 @@ def _observe_suspended(observation: Observation) -> object:
 class DynamicTableColumn(ViewColumn):
     """A column of a dynamic table."""
 
-    type: Text | None = checked(_columns.parse_column_type, default=None, min_length=1, max_length=16_384)
+    type: Text | None = checked(table_columns.parse_column_type, default=None, min_length=1, max_length=16_384)
     """Data type. It can be widened later. Defaults to the type in the query."""
 
     @property
@@ -145,7 +145,7 @@ def _diff_columns(spec: Any, observed: Sequence[ObservedColumn], tracked: Collec
     """Compare columns. CREATE OR ALTER drops columns, widens them, and adds them only at the end."""
     declared = {each.name: each.type for each in spec.columns or ()}
     kept = [each for each in observed if each.name in declared]
-    for item in _view_columns.diff_view_columns(spec, observed, tracked, _column_diff.diff_comment):
+    for item in _view_columns.diff_view_columns(spec, observed, tracked, column_diff.diff_comment):
         if item.path:
             yield item
         elif observed:
@@ -163,7 +163,7 @@ def _diff_columns(spec: Any, observed: Sequence[ObservedColumn], tracked: Collec
 class DynamicTableSpec(RenamableSpec, InSchemaSpec):
     """A Snowflake dynamic table, which holds the result of a query and is refreshed automatically."""
 
-    transient: bool | None = _special_tables.transient()
+    transient: bool | None = special_tables.transient()
     """Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel."""
     columns: list[DynamicTableColumn] | None = _view_columns.columns_field(
         DynamicTableColumn,
@@ -270,7 +270,7 @@ class DynamicTableSpec(RenamableSpec, InSchemaSpec):
         source="show.text",
         position=ClausePosition.END,
         # DESCRIBE shows the column comments that CREATE OR ALTER would remove.
-        details=(_columns.DETAIL,),
+        details=(table_columns.DETAIL,),
         change=Change.CREATE_OR_ALTER,
         cost=lambda _old, _new: _REINITIALIZED,
         required=True,
@@ -291,7 +291,7 @@ DYNAMIC_TABLE = ObjectKind(
     "the offsets of its streams are lost",
     statement_timeout=timedelta(minutes=5),
     privileges={"MODIFY LOG LEVEL": "logLevel"},
-    queries=(Query(_columns.DETAIL, Target.describe), column_policies.QUERY, _special_tables.TABLE_ROW),
+    queries=(Query(table_columns.DETAIL, Target.describe), column_policies.QUERY, special_tables.TABLE_ROW),
     # The statement is hidden from a role without MONITOR.
     show=ShowOptions(parameters="TABLE", required_columns={"text"}),
     status=StatusOptions(volatile={"rows", "bytes", "text", "automatic_clustering", "data_timestamp"}),

@@ -23,8 +23,8 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import arns, column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse
 from freehold.snowflake.kinds.common.handlers import StagePath, format_stage_path, parse_stage_path
-from freehold.snowflake.kinds.tables import _column_diff, _columns, _constraints, _special_tables
-from freehold.snowflake.kinds.tables._columns import ObservedColumn
+from freehold.snowflake.kinds.tables import _constraints, column_diff, special_tables, table_columns
+from freehold.snowflake.kinds.tables.table_columns import ObservedColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     Health,
@@ -76,10 +76,14 @@ class ExternalColumn(Model):
 
     name: PartName
     """Name of the column in Snowflake. Case-sensitive."""
-    type: Text = checked(_columns.parse_column_type, min_length=1, max_length=16_384)
+    type: Text = checked(table_columns.parse_column_type, min_length=1, max_length=16_384)
     """Data type."""
     expression: SqlText = attribute(
-        alias="as", required=True, codec=_columns.ExpressionCodec(), check=lexer.check_expression, max_length=65_536
+        alias="as",
+        required=True,
+        codec=table_columns.ExpressionCodec(),
+        check=lexer.check_expression,
+        max_length=65_536,
     )
     """Expression that computes the value, such as VALUE:id::NUMBER. Snowflake rewrites it, so drift is not detected."""
     not_null: bool | None = None
@@ -116,24 +120,24 @@ def _diff_columns(spec: Any, observed: Sequence[ObservedColumn], tracked: Collec
         is_partition = declared.name in (spec.partition_by or ())
         if item := _diff_column(declared, current, tracked):
             # ADD COLUMN cannot declare a partition column or NOT NULL.
-            fixed = (is_partition or declared.not_null) and item.actions[-1].verb == _column_diff.ADD
-            yield replace(item, change=Change.RECREATE) if fixed else _column_diff.altered_as("TABLE", item)
+            fixed = (is_partition or declared.not_null) and item.actions[-1].verb == column_diff.ADD
+            yield replace(item, change=Change.RECREATE) if fixed else column_diff.altered_as("TABLE", item)
     for name, each in live.items():
         if tracked_item_name("columns", name) in tracked:
             item = ItemDiff(
                 f"[{name}]", None, str(each.type), actions=(_drop(name),), message="is no longer in the spec"
             )
-            yield _column_diff.altered_as("TABLE", item)
+            yield column_diff.altered_as("TABLE", item)
 
 
 def _diff_column(declared: ExternalColumn, current: ObservedColumn | None, tracked: Collection[str]) -> ItemDiff | None:
-    path, add = f"[{declared.name}]", AlterAction(_column_diff.ADD, _definition(declared))
+    path, add = f"[{declared.name}]", AlterAction(column_diff.ADD, _definition(declared))
     if current is None:
         return ItemDiff(path, declared.type, None, actions=(add,), message="is missing")
     prefix = tracked_item_name("columns", current.name, "as.")
     applied = {name.removeprefix(prefix) for name in tracked if name.startswith(prefix)}
     if (
-        applied - {_columns.expression_hash(declared.expression)}
+        applied - {table_columns.expression_hash(declared.expression)}
         or not datatypes.matches(datatypes.parse(declared.type), current.type)
         or current.nullable == bool(declared.not_null)
     ):
@@ -143,11 +147,11 @@ def _diff_column(declared: ExternalColumn, current: ObservedColumn | None, track
     if current.name == declared.name:
         return None
     names = sql.sql("{old} TO {new}", old=sql.identifier(current.name), new=sql.identifier(declared.name))
-    return ItemDiff(path, declared.name, current.name, actions=(AlterAction(_column_diff.RENAME, names),))
+    return ItemDiff(path, declared.name, current.name, actions=(AlterAction(column_diff.RENAME, names),))
 
 
 def _drop(name: str) -> AlterAction:
-    return AlterAction(_column_diff.DROP, sql.identifier(name))
+    return AlterAction(column_diff.DROP, sql.identifier(name))
 
 
 # --- Location and file format ---
@@ -259,9 +263,9 @@ class ExternalTableSpec(InSchemaSpec):
         ExternalColumn,
         diff=_diff_columns,
         codec=_ColumnsCodec(),
-        observe=_columns.observe_columns,
+        observe=table_columns.observe_columns,
         source="describe",
-        details=(_columns.DETAIL,),
+        details=(table_columns.DETAIL,),
         clause=lambda columns: sql.join(map(_definition, columns), ", "),
         default=None,
         min_length=1,
@@ -373,7 +377,7 @@ def _validate(spec: ExternalTableSpec) -> Iterator[str]:
         if source not in expressions.get(name, ""):
             yield f"spec.partitionBy: {name} must be in spec.columns, with an expression that uses {source}"
     yield from _constraints.duplicate_column_errors({"partitionBy": spec.partition_by or ()})
-    yield from _column_diff.previous_name_errors(spec.columns or ())
+    yield from column_diff.previous_name_errors(spec.columns or ())
     if spec.row_access_policy and spec.row_access_policy.columns != [_VALUE]:
         yield f"spec.rowAccessPolicy.columns: must be [{_VALUE}], because the other columns are virtual"
 
@@ -386,7 +390,7 @@ EXTERNAL_TABLE = ObjectKind(
     recreation_cost="its files are listed again, and its user-specified partitions and the offsets of its "
     "streams are lost",
     statement_timeout=timedelta(minutes=5),
-    queries=(Query(_columns.DETAIL, Target.describe), column_policies.QUERY),
+    queries=(Query(table_columns.DETAIL, Target.describe), column_policies.QUERY),
     write_only={
         # SHOW does not separate the path from the URL of the stage.
         "location": (_path, ""),
@@ -402,7 +406,7 @@ EXTERNAL_TABLE = ObjectKind(
         volatile={"last_refreshed_on", "last_refresh_details"},
         outputs={"notificationChannel": column("notification_channel")},
     ),
-    health=Health(check=_special_tables.check_invalid),
+    health=Health(check=special_tables.check_invalid),
     rules=(
         *IN_SCHEMA_RULES,
         exactly_one("location", "stageName", "stageRef"),

@@ -16,10 +16,10 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse
-from freehold.snowflake.kinds.tables import _column_diff, _columns, _special_tables, _view_columns
-from freehold.snowflake.kinds.tables._clustering import ClusteringKey, clustering_key
-from freehold.snowflake.kinds.tables._columns import ObservedColumn
+from freehold.snowflake.kinds.tables import _view_columns, column_diff, special_tables, table_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
+from freehold.snowflake.kinds.tables.clustering import ClusteringKey, clustering_key
+from freehold.snowflake.kinds.tables.table_columns import ObservedColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
@@ -61,7 +61,7 @@ def _observe_suspended(observation: Observation) -> object:
 
 
 def _check_health(observation: Observation) -> Broken | None:
-    return None if _observe_suspended(observation) is True else _special_tables.check_invalid(observation)
+    return None if _observe_suspended(observation) is True else special_tables.check_invalid(observation)
 
 
 def _observe_reclustering(observation: Observation) -> object:
@@ -77,7 +77,7 @@ def _alter_reclustering(target: Target, desired: object, _observed: object) -> S
 def _diff_columns(spec: Any, observed: Sequence[ObservedColumn], tracked: Collection[str]) -> Iterator[ItemDiff]:
     for item in _view_columns.diff_view_columns(spec, observed, tracked):
         if item.path:
-            yield _column_diff.altered_as("VIEW", item)
+            yield column_diff.altered_as("VIEW", item)
         elif observed:
             yield replace(item, change=Change.RECREATE, actions=())
 
@@ -120,7 +120,7 @@ MATERIALIZED_VIEW = ObjectKind(
     holds_data=True,
     recreation_cost="its data is built again, which uses credits",
     statement_timeout=timedelta(minutes=5),
-    queries=(Query(_columns.DETAIL, Target.describe), column_policies.QUERY),
+    queries=(Query(table_columns.DETAIL, Target.describe), column_policies.QUERY),
     show=ShowOptions(paginated=False),
     status=StatusOptions(volatile={"rows", "bytes", "text", "refreshed_on", "compacted_on", "behind_by"}),
     create=CreateOptions(initial_row={"invalid": "false"}),

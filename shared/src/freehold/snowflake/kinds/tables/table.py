@@ -21,10 +21,10 @@ from freehold.snowflake.kinds.common.column_policies import (
     StorageLifecyclePolicyUse,
 )
 from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION
-from freehold.snowflake.kinds.tables import _column_diff, _columns, _constraints, _search_optimization
-from freehold.snowflake.kinds.tables._clustering import ClusteringKey, alter_clustering, clustering_key
-from freehold.snowflake.kinds.tables._columns import TableColumn
+from freehold.snowflake.kinds.tables import _constraints, _search_optimization, column_diff, table_columns
 from freehold.snowflake.kinds.tables._constraints import Constraint
+from freehold.snowflake.kinds.tables.clustering import ClusteringKey, alter_clustering, clustering_key
+from freehold.snowflake.kinds.tables.table_columns import TableColumn
 from freehold.snowflake.model.capabilities import (
     Adoption,
     AlterOptions,
@@ -62,7 +62,7 @@ def _uncluster_before_rename(
     """Drop a changing clustering key first if it uses a renamed column, because Snowflake rejects that rename."""
     key = next((each.observed for each in diffs if each.name == "clusterBy"), None)
     used = set(map(unquote, lexer.canonical_tokens(key))) if isinstance(key, str) else set()
-    renamed = {each.observed for each in diffs for action in each.actions if action.verb == _column_diff.RENAME}
+    renamed = {each.observed for each in diffs for action in each.actions if action.verb == column_diff.RENAME}
     if used.isdisjoint(renamed):
         return steps
     return tuple(dict.fromkeys((*map(Step, alter_clustering(target, None, key)), *steps)))
@@ -74,15 +74,15 @@ def _observe_transient(observation: Observation) -> object:
     return kind == "TRANSIENT" if kind in ("TABLE", "TRANSIENT", "TEMPORARY") else UNKNOWN
 
 
-_DROPPED_COLUMNS_CODEC = _columns.DroppedColumns()
+_DROPPED_COLUMNS_CODEC = table_columns.DroppedColumns()
 
 _column_items = partial(
     items,
-    codec=_columns.ColumnsCodec(),
+    codec=table_columns.ColumnsCodec(),
     # A table has at least one column.
-    observe=lambda observation: _columns.observe_columns(observation) or UNKNOWN,
+    observe=lambda observation: table_columns.observe_columns(observation) or UNKNOWN,
     source="describe",
-    details=(_columns.DETAIL,),
+    details=(table_columns.DETAIL,),
 )
 
 
@@ -94,7 +94,11 @@ class TableSpec(RenamableSpec, InSchemaSpec):
     )
     """Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel."""
     columns: list[TableColumn] = _column_items(
-        TableColumn, diff=_column_diff.diff_columns, clause=_columns.column_definitions, min_length=1, max_length=2000
+        TableColumn,
+        diff=column_diff.diff_columns,
+        clause=table_columns.column_definitions,
+        min_length=1,
+        max_length=2000,
     )
     """Columns in creation order. New columns are added at the end. Columns can be added, widened, commented and renamed
     with previousName. A removed column is dropped only if it is also listed in droppedColumns.
@@ -155,7 +159,7 @@ class TableSpec(RenamableSpec, InSchemaSpec):
     """Comment on the table."""
     dropped_columns: list[PartName] | None = _column_items(
         str,
-        diff=_column_diff.diff_dropped_columns,
+        diff=column_diff.diff_dropped_columns,
         codec=_DROPPED_COLUMNS_CODEC,
         default=None,
         min_length=1,
@@ -166,7 +170,7 @@ class TableSpec(RenamableSpec, InSchemaSpec):
 
 def _validate(spec: TableSpec) -> tuple[str, ...]:
     return (
-        *_column_diff.previous_name_errors(spec.columns),
+        *column_diff.previous_name_errors(spec.columns),
         *column_policies.masking_errors(spec.columns),
         *_type_errors(spec),
         *_constraint_errors(spec),
@@ -248,7 +252,7 @@ TABLE = ObjectKind(
     holds_data=True,
     short_names=("tbl",),
     queries=(
-        Query(_columns.DETAIL, _columns.columns_query),
+        Query(table_columns.DETAIL, table_columns.columns_query),
         column_policies.QUERY,
         Query(_search_optimization.DETAIL, _search_optimization.describe),
         *(Query(name, partial(_constraints.show_keys, tokens)) for name, tokens in _constraints.KEY_QUERIES.items()),

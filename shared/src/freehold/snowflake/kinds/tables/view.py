@@ -12,8 +12,8 @@ from freehold.base.identifiers import unquote
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AggregationPolicyUse, JoinPolicyUse, RowAccessPolicyUse
 from freehold.snowflake.kinds.tables import _view_columns
-from freehold.snowflake.kinds.tables._columns import DETAIL
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
+from freehold.snowflake.kinds.tables.table_columns import DETAIL
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     Adoption,

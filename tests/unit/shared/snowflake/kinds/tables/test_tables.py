@@ -9,7 +9,7 @@ import pytest
 from freehold.api.common import Reference
 from freehold.api.model import Model
 from freehold.snowflake.kinds.registry import KINDS, unsupported_fields
-from freehold.snowflake.kinds.tables import _column_diff, _columns, _constraints
+from freehold.snowflake.kinds.tables import _constraints, column_diff, table_columns
 from freehold.snowflake.kinds.tables._constraints import Constraint
 from freehold.snowflake.kinds.tables.table import TABLE
 from freehold.snowflake.model.fields import ref, unsupported
@@ -184,8 +184,8 @@ def test_foreign_key_follows_column_renames_only_in_own_table(table: str, same: 
 
 def test_dropped_column_that_reappears_is_reported_with_remedy() -> None:
     with_dropped = spec("A").model_copy(update={"dropped_columns": ["B"]})
-    (message,) = _column_diff.diff_dropped_columns(
-        with_dropped, _columns.ColumnsCodec().canonical(spec("A", "B").columns), ()
+    (message,) = column_diff.diff_dropped_columns(
+        with_dropped, table_columns.ColumnsCodec().canonical(spec("A", "B").columns), ()
     )
     assert "drop it manually or move it to columns" in message.remedy
 

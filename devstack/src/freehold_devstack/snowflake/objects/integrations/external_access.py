@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
-from freehold_devstack.snowflake.objects.secrets.external_access_integration import TYPE, allows_secret
+from freehold_devstack.snowflake.objects.integrations.external_access_integration import TYPE, allows_secret
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Literal, format_name, parser_for
 from freehold_devstack.snowflake.sql.tokens import TokenKind

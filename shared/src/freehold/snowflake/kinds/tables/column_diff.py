@@ -19,8 +19,8 @@ from freehold.base.identifiers import qualified
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
-from freehold.snowflake.kinds.tables import _columns, _constraints
-from freehold.snowflake.kinds.tables._columns import (
+from freehold.snowflake.kinds.tables import _constraints, table_columns
+from freehold.snowflake.kinds.tables.table_columns import (
     MASKING,
     PROJECTION,
     ObservedColumn,
@@ -257,9 +257,9 @@ def _replacement(spec: HasTableColumns, observed: ObservedColumn, tracked: Colle
     if column is None:
         return None
     prefix = tracked_item_name("columns", observed.name, "expression.")
-    desired = column.expression and _columns.expression_hash(column.expression)
+    desired = column.expression and table_columns.expression_hash(column.expression)
     changed = any(name.startswith(prefix) and name.removeprefix(prefix) != desired for name in tracked)
-    return column if changed and desired != _columns.expression_hash(observed.expression) else None
+    return column if changed and desired != table_columns.expression_hash(observed.expression) else None
 
 
 def _replace_diff(column: TableColumn, old: str) -> ItemDiff:
@@ -399,10 +399,10 @@ def _diff_default(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
         yield ItemDiff(pair.path(applied), None, observed, actions=(action,))
     if desired is None or pair.column.identity is not None or "default" in pair.observed.unreported:
         return
-    equal = _columns.defaults_equal(desired, observed)
+    equal = table_columns.defaults_equal(desired, observed)
     if equal is True:
         return
-    if pair.column.sequence is not None and _columns.is_sequence_default(observed):
+    if pair.column.sequence is not None and table_columns.is_sequence_default(observed):
         yield pair.alter_diff("sequence", desired, observed, sql.keywords(f"SET DEFAULT {desired}"))
         return
     certain = equal is False or not pair.observed.printed

@@ -479,6 +479,7 @@ PERMISSION_ERRORS = (
         "the role can transfer ownership only to a role that is granted to it",
         "Grant the new owner role to Freehold's role, or run GRANT MANAGE GRANTS ON ACCOUNT TO ROLE <role>.",
     ),
+    by_message("Insufficient privileges", "the role lacks a privilege"),
 )
 
 MISSING_ERRORS = (

@@ -24,6 +24,8 @@ user-specified partitions:
   - {sql: 'CREATE EXTERNAL TABLE x (p DATE AS (parse_json(metadata$external_table_partition):d::date)) PARTITION BY (p) PARTITION_TYPE = USER_SPECIFIED LOCATION = @s FILE_FORMAT = (TYPE = JSON)', status: Table X successfully created.}
   - {sql: ALTER EXTERNAL TABLE x ADD PARTITION (p = '2026-01-01') LOCATION 'a', status: Statement executed successfully.}
   - {sql: ALTER EXTERNAL TABLE x ADD PARTITION (p = '2026-01-01') LOCATION 'a', error: '999999', text: already exists}
+  - {sql: ALTER EXTERNAL TABLE x ADD PARTITION (q = 'b') LOCATION 'b', error: '999999', text: not a partition column}
+  - {sql: ALTER EXTERNAL TABLE x ADD PARTITION (p = 7) LOCATION 'b', error: '001003', sqlstate: '42000'}
   - {sql: ALTER EXTERNAL TABLE x DROP PARTITION LOCATION 'a', status: Statement executed successfully.}
   - {sql: ALTER EXTERNAL TABLE x REFRESH, error: '999999', text: partition type}
   - {sql: ALTER EXTERNAL TABLE x SET AUTO_REFRESH = TRUE, error: '999999', text: AUTO_REFRESH}

@@ -56,9 +56,20 @@ def _change_token_kind(token: Token) -> str:
             return "x"
 
 
+def _tokens(sql: str) -> list[Token]:
+    """Return the tokens of a statement. An unquoted stage location is one token, because a space would end it."""
+    tokens: list[Token] = []
+    for token in tokenize(sql)[:-1]:
+        if tokens and tokens[-1].text.startswith("@") and token.start == tokens[-1].start + len(tokens[-1].text):
+            tokens[-1] = tokens[-1]._replace(kind=TokenKind.WORD, text=tokens[-1].text + token.text)
+        else:
+            tokens.append(token)
+    return tokens
+
+
 def _mutants(sql: str) -> Iterator[tuple[str, str]]:
     """Yield (mutation, statement) for every single-token change of a statement."""
-    tokens = tokenize(sql)[:-1]
+    tokens = _tokens(sql)
     texts = [token.text for token in tokens]
     for index, token in enumerate(tokens):
         yield "drop", " ".join(texts[:index] + texts[index + 1 :])
@@ -71,7 +82,7 @@ def _mutants(sql: str) -> Iterator[tuple[str, str]]:
 
 def _normalize_spacing(sql: str) -> str:
     """Return the statement with the same spacing as its mutants."""
-    return " ".join(token.text for token in tokenize(sql)[:-1])
+    return " ".join(token.text for token in _tokens(sql))
 
 
 # --- Outcomes ---
@@ -110,7 +121,7 @@ class _MutationStats:
 
     def try_mutants(self, runner: CaseRunner, sql: str) -> None:
         """Run a deterministic sample of the mutants of a valid statement."""
-        original = " ".join(token.text for token in tokenize(sql)[:-1])
+        original = _normalize_spacing(sql)
         first, second = _dry_run(runner, original, original)
         mutants = [mutant for mutant in _mutants(sql) if mutant[1] != original]
         mutants.sort(key=lambda mutant: zlib.crc32(mutant[1].encode()))

@@ -194,9 +194,26 @@ def _parse_files(parser: Parser) -> AlterHandler:
 
 
 def _parse_add_partition(parser: Parser) -> AlterHandler:
-    parser.parenthesized()
+    names = parser.parenthesized_list_of(lambda: _parse_partition_column(parser))
     parser.expect("LOCATION")
-    return _metadata_change(manual=True, add=parser.string())
+    add = _metadata_change(manual=True, add=parser.string())
+
+    def act(context: Context, table: CatalogObject) -> None:
+        if table.properties[_MANUAL]:
+            for name in names:
+                if name not in as_strings(table.properties[_PARTITION_BY]):
+                    raise errors.unnumbered(f"{name} is not a partition column of {table.name}.")
+        add(context, table)
+
+    return act
+
+
+def _parse_partition_column(parser: Parser) -> str:
+    """Parse `<column> = '<value>'` and return the column."""
+    name = parser.identifier()
+    parser.expect("=")
+    parser.string()
+    return name
 
 
 # --- DESCRIBE and SHOW ---

@@ -17,7 +17,7 @@ from freehold.snowflake.model.touched import name_warnings, written_names
 
 OBJECT_TYPES = {"key": "EXTERNAL_VOLUME", "object_type": "TABLE", "type": "COMPUTE_POOL"}
 """Values of the fields that decide whether another field holds a name."""
-ACCOUNTS = ("accounts", "account_identifier")
+ACCOUNTS = ("accounts", "account_identifier", "allowed_accounts", "enable_failover_to_accounts")
 """Fields that hold ORGANIZATION.ACCOUNT. Snowflake ignores the case of both."""
 WITH_ACCOUNT = ("from_share", "as_replica_of")
 """Fields that start with an organization and an account."""

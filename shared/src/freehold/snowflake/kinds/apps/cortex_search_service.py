@@ -206,7 +206,7 @@ CORTEX_SEARCH_SERVICE = ObjectKind(
     queries=(DESCRIBE,),
     status=StatusOptions(
         volatile={"definition", "data_timestamp", "source_data_num_rows", "indexing_state", "serving_state"},
-        outputs={"serviceQueryUrl": describe_column("service_query_url")},
+        outputs={"serviceQueryURL": describe_column("service_query_url")},
     ),
     alter=AlterOptions(separator=" "),
     health=Health(check=_check_health, queries=(DESCRIBE,)),

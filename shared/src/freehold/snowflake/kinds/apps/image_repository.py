@@ -32,7 +32,7 @@ from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 
 
 class ImageRepositorySpec(InSchemaSpec):
-    """A repository for container images. Push images to status.outputs.repositoryUrl. The names of the repository, its
+    """A repository for container images. Push images to status.outputs.repositoryURL. The names of the repository, its
     schema and its database must be uppercase identifiers that need no quotes.
     """
 
@@ -58,8 +58,8 @@ IMAGE_REPOSITORY = ObjectKind(
     show=ShowOptions(paginated=False),
     status=StatusOptions(
         outputs={
-            "repositoryUrl": column("repository_url"),
-            "privatelinkRepositoryUrl": column("privatelink_repository_url"),
+            "repositoryURL": column("repository_url"),
+            "privatelinkRepositoryURL": column("privatelink_repository_url"),
         }
     ),
     drop=DropOptions(

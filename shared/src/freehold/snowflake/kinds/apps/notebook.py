@@ -144,7 +144,7 @@ NOTEBOOK = ObjectKind(
     recreation_cost="the edits made in Snowsight are lost, and its URL changes",
     write_only={"from": (lambda spec: _location(spec.from_), None)},
     queries=(DESCRIBE,),
-    status=StatusOptions(outputs={"urlId": column("url_id")}),
+    status=StatusOptions(outputs={"urlID": column("url_id")}),
     alter=AlterOptions(separator=" ", set_together={"runtimeName": ("computePool",)}),
     rules=(
         *IN_SCHEMA_RULES,

@@ -279,7 +279,7 @@ SERVICE = ObjectKind(
         },
         outputs={
             "dnsName": column("dns_name"),
-            "ingressUrl": lambda observation: next(iter(_endpoint_urls(observation).values()), None),
+            "ingressURL": lambda observation: next(iter(_endpoint_urls(observation).values()), None),
             "endpoints": lambda observation: (urls := _endpoint_urls(observation)) and orjson.dumps(urls).decode(),
         },
     ),

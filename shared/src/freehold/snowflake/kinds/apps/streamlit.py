@@ -201,7 +201,7 @@ STREAMLIT = ObjectKind(
     short_names=("slt",),
     write_only={"from": (lambda spec: spec.from_ and handlers.format_stage_path(_parse_directory(spec.from_)), None)},
     queries=(Query(DESCRIBE_QUERY, Target.describe),),
-    status=StatusOptions(outputs={"urlId": lambda observation: observation.row.get("url_id")}),
+    status=StatusOptions(outputs={"urlID": lambda observation: observation.row.get("url_id")}),
     alter=AlterOptions(
         separator=" ",
         # A container runtime requires a compute pool in the same statement.

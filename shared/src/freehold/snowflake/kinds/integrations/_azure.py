@@ -16,9 +16,8 @@ def tenant(**options: Unpack[Options]) -> Any:
     return described("AZURE_TENANT_ID", missing=UNKNOWN, **(defaults | options))
 
 
-def consent_outputs(url_key: str) -> dict[str, FieldReader]:
-    """Return the outputs with which an Azure administrator admits Snowflake's application to the tenant."""
-    return {
-        url_key: describe_property("AZURE_CONSENT_URL"),
-        "azureMultiTenantAppName": describe_property("AZURE_MULTI_TENANT_APP_NAME"),
-    }
+CONSENT_OUTPUTS: dict[str, FieldReader] = {
+    "azureConsentURL": describe_property("AZURE_CONSENT_URL"),
+    "azureMultiTenantAppName": describe_property("AZURE_MULTI_TENANT_APP_NAME"),
+}
+"""The outputs with which an Azure administrator admits Snowflake's application to the tenant."""

@@ -216,10 +216,10 @@ API_INTEGRATION = ObjectKind(
     show=INTEGRATION_SHOW,
     status=StatusOptions(
         outputs={
-            "apiAwsIamUserArn": describe_property("API_AWS_IAM_USER_ARN"),
-            "apiAwsExternalId": describe_property("API_AWS_EXTERNAL_ID"),
-            "apiGcpServiceAccount": describe_property("API_GCP_SERVICE_ACCOUNT"),
-            **_azure.consent_outputs("azureConsentUrl"),
+            "apiAWSIAMUserARN": describe_property("API_AWS_IAM_USER_ARN"),
+            "apiAWSExternalID": describe_property("API_AWS_EXTERNAL_ID"),
+            "apiGCPServiceAccount": describe_property("API_GCP_SERVICE_ACCOUNT"),
+            **_azure.CONSENT_OUTPUTS,
         }
     ),
     alter=AlterOptions(separator=" "),

@@ -114,10 +114,10 @@ QUEUE_NOTIFICATION_INTEGRATION = ObjectKind(
     show=INTEGRATION_SHOW,
     status=StatusOptions(
         outputs={
-            "sfAwsIamUserArn": describe_property("SF_AWS_IAM_USER_ARN"),
-            "sfAwsExternalId": describe_property("SF_AWS_EXTERNAL_ID"),
+            "sfAWSIAMUserARN": describe_property("SF_AWS_IAM_USER_ARN"),
+            "sfAWSExternalID": describe_property("SF_AWS_EXTERNAL_ID"),
             "gcpPubsubServiceAccount": describe_property("GCP_PUBSUB_SERVICE_ACCOUNT"),
-            **_azure.consent_outputs("azureConsentUrl"),
+            **_azure.CONSENT_OUTPUTS,
         }
     ),
     create=CreateOptions(after_name="TYPE = QUEUE"),

@@ -41,7 +41,7 @@ STORAGE_INTEGRATION_AZURE = _storage.storage_integration(
     provider="AZURE",
     cloud="Azure Storage",
     short_name="siazure",
-    outputs=_azure.consent_outputs("azureConsentURL"),
+    outputs=_azure.CONSENT_OUTPUTS,
     # The documented SET has the tenant in every change of the Azure properties.
     set_together={"usePrivatelinkEndpoint": ("azureTenantID",)},
 )

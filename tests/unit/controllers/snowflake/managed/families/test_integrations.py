@@ -39,7 +39,7 @@ def apply_sample(rig: ReconcilerRig, kind: str, name: str) -> Key:
     [
         ("StorageIntegrationAzure", {"azureConsentURL", "azureMultiTenantAppName"}),
         ("StorageIntegrationGCS", {"storageGCPServiceAccount"}),
-        ("QueueNotificationIntegration", {"sfAwsIamUserArn", "sfAwsExternalId"}),
+        ("QueueNotificationIntegration", {"sfAWSIAMUserARN", "sfAWSExternalID"}),
     ],
 )
 async def test_status_has_the_identity_that_the_cloud_must_trust(

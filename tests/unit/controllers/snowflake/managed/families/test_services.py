@@ -39,7 +39,7 @@ async def test_running_service_has_outputs() -> None:
     rig, _, service = await with_service()
     outputs = rig.stored(service)["status"]["outputs"]
     assert outputs["dnsName"].endswith(".svc.spcs.internal")
-    assert outputs["endpoints"] == f'{{"ui":"{outputs["ingressUrl"]}"}}'
+    assert outputs["endpoints"] == f'{{"ui":"{outputs["ingressURL"]}"}}'
 
 
 async def test_failed_service_is_left_alone_until_its_specification_changes() -> None:
@@ -104,7 +104,7 @@ async def test_search_service_is_not_ready_while_its_index_cannot_be_refreshed()
     spec = {**HERE, "name": "S", "on": "BODY", "warehouseName": "W", "targetLag": "1 day", "query": "SELECT * FROM T"}
     search = rig.apply("CortexSearchService", "s", spec)
     await rig.reconcile(search)
-    assert rig.stored(search)["status"]["outputs"]["serviceQueryUrl"].endswith("/S:query")
+    assert rig.stored(search)["status"]["outputs"]["serviceQueryURL"].endswith("/S:query")
     rig.sql("DROP TABLE D.PUBLIC.T")
     rig.edit(search, comment="c")
     await rig.reconcile(search, search)

@@ -85,7 +85,7 @@ twins:
     {notificationProvider: GCP_PUBSUB, direction: INBOUND, gcpPubSubSubscriptionName: s, awsSNSTopicARN: null, awsSNSRoleARN: null}
   Tag: {allowedValues: null}
   User: {name: "it's \"a.b\" $$; -- \\ é", email: twin@example.com}
-  View: {secure: true}
+  View: {secure: true, columns: [{name: REGION}, {name: CUSTOMER}]}
   Warehouse: {name: "IT'S \"A.B\", $$; -- \\ É"}
 
 # Initial specs, as patches of the sample, for kinds in which one edit of the sample cannot reach every field.
@@ -194,8 +194,11 @@ baseSpecs:
     - {<<: *subscription, notificationProvider: AZURE_STORAGE_QUEUE, gcpPubSubSubscriptionName: null, azureStorageQueuePrimaryURI: u, azureTenantID: t}
   ResourceMonitor: [{}, {triggers: null}]
   RowAccessPolicyApplication:
+    - {viewRef: {name: twin}}
+    - {viewRef: null, tableName: 'SALES.RAW."REGIONS it''s ""a.b"", $$; -- \ é"'}
     - {objectType: TABLE, viewRef: null, tableRef: {name: twin}, columns: [CUSTOMER]}
     - {objectType: TABLE, viewRef: null, tableName: SALES.RAW.ORDERS, columns: [CUSTOMER]}
+  SAML2Integration: [{issuer: other}]
   SessionPolicyAttachment: &attachments [{}, {targetType: ACCOUNT, targetRef: null, userType: PERSON}]
   AuthenticationPolicyAttachment: *attachments
   AuthenticationPolicy: [{authenticationMethods: null, clientTypes: null}]
@@ -340,7 +343,7 @@ values:
   objectRef: [{kind: Table, name: twin}, {kind: Schema, name: twin}, {kind: Warehouse, name: twin}]
   onFunction: [SALES.RAW.ONE(NUMBER), SALES.RAW.ONE(int)]
   MaskingPolicyApplication.objectType: [TABLE]
-  RowAccessPolicyApplication.objectType: [TABLE]
+  RowAccessPolicyApplication.objectType: [TABLE, VIEW]
   RowAccessPolicyApplication.columns: [CUSTOMER, REGION]
   onAllTablesInSchema: [SALES.RAW]
   rootLocation: ["@SALES.RAW.UPLOADS", "@SALES.RAW.UPLOADS/app/"]
@@ -376,8 +379,11 @@ values:
   FunctionScala.body: *jvm_bodies
   ProcedureJava.body: *jvm_bodies
   ProcedureScala.body: *jvm_bodies
-  FunctionJava.runtimeVersion: ["11", "17"]
-  FunctionScala.runtimeVersion: ["2.12", "2.13"]
+  FunctionJava.runtimeVersion: &java_versions ["11", "17"]
+  FunctionScala.runtimeVersion: &scala_versions ["2.12", "2.13"]
+  ProcedureJava.runtimeVersion: *java_versions
+  ProcedurePython.runtimeVersion: ["3.11", "3.12"]
+  ProcedureScala.runtimeVersion: *scala_versions
   FunctionJava.handler: &jvm_handlers [Main.run, com.example.Main.run]
   FunctionScala.handler: *jvm_handlers
   ProcedureJava.handler: *jvm_handlers

@@ -205,6 +205,7 @@ class CatalogIntegrationSpec(IntegrationSpec):
         observe=_described_group("REST_AUTHENTICATION"),
         source="describe",
         details=(DESCRIBE_QUERY,),
+        reset=KEEP,
         clause=lambda value: sql.sql("REST_AUTHENTICATION = {group}", group=_AUTHENTICATION.render(value)),
     )
     """Authentication at the catalog. Required for POLARIS and ICEBERG_REST. A changed Secret is sent again."""

@@ -509,8 +509,8 @@ differences:
   # Columns keep their names, but not their comments and policies.
   - ^(\w*View|DynamicTable).columns is (?!.*(masking=AttachedPolicy|comment=(?!''))).*, in a new
   # The one or two columns of a dropped primary key stay NOT NULL.
-  - ^(?:Iceberg)?Table.columns is (.*)nullable=False(, key=False.*), in a new object \1nullable=True\2$
-  - ^(?:Iceberg)?Table.columns is (.*)nullable=False(, key=False.*)nullable=False(, key=False.*), in a new object \1nullable=True\2nullable=True\3$
+  - ^(?:Iceberg)?Table.(?:columns|droppedColumns) is (.*)nullable=False(, key=False.*), in a new object \1nullable=True\2$
+  - ^(?:Iceberg)?Table.(?:columns|droppedColumns) is (.*)nullable=False(, key=False.*)nullable=False(, key=False.*), in a new object \1nullable=True\2nullable=True\3$
   # An app that was created with the legacy syntax stays a legacy app.
   - ^Streamlit.\w+ is UNKNOWN, in a new
   # The new object has no database.
@@ -561,9 +561,9 @@ rejections:
     - ^StreamOn\w+ .* (Table|View|Stage|\w+ table) 'SALES."RAW it's
     - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to an object in the same schema)
   conflict with an unmanaged value:
-    - To change it in place, also set (refreshMode|targetPath|volatility|nullInputBehavior|isAggregate|memoizable)
+    - To change it in place, also set (refreshMode|transient|targetPath|volatility|nullInputBehavior|isAggregate|memoizable)
     - ^Streamlit (?!.*'rootLocation').* can't be used with ROOT_LOCATION
-    - ^(\w*Database|Schema|Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
+    - ^(\w*Database|Schema|\w*Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)
     - ^Table DriftDetected. columns.* exists but is not in the spec
     - ^Streamlit (?!.*'computePool(Ref)?').* A container runtime needs COMPUTE_POOL

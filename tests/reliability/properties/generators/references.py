@@ -10,6 +10,7 @@ from typing import TypeVar
 
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.model import Model
+from freehold.base.identifiers import InvalidName
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
@@ -52,10 +53,13 @@ class GeneratedResources:
             InvalidName: Two references conflict.
         """
         refs = find_references(spec, NAMESPACE)
-        named = with_resolved_names(
-            spec, {each.field: self._run_resolver(resolve_reference(each, KINDS), hostile) for each in refs}
-        )
-        return _with_secret_values(named)
+        names = {each.field: self._run_resolver(resolve_reference(each, KINDS), hostile) for each in refs}
+        if hostile and len(set(names.values())) < len(names):
+            benign = {self._run_resolver(resolve_reference(each, KINDS), False) for each in refs}
+            # A list has each name once, so the two versions of the statement would differ in length.
+            if len(set(names.values())) < len(benign):
+                raise InvalidName("two resources were generated with the same hostile name")
+        return _with_secret_values(with_resolved_names(spec, names))
 
     def targets(self, kind: Kind, spec: SnowflakeSpec, *, hostile: bool) -> tuple[Target, ...]:
         """Return the objects or bindings that a spec manages.

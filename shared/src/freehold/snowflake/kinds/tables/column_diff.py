@@ -218,12 +218,12 @@ def diff_dropped_columns(
     spec: HasTableColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
 ) -> Iterator[ItemDiff]:
     """Yield a drop for each column in droppedColumns that still exists."""
+    if not spec.dropped_columns:
+        return  # an Iceberg table of an external catalog has no columns either
     kept = {name for each in spec.columns for name in (each.name, each.previous_name)}
     existing = {each.name: each for each in observed_columns}
     # A policy's argument can be dropped only after the column that has the policy.
-    for name in sorted(
-        spec.dropped_columns or (), key=lambda each: each in existing and existing[each].policy_argument
-    ):
+    for name in sorted(spec.dropped_columns, key=lambda each: each in existing and existing[each].policy_argument):
         if name in existing and name not in kept:
             yield ItemDiff(
                 f"[{name}]",

@@ -8,6 +8,8 @@ import pytest
 
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.iceberg._columns import parse_type
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner.diff import changes_requiring_recreate
 from freehold.snowflake.sql.datatypes import InvalidDataType
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
@@ -113,3 +115,10 @@ async def test_removed_token_endpoint_requires_recreation(rig: ReconcilerRig) ->
     rig.stored(key)["metadata"]["generation"] += 1
     assert await rig.reconcile(key) == []
     assert rig.sync_error(key).startswith("ImmutableField")
+
+
+def test_table_with_dropped_columns_is_recreated_for_an_external_catalog() -> None:
+    kind = KINDS["IcebergTable"]
+    managed = {"catalogType": "MANAGED", "catalogTableName": None, "columns": [{"name": "A", "type": "INT"}]}
+    old, new = map(kind.spec.model_validate, ({**TABLE, **managed, "droppedColumns": ["B"]}, TABLE))
+    assert "catalogType" in {field.name for field, *_ in changes_requiring_recreate(kind, old, new)}

@@ -142,8 +142,9 @@ def specs() -> dict[tuple[str, str], dict[str, Any]]:
             "onSchemaObject": {"objectType": "FUNCTION", "objectRef": {"kind": "FunctionSQL", **ref("FunctionSQL")}},
         },
         ("GrantOwnership", "future"): {**analyst, "future": {**tables, "objectTypePlural": "SECRETS"}},
+        # No sample has this type. Freehold could not drop one that the database role owns.
         ("GrantOwnership", "in-database"): {
-            "databaseRoleRef": ref("DatabaseRole"), "future": {**tables, "objectTypePlural": "EXTERNAL TABLES"},
+            "databaseRoleRef": ref("DatabaseRole"), "future": {**tables, "objectTypePlural": "SEMANTIC VIEWS"},
         },
     }  # fmt: skip
 

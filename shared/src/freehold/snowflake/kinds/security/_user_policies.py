@@ -123,7 +123,8 @@ def policy_name(row: Row) -> tuple[str, ...]:
         return ()
     if not all(parts):
         raise UnrecognizedRow("the name of the policy is incomplete")
-    return tuple(map(str, parts))
+    database, schema, name = map(str, parts)
+    return unquote(database), unquote(schema), name
 
 
 def scopes(row: Row, *, on_user: bool) -> frozenset[str]:

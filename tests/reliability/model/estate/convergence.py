@@ -79,6 +79,16 @@ class FinalState:
         return len(set(found)) > 1 or any(each not in self.observer.data.namespaces for each in found)
 
     @property
+    def claimed_name_in_use(self) -> bool:
+        """True if an unmanaged object has the name that the resource owned, which later renames may not mention."""
+        claims = (ClaimSpec.model_validate(each.spec) for each in self.env.users.claims)
+        owned = (
+            each.identity.identity.parts for each in claims if holder_of(each) == self.resource.key and each.ownership
+        )
+        found = (self.observer.snapshot.objects.get((file_of(self.resource.key), parts)) for parts in owned)
+        return any(each and each not in self.observer.data.namespaces for each in found)
+
+    @property
     def access_exists(self) -> bool:
         """True if the role has a declared privilege that no resource is responsible for."""
         declared = declared_access(self.env.users, self.observer.snapshot, self.resource)
@@ -118,7 +128,7 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.CONFLICT_DETECTED: lambda state: state.has_rival,
     Reason.TRANSFER_PENDING: lambda state: state.has_rival,
     Reason.RESOURCE_ALREADY_EXISTS: _is_in_the_way,
-    Reason.REPLACED: lambda state: _is_in_the_way(state) and state.managed is None,
+    Reason.REPLACED: lambda state: (_is_in_the_way(state) or state.claimed_name_in_use) and state.managed is None,
     Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.managed is None and state.instance is None,
     Reason.DEPENDENCY_NOT_READY: lambda state: state.link_broken,
     Reason.IDENTITY_CHANGED: lambda state: state.holds_other_name or state.link_broken,

@@ -82,7 +82,8 @@ def _types_in_domain(context: Context, domain: str) -> list[ObjectType]:
     taggable = [each for each in in_domain if each.taggable and not each.relation]
     if not taggable:
         raise errors.tags_unsupported(domain)
-    return taggable
+    # An abstract type finds the objects of all types that share its namespace.
+    return [each for each in taggable if each.abstract] or taggable
 
 
 def _resolve_account(context: Context, name: str) -> CatalogObject:

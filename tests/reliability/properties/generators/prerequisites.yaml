@@ -185,7 +185,7 @@ baseSpecs:
     - {}
     - {objectType: TABLE, tableRef: null, tableName: SALES.RAW.ORDERS}
     - {objectType: VIEW, tableRef: null, tableName: SALES.RAW.REGIONS, columnName: REGION}
-  OAuthIntegrationForPartnerApplications: [{}, {oauthClient: LOOKER, oauthRedirectURI: "https://looker.example.com/"}]
+  OAuthIntegrationForPartnerApplications: [{oauthClient: LOOKER, oauthRedirectURI: "https://looker.example.com/"}]
   Pipe: [{copyStatement: COPY INTO SALES.RAW.ORDERS FROM @SALES.RAW.%ORDERS}]
   NetworkRule: [{}, {type: IPV4, mode: INGRESS, valueList: [192.0.2.0/24]}]
   QueueNotificationIntegration:
@@ -428,6 +428,8 @@ values:
   ExternalOAuthIntegration.rsaPublicKey: *public
   ExternalOAuthIntegration.rsaPublicKey2: *public
   oauthAuthorizationEndpoint: [https://a.example.com/authorize, "https://b.example.com/it's;--$$"]
+  # An account has one integration for each partner. The sample and its twin are those for Tableau.
+  OAuthIntegrationForPartnerApplications.oauthClient: [LOOKER]
   oauthClientRSAPublicKey: *public
   oauthClientRSAPublicKey2: *public
   oauthRefreshTokenValidity: [3600, 36000]

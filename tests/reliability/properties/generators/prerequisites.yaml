@@ -194,10 +194,9 @@ baseSpecs:
     - {<<: *subscription, notificationProvider: AZURE_STORAGE_QUEUE, gcpPubSubSubscriptionName: null, azureStorageQueuePrimaryURI: u, azureTenantID: t}
   ResourceMonitor: [{}, {triggers: null}]
   RowAccessPolicyApplication:
-    - {viewRef: {name: twin}}
-    - {viewRef: null, tableName: 'SALES.RAW."REGIONS it''s ""a.b"", $$; -- \ é"'}
+    - {viewRef: {name: twin}, columns: [CUSTOMER]}
+    - {viewRef: null, tableName: &twin_view 'SALES.RAW."REGIONS it''s ""a.b"", $$; -- \ é"', columns: [CUSTOMER]}
     - {objectType: TABLE, viewRef: null, tableRef: {name: twin}, columns: [CUSTOMER]}
-    - {objectType: TABLE, viewRef: null, tableName: SALES.RAW.ORDERS, columns: [CUSTOMER]}
   SAML2Integration: [{issuer: other}]
   SessionPolicyAttachment: &attachments [{}, {targetType: ACCOUNT, targetRef: null, userType: PERSON}]
   AuthenticationPolicyAttachment: *attachments
@@ -343,7 +342,9 @@ values:
   objectRef: [{kind: Table, name: twin}, {kind: Schema, name: twin}, {kind: Warehouse, name: twin}]
   onFunction: [SALES.RAW.ONE(NUMBER), SALES.RAW.ONE(int)]
   MaskingPolicyApplication.objectType: [TABLE]
-  RowAccessPolicyApplication.objectType: [TABLE, VIEW]
+  RowAccessPolicyApplication.objectType: [VIEW]
+  RowAccessPolicyApplication.tableName: [*twin_view]
+  RowAccessPolicyApplication.viewRef: [{name: twin}]
   RowAccessPolicyApplication.columns: [CUSTOMER, REGION]
   onAllTablesInSchema: [SALES.RAW]
   rootLocation: ["@SALES.RAW.UPLOADS", "@SALES.RAW.UPLOADS/app/"]
@@ -540,7 +541,8 @@ rejections:
     - ^(Function|Procedure)\w+ .* File '.*' already exists
     - does not currently have a database
     - ^MaskingPolicyApplication .* Object found is of type
-    - ^RowAccessPolicyApplication .* (Object found is of type|invalid identifier|has no column|number of)
+    - ^RowAccessPolicyApplication .* (Object found is of type|invalid identifier|has no column)
+    - ^RowAccessPolicyApplication .* takes 1 argument.*'columns'. \['\w+', '
     - ^AuthenticationPolicy .* is not compatible with AUTHENTICATION_METHODS
     - ^TableConstraint .* primary key already exists
     - ^View .* Cannot drop column .* which is associated with one or more policies

@@ -434,6 +434,7 @@ values:
   oauthClientRSAPublicKey: *public
   oauthClientRSAPublicKey2: *public
   oauthRefreshTokenValidity: [3600, 36000]
+  postLogoutRedirectURL: [https://a.example.com/logout, "https://b.example.com/it's;--$$"]
   snowflakeACSURL: ["https://fh00001.snowflakecomputing.com/fed/login", "https://freehold-devstack.snowflakecomputing.com/fed/login"]
   snowflakeIssuerURL: ["https://fh00001.snowflakecomputing.com", "https://freehold-devstack.snowflakecomputing.com"]
   x509Cert: [MIHYMIGLAhQJoF3NzfascZZEd7M44p5RTirAPjAFBgMrZXAwDjEMMAoGA1UEAwwDaWRwMCAXDTI2MTIyNjExMTMzNVoYDzIwNTEwODE3MTExMzM1WjAOMQwwCgYDVQQDDANpZHAwKjAFBgMrZXADIQARndJdmAONVHEnFDhu5Xc1etVRSsSqd/iG9mEyiBROZjAFBgMrZXADQQDyR6MFse3zGhXJQGD/cuBn6orRM54mBDFmXOjZfvTjUQ3R5Lf9k5rKODqcEbczKh+4xr6Z5M93QZC3s1A/IyUB]

@@ -535,6 +535,7 @@ rejections:
   conflict with another object:
     # The catalog is of another type than catalogType, or the schema has no default catalog.
     - ^IcebergTable .* (Snowflake error 091361|Missing option|invalid property '(\w+_MERGE_ON_READ\w*|PATH_LAYOUT|STORAGE_SERIALIZATION_POLICY|TARGET_FILE_SIZE)')
+    - ^IcebergTable (?!.*'catalog'. 'FILES').* REFRESH takes a metadata file
     - can have only one masking policy per data type
     - is not an allowed value of tag
     - Integrations do not allow secret

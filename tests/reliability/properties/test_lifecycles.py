@@ -40,7 +40,8 @@ def _goals(kind: Kind) -> Iterator[tuple[str, str]]:
             continue
         if name in mutable_fields(kind.name):
             yield "changed", name
-        if name in removable_fields(kind.name, root) and not altered[name].reset.keep:
+        kept = altered[name].reset.keep or f"{kind.name}.{name}" in prerequisites.NEVER_REMOVED
+        if name in removable_fields(kind.name, root) and not kept:
             yield "removed", name
 
 

@@ -28,6 +28,7 @@ _TWIN_SUFFIX = ' it\'s "a.b", $$; -- \\ é'
 ACCOUNTS = tuple(SeedAccount.model_validate(each) for each in _DATA["accounts"])
 STATEMENTS: Sequence[str] = _DATA["statements"]
 ONLY_SET = frozenset(_DATA["onlySet"])
+NEVER_REMOVED = frozenset(_DATA["neverRemoved"])
 NEVER_SET = frozenset(_DATA["neverSet"])
 UNOBSERVED_FIELDS = frozenset(_DATA["unobserved"])
 SECRETS = {

@@ -114,7 +114,7 @@ baseSpecs:
   IcebergTable:
     - {}
     - {icebergVersion: 3}
-    - {<<: &unmanaged {columns: null, baseLocation: null}, catalogType: GLUE, catalogIntegrationRef: {name: glue}, catalogTableName: t}
+    - {<<: &unmanaged {columns: null, baseLocation: null}, catalogType: GLUE, catalogIntegrationRef: {name: glue}, catalogTableName: t, catalogNamespace: n, logEventLevel: WARN, replaceInvalidCharacters: true}
     - {<<: *unmanaged, catalogType: REST, catalog: REST, catalogTableName: t, targetFileSize: AUTO, icebergMergeOnReadBehavior: AUTO}
     - {<<: *unmanaged, catalogType: ICEBERG_FILES, catalog: FILES, metadataFilePath: a.json, autoRefresh: true}
     - {columns: null, catalogType: DELTA_FILES, catalog: DELTA}
@@ -222,6 +222,8 @@ baseSpecs:
 values:
   # Iceberg tables use the objects of their base specs.
   IcebergTable.catalog: [SNOWFLAKE]
+  IcebergTable.catalogIntegrationRef: []
+  IcebergTable.catalogType: []
   IcebergTable.catalogSync: [REST, GLUE]
   IcebergTable.columns.type: [INT, long, STRING, DOUBLE, "NUMBER(12, 2)", timestamp_ntz, "OBJECT(time TIME, b ARRAY(INT))"]
   IcebergTable.columns.default: ["NULL", "1", "2"]
@@ -446,6 +448,9 @@ values:
 # Fields that are only set, because the rules of their kinds rarely allow a change or removal.
 onlySet: [SecondaryConnection.promote, FunctionPython.body, MaskingPolicyApplication.policyName, StorageIntegrationAWS.storageProvider]
 
+# Optional fields that an object keeps, because a field that cannot change requires them.
+neverRemoved: [IcebergTable.columns]
+
 # Fields that this account rejects, because it is hosted on AWS. test_integrations.py sets them in other clouds.
 # A promoted connection cannot be dropped, so test_failover.py covers its promotion.
 neverSet: [SecondaryConnection.promote, QueueNotificationIntegration.azureEventGridTopicEndpoint, QueueNotificationIntegration.gcpPubSubTopicName]
@@ -535,7 +540,6 @@ rejections:
   conflict with another object:
     # The catalog is of another type than catalogType, or the schema has no default catalog.
     - ^IcebergTable .* (Snowflake error 091361|Missing option|invalid property '(\w+_MERGE_ON_READ\w*|PATH_LAYOUT|STORAGE_SERIALIZATION_POLICY|TARGET_FILE_SIZE)')
-    - ^IcebergTable (?!.*'catalog'. 'FILES').* REFRESH takes a metadata file
     - can have only one masking policy per data type
     - is not an allowed value of tag
     - Integrations do not allow secret

@@ -112,8 +112,9 @@ baseSpecs:
           storageEndpoint: h
           credentials: {awsKeyIDRef: {name: texts, key: benign}, awsSecretKeyRef: {name: texts, key: hostile}}
   IcebergTable:
-    - {}
-    - {icebergVersion: 3}
+    - &managed
+      columns: [{name: ID, type: LONG, nullable: false}, {name: CUSTOMER, type: STRING}, {name: PLACED_AT, type: TIMESTAMP_LTZ}, {name: NAME, type: STRING}]
+    - {<<: *managed, icebergVersion: 3}
     - {<<: &unmanaged {columns: null, baseLocation: null}, catalogType: GLUE, catalogIntegrationRef: {name: glue}, catalogTableName: t, catalogNamespace: n, logEventLevel: WARN, replaceInvalidCharacters: true}
     - {<<: *unmanaged, catalogType: REST, catalog: REST, catalogTableName: t, targetFileSize: AUTO, icebergMergeOnReadBehavior: AUTO}
     - {<<: *unmanaged, catalogType: ICEBERG_FILES, catalog: FILES, metadataFilePath: a.json, autoRefresh: true}
@@ -224,6 +225,10 @@ values:
   IcebergTable.catalog: [SNOWFLAKE]
   IcebergTable.catalogIntegrationRef: []
   IcebergTable.catalogType: []
+  # The emulator gives a table of an external catalog the columns ID and NAME.
+  IcebergTable.aggregationPolicy.entityKey: [ID, NAME]
+  IcebergTable.rowAccessPolicy.columns: [NAME]
+  IcebergTable.searchOptimization: [EQUALITY(ID), substring(NAME), EQUALITY(*)]
   IcebergTable.catalogSync: [REST, GLUE]
   IcebergTable.columns.type: [INT, long, STRING, DOUBLE, "NUMBER(12, 2)", timestamp_ntz, "OBJECT(time TIME, b ARRAY(INT))"]
   IcebergTable.columns.default: ["NULL", "1", "2"]

@@ -53,7 +53,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A repository for container images. Push images to status.outputs.repositoryUrl. The names of the repository,
+        description: 'A repository for container images. Push images to status.outputs.repositoryURL. The names of the repository,
           its
 
           schema and its database must be uppercase identifiers that need no quotes.'
@@ -67,7 +67,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: A repository for container images. Push images to status.outputs.repositoryUrl. The names of the
+            description: A repository for container images. Push images to status.outputs.repositoryURL. The names of the
               repository, its schema and its database must be uppercase identifiers that need no quotes.
             properties:
               providerRef:

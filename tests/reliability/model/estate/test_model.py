@@ -23,6 +23,17 @@ def test_commits_lose_no_data_and_leave_no_access() -> None:
         assert [each for each in SITUATIONS if not reached[each]] == []
 
 
+def test_new_resource_waits_for_a_released_claim_that_is_two_renames_behind() -> None:
+    options = {"by_name": True, "webhook": False, "baseline": None, "first": [("table", ("SELECT",))]}
+    steps = [
+        step("begin", topic="grants", deletion=(None, 15), **options, then=SETTLE),
+        step("edit", file=57, setting=("adopt", True), then=SETTLE),
+        step("rename_resources", file=None, order="delete and reconcile first", replaces=False, then=("idle", 0, None)),
+        step("rename_and_remove", removed=14, renamed=[12, 44], then=("settle", 18, None)),
+    ]
+    run_scenario(EstateMachine(), steps)
+
+
 def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
     options = {"by_name": True, "webhook": True, "baseline": None, "first": [("all in database", ("SELECT", "INSERT"))]}
     steps = [

@@ -567,14 +567,22 @@ def _wait_for_pointers(deps: Dependencies, managed: ManagedResource, claims: Ite
 
 
 async def _unfinished_changes(deps: Dependencies, claims: Iterable[ClaimSpec]) -> list[NameChange]:
-    """Return the renames that gave the claimed objects their names and whose old names are still claimed."""
-    changes = []
+    """Return the renames that led to the claimed names and whose old names are still claimed, earliest first."""
+    changes: list[NameChange] = []
     for claim in claims:
         identity = claim.identity.identity
         old = await deps.store.read(identity.with_name(claim.previous_name).hash) if claim.previous_name else None
         if old and (old.spec.rename.new_name if old.spec.rename else old.spec.renamed_to) == identity.own_name:
-            changes.append(NameChange(old.spec.identity.identity, identity.own_name))
+            changes += _chain_to(deps, NameChange(old.spec.identity.identity, identity.own_name))
     return changes
+
+
+def _chain_to(deps: Dependencies, last: NameChange) -> list[NameChange]:
+    """Return a rename after the cached pointers that lead to its old name."""
+    chain, pointers = [last], list(filter(None, map(NameChange.of, deps.claim_index.renames.values())))
+    while earlier := [each for each in pointers if each.new == chain[0].old and each not in chain]:
+        chain[:0] = earlier
+    return chain
 
 
 async def _wait_for_earlier_claims(

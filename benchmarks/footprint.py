@@ -1,4 +1,4 @@
-"""Memory and startup time of a schema controller with 90 kinds and 10,000 resources in sync.
+"""Memory and startup time of a schema controller with all kinds and 10,000 resources in sync.
 
 Memory is the resident size after all resources are reconciled, minus that of the same process with one resource per
 kind. Times are measured from process start and include imports. The time to the first reconcile is CPU-bound and
@@ -7,48 +7,23 @@ sensitive to other load, so it is the median of several starts. The default rate
 
 from __future__ import annotations
 
-import sys
 from functools import partial
 from statistics import median
 
-import orjson
 import typer
 
-from benchmarks.harness import stubs
 from benchmarks.harness.dataset import Dataset, require_no_writes
 from benchmarks.harness.installation import USER, Installation, reconcile_count
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
 from benchmarks.harness.timeline import Timeline
 from benchmarks.harness.usage import ProcessUsage
-from freehold.catalog.crd import build_crd
-from freehold_devstack.cluster.controlplane import ControlPlane
-from tests.harness.processes.chart import NAMESPACE
-from tests.harness.processes.controllers import ControllerProcess
-
-
-class _ControllerWithStubs(ControllerProcess):
-    @property
-    def program(self) -> tuple[str, ...]:
-        return sys.executable, "-m", stubs.__name__
-
-
-def _install_stub_crds(control_plane: ControlPlane) -> None:
-    """Install schemaless CRDs for the stub kinds, and allow the controller to watch them."""
-    definitions = [build_crd(kind.resource) for kind in stubs.STUBS]
-    for each in definitions:
-        each["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": {"type": "object"}}
-    manifest_list = orjson.dumps({"apiVersion": "v1", "kind": "List", "items": definitions}).decode()
-    control_plane.kubectl("create", "--validate=false", "-f", "-", input=manifest_list)
-    group = stubs.STUBS[0].resource.path.group
-    control_plane.kubectl("create", "clusterrole", "stubs", "--verb=list,watch", f"--resource=*.{group}")
-    account = f"--serviceaccount={NAMESPACE}:freehold-schema"
-    control_plane.kubectl("create", "clusterrolebinding", "stubs", "--clusterrole=stubs", account)
+from freehold.snowflake.kinds.registry import KINDS
 
 
 def _measure_startup(installation: Installation, reconciles: int) -> tuple[float, Timeline]:
     """Start a replica, and return the seconds to its first reconcile and its timeline up to `reconciles`."""
-    replica = installation.start_replica(controller_class=_ControllerWithStubs)
+    replica = installation.start_replica()
     timeline = Timeline(replica.pid, partial(reconcile_count, replica), installation.emulator)
     first = timeline.wait_for_reconciles(1, interval=0.1)
     timeline.wait_for_reconciles(reconciles)
@@ -60,7 +35,6 @@ def _measure_startup(installation: Installation, reconciles: int) -> tuple[float
 def run(*, resources: int = 10_000, starts: int = 5, record: RecordOption = False) -> None:
     """Measure memory and startup time. mib_10000_resources is scaled to 10,000 resources."""
     with Installation.open() as installation:
-        _install_stub_crds(installation.control_plane)
         dataset = Dataset(installation)
         dataset.tenant.apply_provider(USER, rateLimit=None)
         baseline_startup, baseline_timeline = _measure_startup(installation, dataset.size)
@@ -72,7 +46,7 @@ def run(*, resources: int = 10_000, starts: int = 5, record: RecordOption = Fals
 
     baseline, synced = baseline_timeline.points[-1], timeline.points[-1]
     extra_mib = (synced.usage.mib - baseline.usage.mib) * 10_000 / resources
-    title = f"Startup of a schema controller with {stubs.KIND_COUNT} kinds"
+    title = f"Startup of a schema controller with {len(KINDS)} kinds"
     report = BenchmarkReport("footprint", title, "metric", f"{len(dataset.templates)} resources", f"{resources:,} more")
     report.add_row("MiB resident", baseline.usage.mib, synced.usage.mib)
     report.add_row("MiB for 10,000 resources", "", extra_mib)

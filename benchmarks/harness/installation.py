@@ -59,12 +59,10 @@ class Installation:
         with ExitStack() as stack:
             yield cls(stack, *options)
 
-    def start_replica(
-        self, *options: str, domain: str = "schema", controller_class: type[ControllerProcess] = ControllerProcess
-    ) -> ControllerProcess:
+    def start_replica(self, *options: str, domain: str = "schema") -> ControllerProcess:
         """Start a controller with extra options, without waiting for readiness."""
         identity = f"{domain}-{len(self.identities)}"
-        controller = controller_class(
+        controller = ControllerProcess(
             self.control_plane, domain, self.folder, f"--identity={identity}", *self._options, *options
         )
         self.identities[controller] = identity

@@ -107,7 +107,8 @@ async def test_missing_or_extra_field_is_rejected_by_name(kube: KubeClient, spec
 
 
 async def test_manifests_in_guide_are_accepted(kube: KubeClient) -> None:
-    manifests = [yaml.safe_load(each) for each in re.findall(r"```yaml\n(.*?)```", GUIDE.read_text(), re.DOTALL)]
+    blocks = re.findall(r"```yaml\n(.*?)```", GUIDE.read_text(), re.DOTALL)
+    manifests = [yaml.safe_load(each) for each in blocks if not each.startswith("# values.yaml")]
     assert manifests
     for manifest in manifests:
         await dry_run_provider_config(kube, manifest["spec"])

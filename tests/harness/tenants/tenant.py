@@ -18,6 +18,8 @@ from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.sample_manifests import sample_secrets
 
 DEADLINE = 30.0
+RETRY_DEADLINE = 4 * DEADLINE
+"""Deadline for a resource whose SQL names an object that may not exist yet. Its first retry takes up to 30 seconds."""
 HIGH_RATE_LIMIT = {each: {"rate": 10_000, "burst": 10_000} for each in ("perController", "perAccount")}
 """A rate limit that is too high to delay any test."""
 API = "snowflake.freehold.dev/v1alpha1"
@@ -167,7 +169,14 @@ class Tenant:
         return {each["type"]: each for each in conditions if each["observedGeneration"] == generation}
 
     def wait_for_reason(
-        self, kind: str, names: str | Iterable[str], reason: str, type_: str = "Ready", *, containing: str = ""
+        self,
+        kind: str,
+        names: str | Iterable[str],
+        reason: str,
+        type_: str = "Ready",
+        *,
+        containing: str = "",
+        deadline: float = DEADLINE,
     ) -> list[str]:
         """Wait until a condition of each resource has `reason`, and return the messages.
 
@@ -183,13 +192,13 @@ class Tenant:
                 return condition.get("reason") == reason and containing in messages[name]
 
             wait_until(
-                has_reason, DEADLINE, f"{kind} {name} to be {type_} {reason} {containing}".rstrip(), self.describe
+                has_reason, deadline, f"{kind} {name} to be {type_} {reason} {containing}".rstrip(), self.describe
             )
         return list(messages.values())
 
-    def wait_ready(self, kind: str, *names: str) -> None:
+    def wait_ready(self, kind: str, *names: str, deadline: float = DEADLINE) -> None:
         """Wait until the resources are Ready."""
-        self.wait_for_reason(kind, names, "Available")
+        self.wait_for_reason(kind, names, "Available", deadline=deadline)
 
     def claims(self, name: str) -> list[dict[str, Any]]:
         """Return the specs of all claims on objects with this name, regardless of holder."""

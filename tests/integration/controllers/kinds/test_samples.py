@@ -12,7 +12,7 @@ from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import BindingKind
 from tests.harness.paths import SAMPLES
-from tests.harness.tenants.tenant import Tenant
+from tests.harness.tenants.tenant import RETRY_DEADLINE, Tenant
 
 
 def _sample(kind: str) -> dict[str, Any]:
@@ -29,7 +29,7 @@ def test_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None:
     for kind, sample in samples.items():
         tenant.apply(kind, sample["metadata"]["name"], spec=sample["spec"])
     for kind, sample in samples.items():
-        tenant.wait_ready(kind, sample["metadata"]["name"])
+        tenant.wait_ready(kind, sample["metadata"]["name"], deadline=RETRY_DEADLINE)
     _check_custom_kinds(tenant)
     objects = {
         kind: (tenant.get(kind, sample["metadata"]["name"]) or {})["status"]["fullyQualifiedName"]

@@ -13,7 +13,7 @@ from tests.harness.paths import ROOT
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.scenarios import SCENARIOS, Execute, Manifest, Scenario, inventory, shuffled
 from tests.harness.tenants.seed import PASSWORD
-from tests.harness.tenants.tenant import DEADLINE, Tenant
+from tests.harness.tenants.tenant import DEADLINE, RETRY_DEADLINE, Tenant
 
 _CONNECTION_FIELDS = frozenset({"account", "user", "warehouse", "authenticationType", "credentials"})
 """Fields of a scenario's ProviderConfig that the test replaces."""
@@ -64,7 +64,7 @@ def test_scenario_is_created_corrected_and_fully_deleted(
 
     def wait_ready() -> None:
         for tenant, kind, name in resources:
-            tenant.wait_ready(kind, name)
+            tenant.wait_ready(kind, name, deadline=RETRY_DEADLINE)
 
     before = inventory(execute)
     manifests = scenario.manifests()[::-1] if order == "reverse" else shuffled(scenario.manifests(), seed=1)

@@ -19,7 +19,7 @@ from tests.harness.sample_manifests import sample_secrets
 
 DEADLINE = 30.0
 RETRY_DEADLINE = 4 * DEADLINE
-"""Deadline for a resource whose SQL names an object that may not exist yet. Its first retry takes up to 30 seconds."""
+"""Deadline for a resource whose SQL names an object that may not exist yet, and is retried with backoff."""
 HIGH_RATE_LIMIT = {each: {"rate": 10_000, "burst": 10_000} for each in ("perController", "perAccount")}
 """A rate limit that is too high to delay any test."""
 API = "snowflake.freehold.dev/v1alpha1"

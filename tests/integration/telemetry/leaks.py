@@ -17,8 +17,8 @@ from tests.integration.telemetry.environment import TelemetryEnvironment
 
 
 def canary() -> str:
-    """Return a unique secret that satisfies Snowflake's default password policy."""
-    return f"Ab1{secrets.token_hex(12)}"
+    """Return a unique secret that satisfies Snowflake's default password policy, and starts like a private key."""
+    return f"MIIEa1{secrets.token_hex(13)}"
 
 
 def encodings(secret: bytes) -> Iterator[bytes]:

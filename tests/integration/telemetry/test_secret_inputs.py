@@ -40,7 +40,7 @@ class SecretInput:
     """A field that refers to a Secret key.
 
     Attributes:
-        name: Dotted path of the field in the spec.
+        name: Dotted path of the field in the spec. In a list, the first item is used.
     """
 
     name: str
@@ -51,7 +51,8 @@ class SecretInput:
         *groups, last = self.name.split(".")
         root = spec = copy.deepcopy(spec)
         for group in groups:
-            spec = spec.setdefault(group, {})
+            inner = spec.setdefault(group, {})
+            spec = inner[0] if isinstance(inner, list) else inner
         spec[last] = reference
         return root
 
@@ -75,15 +76,43 @@ INPUTS = [
 """Every field, of any kind, that refers to a Secret key."""
 
 _KEY = {"name": "access-key", "key": "password"}
-_STAGE = {"databaseName": "CANARY", "schemaName": "PUBLIC", "url": "s3://b/"}
+_IN_SCHEMA = {"databaseName": "CANARY", "schemaName": "PUBLIC"}
+_STAGE = {**_IN_SCHEMA, "url": "s3://b/"}
+_API = {"apiAllowedPrefixes": ["https://a/"]}
+_CATALOG = {"catalogSource": "ICEBERG_REST", "restConfig": {"catalogURI": "https://c"}}
+_LOCATION = {"name": "l", "storageProvider": "S3COMPAT", "storageBaseURL": "s3compat://b/", "storageEndpoint": "e.test"}
+_VOLUME = {"storageLocations": [{**_LOCATION, "credentials": {"awsKeyIDRef": _KEY, "awsSecretKeyRef": _KEY}}]}
 REQUIRED_FIELDS: Mapping[str, dict[str, Any]] = {
+    "apiKey": {**_API, "apiProvider": "aws_api_gateway", "apiAwsRoleArn": "arn:aws:iam::123456789012:role/r"},
+    "apiUserAuthentication.clientSecret": {
+        **_API,
+        "apiProvider": "git_https_api",
+        "apiUserAuthentication": {
+            "type": "OAUTH2",
+            "authorizationEndpoint": "https://a/authorize",
+            "tokenEndpoint": "https://a/token",
+            "clientId": "c",
+        },
+    },
     "credentials.awsKeyId": {**_STAGE, "credentials": {"awsSecretKey": _KEY}},
     "credentials.awsSecretKey": {**_STAGE, "credentials": {"awsKeyId": _KEY}},
     "credentials.awsToken": {**_STAGE, "credentials": {"awsKeyId": _KEY, "awsSecretKey": _KEY}},
     "credentials.azureSasToken": {**_STAGE, "url": "azure://a.blob.core.windows.net/c"},
     "encryption.masterKey": {**_STAGE, "encryption": {"type": "AWS_CSE"}},
+    "oauthClientSecretRef": {"oauthClientId": "c"},
+    "oauthRefreshToken": {**_IN_SCHEMA, "apiAuthentication": "CALENDAR", "oauthRefreshTokenExpiryTime": "2030-01-31"},
+    "restAuthentication.bearerToken": {**_CATALOG, "restAuthentication": {"type": "BEARER"}},
+    "restAuthentication.oauthClientSecret": {
+        **_CATALOG,
+        "restAuthentication": {"type": "OAUTH", "oauthClientID": "c", "oauthAllowedScopes": ["all"]},
+    },
+    "secretString": _IN_SCHEMA,
+    "storageLocations.credentials.awsKeyIDRef": _VOLUME,
+    "storageLocations.credentials.awsSecretKeyRef": _VOLUME,
+    "APIAuthenticationIntegrationWithJWTBearer": {"oauthClientId": "c", "oauthAssertionIssuer": "i"},
+    "SecretWithBasicAuthentication": {**_IN_SCHEMA, "username": "u"},
 }
-"""Other spec fields that an input requires, by input path."""
+"""Other spec fields that an input requires, by kind or else by input path."""
 
 SENT_INPUTS = [(kind, each) for kind, each in INPUTS if each.metadata.secret]
 
@@ -138,7 +167,7 @@ def plans(env: TelemetryEnvironment, tmp_path_factory: pytest.TempPathFactory) -
     for kind, input_ in SENT_INPUTS:
         name = resource_name(kind, input_)
         planted[name] = canary()
-        manifests.append(manifest(env, kind, name, name.upper(), **plant(env, input_, name, planted[name])))
+        manifests.append(manifest(env, kind, name, name.upper(), **plant(env, kind, input_, name, planted[name])))
     file.write_text("\n---\n".join(manifests))
     hosts = f"--allowed-hosts={tenant.emulator.host}:{tenant.emulator.port}"
     environment = {**os.environ, "KUBECONFIG": str(tenant.control_plane.kubeconfig)}
@@ -157,11 +186,12 @@ def plans(env: TelemetryEnvironment, tmp_path_factory: pytest.TempPathFactory) -
     return Plans([each.stdout for each in runs], planted)
 
 
-def plant(env: TelemetryEnvironment, input_: SecretInput, name: str, value: str) -> dict[str, Any]:
+def plant(env: TelemetryEnvironment, kind: Kind, input_: SecretInput, name: str, value: str) -> dict[str, Any]:
     """Store a value in a Secret and return a spec that refers to it."""
     env.tenant.apply_secret(name, value)
     env.tenant.apply_secret(_KEY["name"], "beside")
-    return input_.spec({"name": name, "key": "password"}, REQUIRED_FIELDS.get(input_.name, {}))
+    required = REQUIRED_FIELDS.get(kind.name) or REQUIRED_FIELDS.get(input_.name, {})
+    return input_.spec({"name": name, "key": "password"}, required)
 
 
 def test_every_secret_reference_is_covered() -> None:
@@ -176,7 +206,7 @@ def test_secret_value_appears_in_no_output(
 ) -> None:
     tenant, name = env.tenant, resource_name(kind, input_)
     secret = plans.secrets[name]
-    spec = plant(env, input_, name, secret)
+    spec = plant(env, kind, input_, name, secret)
     text = manifest(env, kind, name, name.upper(), **spec)
     for output in plans.outputs:
         assert re.search(rf"CREATE [^;]*\"{re.escape(name.upper())}\"[^;]*'\*\*\*'", output), output
@@ -190,7 +220,7 @@ def test_secret_value_appears_in_no_output(
     assert "unexpected '***' near '***'" in message
     tenant.emulator.clear_faults()
     rotated = canary()
-    plant(env, input_, name, rotated)
+    plant(env, kind, input_, name, rotated)
     tenant.wait_ready(kind.name, name)
     denial = kubectl_apply(env, manifest(env, kind, "rival", name.upper(), **spec))
     assert "denied the request" in denial
@@ -204,7 +234,7 @@ def test_secret_value_appears_in_no_output(
 def test_invalid_secret_value_appears_in_no_output(env: TelemetryEnvironment, kind: Kind, input_: SecretInput) -> None:
     tenant, secret, name = env.tenant, canary(), f"mistaken-{input_.name.lower()}"
     before = tenant.emulator.sequence
-    user_output = kubectl_apply(env, manifest(env, kind, name, name.upper(), **plant(env, input_, name, secret)))
+    user_output = kubectl_apply(env, manifest(env, kind, name, name.upper(), **plant(env, kind, input_, name, secret)))
     (message,) = tenant.wait_for_reason(kind.name, name, "DependencyNotReady", "ReferencesResolved")
     assert f"Secret {name}, key password" in message
     assert not tenant.emulator.statements(f"^CREATE {kind.object_type}", since=before)
@@ -218,12 +248,17 @@ def test_new_value_is_sent_immediately_in_one_statement(
 ) -> None:
     # Avoid keywords in the name, because the emulator redacts text that follows one.
     tenant, secret, name = env.tenant, canary(), f"rotated-{INPUTS.index((kind, input_))}"
-    spec = plant(env, input_, name, canary())
+    spec = plant(env, kind, input_, name, canary())
     kubectl_apply(env, manifest(env, kind, name, name.upper(), **spec))
     tenant.wait_ready(kind.name, name)
     before = tenant.emulator.sequence
-    plant(env, input_, name, secret)
+    plant(env, kind, input_, name, secret)
     written = time.time()
+    if input_.name in kind.write_only:
+        # Snowflake accepts the value only in CREATE.
+        tenant.wait_for_reason(kind.name, name, "ImmutableField", "Synced")
+        assert_no_leaks(dict(collect_outputs(env)), {secret: f"{kind.name}'s {input_.name}"})
+        return
 
     def changes() -> list[str]:
         return [
@@ -262,8 +297,7 @@ def test_sql_body_quoted_by_snowflake_appears_in_no_output(env: TelemetryEnviron
     signature = {"signature": [{"name": "V", "type": "VARCHAR"}]} if kind == "MaskingPolicy" else {"returns": "VARCHAR"}
     quoted = f"unexpected ''{secret}'' near 'LOWER('{secret}')'"
     tenant.emulator.fault("^CREATE .*QUOTED", "error", number=1003, sqlstate="42000", message=quoted, times=None)
-    parents = {"databaseName": "CANARY", "schemaName": "PUBLIC"}
-    text = manifest(env, KINDS[kind], "quoted", "QUOTED", **parents, **signature, body=f"LOWER('{secret}')")
+    text = manifest(env, KINDS[kind], "quoted", "QUOTED", **_IN_SCHEMA, **signature, body=f"LOWER('{secret}')")
     user_output = kubectl_apply(env, text)
     (message,) = tenant.wait_for_reason(kind, "quoted", "TerminalError")
     tenant.emulator.clear_faults()

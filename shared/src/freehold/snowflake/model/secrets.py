@@ -8,7 +8,7 @@ HMAC, so it does not overwrite a password that the user has since changed.
 from __future__ import annotations
 
 import hmac
-from typing import Any
+from typing import Any, Unpack
 
 from pydantic import Field
 
@@ -16,7 +16,7 @@ from freehold.api.common import SecretKeyReference
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import prop
+from freehold.snowflake.model.fields import Constraints, prop
 from freehold.snowflake.model.observation import FieldReader
 from freehold.snowflake.model.property import UNSET, IgnoredError, Property, Reset
 
@@ -56,7 +56,7 @@ def secret(
     reset: Reset = UNSET,
     ignored_error: IgnoredError | None = None,
     details: tuple[str, ...] = (),
-    required: bool = False,
+    **constraints: Unpack[Constraints],
 ) -> Any:
     """Declare a `SecretKeyReference` field for a property that Snowflake never returns.
 
@@ -73,7 +73,7 @@ def secret(
         on_change=True,
         ignored_error=ignored_error,
         details=details,
-        required=required,
+        **constraints,
     )
 
 

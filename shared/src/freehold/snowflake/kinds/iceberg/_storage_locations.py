@@ -26,7 +26,7 @@ from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import attribute
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, FieldReader, Observation
 from freehold.snowflake.model.property import AlterAction, Change, ItemDiff
-from freehold.snowflake.model.secrets import SecretCodec
+from freehold.snowflake.model.secrets import SecretCodec, secret
 
 _IS_S3 = "self.storageProvider in ['S3', 'S3GOV']"
 _SCHEME = " || ".join(
@@ -38,9 +38,9 @@ _SCHEME = " || ".join(
 class StorageCredentials(Model):
     """An access key for S3-compatible storage."""
 
-    aws_key_id_ref: SecretKeyReference = Field(alias="awsKeyIDRef")
+    aws_key_id_ref: SecretKeyReference = secret("AWS_KEY_ID", required=True, alias="awsKeyIDRef")
     """Secret with the access key ID."""
-    aws_secret_key_ref: SecretKeyReference
+    aws_secret_key_ref: SecretKeyReference = secret("AWS_SECRET_KEY", required=True)
     """Secret with the secret access key."""
 
 

@@ -35,7 +35,13 @@ async def follow_pointers(store: ClaimStore, index: ClaimIndex, claim: Claim) ->
         if spec.identity == claim.spec.identity:
             claim = await store.replace(claim, spec)
             continue
-        copy = await _write_copy(store, spec)
+        existing = await store.read(spec.identity.identity.hash)
+        if existing and existing.spec.ownership and not spec.ownership:
+            # A rename back leads here. An attempt under the other name must not replace the proof of ownership.
+            if await _read_change(store, change.old.hash) == change:
+                await store.delete(claim)
+            return
+        copy = await _write_copy(store, spec, existing)
         # The rename may have been reverted in the meantime.
         if await _read_change(store, change.old.hash) == change:
             claim, copy = copy, claim
@@ -63,15 +69,13 @@ async def _read_change(store: ClaimStore, name: str) -> NameChange | None:
     return NameChange.of(claim.spec) if claim else None
 
 
-async def _write_copy(store: ClaimStore, spec: ClaimSpec) -> Claim:
-    """Store a moved claim. Any other claim on its identity is void, because that name was free before the rename."""
-    name = spec.identity.identity.hash
-    existing = await store.read(name)
+async def _write_copy(store: ClaimStore, spec: ClaimSpec, existing: Claim | None) -> Claim:
+    """Store a moved claim. An `existing` claim on its identity is void, because the name was free before the rename."""
     if existing is not None and existing.spec.identity == spec.identity:
         return existing if existing.spec == spec else await store.replace(existing, spec)
     if existing is not None:
         await store.delete(existing)
-    return await store.create(Claim(name, "", "", None, spec))
+    return await store.create(Claim(spec.identity.identity.hash, "", "", None, spec))
 
 
 @dataclass(frozen=True, slots=True)

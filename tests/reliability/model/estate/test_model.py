@@ -34,6 +34,17 @@ def test_new_resource_waits_for_a_released_claim_that_is_two_renames_behind() ->
     run_scenario(EstateMachine(), steps)
 
 
+def test_attempt_under_a_reverted_name_does_not_replace_the_proof_of_ownership() -> None:
+    options = {"by_name": True, "webhook": False, "baseline": None, "first": [("neighbor's table", ("SELECT",))] * 2}
+    late = (-1, "timeout, late delivery", "drops its table")
+    steps = [
+        step("begin", topic="grants", deletion=(None, 15), **options, then=SETTLE),
+        step("rename_twice", file=47, first=("concurrent", 405, None), revert=False, then=("settle", 78, late)),
+        step("rename_twice", file=47, first=("changed", 667, None), revert=False, then=("idle", 0, None)),
+    ]
+    run_scenario(EstateMachine(), steps)
+
+
 def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
     options = {"by_name": True, "webhook": True, "baseline": None, "first": [("all in database", ("SELECT", "INSERT"))]}
     steps = [

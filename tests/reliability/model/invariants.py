@@ -262,6 +262,13 @@ class Invariants(ModelListener):
             may_adopt = common_spec(resource).management_policies.adoption_policy == "adopt"
             assert may_adopt, f"{key} adopted an object against its adoption policy"
             return
+        if (
+            old
+            and old.ownership
+            and ownership.model_copy(update={"redefinition": old.ownership.redefinition}) == old.ownership
+        ):
+            # The proof was checked when it was recorded.
+            return
         pending_since = old is not None and old.create_attempt is not None and old.create_attempt.pending_since
         owned = object_ is None or object_.created_on != ownership.created_on or object_.owner == OUR_ROLE
         owned = owned or ownership.created_on in self._was_ours

@@ -89,6 +89,13 @@ class FinalState:
         return any(each and each not in self.observer.data.namespaces for each in found)
 
     @property
+    def login_name_in_use(self) -> bool:
+        """True if another user has the declared name as its login name, which a renamed user keeps."""
+        name = self.resource.spec.get("name")
+        users = self.env.account.sql("SHOW USERS") if file_of(self.resource.key) == "user" else ()
+        return any(each["login_name"] == name != each["name"] for each in users)
+
+    @property
     def access_exists(self) -> bool:
         """True if the role has a declared privilege that no resource is responsible for."""
         declared = declared_access(self.env.users, self.observer.snapshot, self.resource)
@@ -127,7 +134,7 @@ def _is_in_the_way(state: FinalState) -> bool:
 REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.CONFLICT_DETECTED: lambda state: state.has_rival,
     Reason.TRANSFER_PENDING: lambda state: state.has_rival,
-    Reason.RESOURCE_ALREADY_EXISTS: _is_in_the_way,
+    Reason.RESOURCE_ALREADY_EXISTS: lambda state: _is_in_the_way(state) or state.login_name_in_use,
     Reason.REPLACED: lambda state: (_is_in_the_way(state) or state.claimed_name_in_use) and state.managed is None,
     Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.managed is None and state.instance is None,
     Reason.DEPENDENCY_NOT_READY: lambda state: state.link_broken,

@@ -134,8 +134,10 @@ def changes_effective(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[
     # If the controller rejected the old spec, the object does not match it.
     if all(each.type != STALLED for each in get_conditions(old.resource)) and _comparable(new, old):
         yield from map(warning, diff.no_op_changes(new.kind, old.spec, new.spec))
-        costs, spec_hash = diff.change_costs(new.kind, old.spec, new.spec), hashes.spec_hash(new.kind, new.spec)
-        if costs and new.resource.annotations.get(CONFIRM_CHANGE) != spec_hash:
+        if not (costs := diff.change_costs(new.kind, old.spec, new.spec)):
+            return
+        spec_hash = hashes.spec_hash(new.kind, new.spec)
+        if new.resource.annotations.get(CONFIRM_CHANGE) != spec_hash:
             yield warning(f"the change is not applied yet: {validation.format_confirmation_request(costs, spec_hash)}")
 
 

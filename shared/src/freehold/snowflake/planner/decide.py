@@ -191,7 +191,9 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
 
 def promotion_field(subject: ReconcileInput) -> str | None:
     """Return the name of the field that requests a promotion, or None unless the spec sets one. See `Failover`."""
-    name = subject.kind.failover.promotion if subject.kind.failover else None
+    if subject.kind.failover is None:
+        return None
+    name = subject.kind.failover.promotion
     return next((each.name for each in subject.kind.fields if each.name == name and each.value(subject.spec)), None)
 
 

@@ -7,6 +7,7 @@ An exact name is the unquoted, case-sensitive name in Snowflake's catalog, such 
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable
 
 MAX_LENGTH = 255
@@ -140,3 +141,8 @@ def printed_forms(*parts: str) -> tuple[str, ...]:
 def needs_quotes(name: str) -> bool:
     """Return True if an exact name must be quoted in SQL. Unquoted identifiers are converted to uppercase."""
     return not (_UNQUOTED.fullmatch(name) and name == name.upper())
+
+
+def duplicate_names(names: Iterable[str]) -> list[str]:
+    """Return the names that occur more than once, in the order of their first occurrence."""
+    return [name for name, count in Counter(names).items() if count > 1]

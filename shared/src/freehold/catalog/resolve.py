@@ -162,9 +162,7 @@ async def _resolve_touched(
     try:
         for ref in (each for each in find_references(spec, namespace) if KINDS[each.kind].object_type in types):
             other = KINDS[ref.kind]
-            obj = await _get_required(ref, other.resource.path, get)
-            other_spec = _parse_spec(ref, partial(other.spec.model_validate, obj.spec))
-            (name,) = await _resolve_names(other, ref.namespace, other_spec, get)
+            (name,) = await _resolve_names(other, ref.namespace, await _get_spec(ref, get), get)
             names[ref.field] = other.target_for(name).parts
     except _ResolveError as error:
         return Unresolved(error.ref, error.problem)
@@ -282,12 +280,16 @@ async def _resolve_names(
     try:
         ref = next(computation)
         while True:
-            parent = KINDS[ref.kind]
-            obj = await _get_required(ref, parent.resource.path, get)
-            ref = computation.send(_parse_spec(ref, partial(parent.spec.model_validate, obj.spec)))
+            ref = computation.send(await _get_spec(ref, get))
     except StopIteration as finished:
         names: tuple[Name | Binding, ...] = finished.value
         return names
+
+
+async def _get_spec(ref: ResourceRef, get: ResourceGetter) -> SnowflakeSpec:
+    kind = KINDS[ref.kind]
+    obj = await _get_required(ref, kind.resource.path, get)
+    return _parse_spec(ref, partial(kind.spec.model_validate, obj.spec))
 
 
 async def _get_required(ref: ResourceRef, path: ResourceType, get: ResourceGetter) -> Object:

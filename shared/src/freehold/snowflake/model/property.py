@@ -41,6 +41,11 @@ class Change(Enum):
     REPORT_ONLY = "REPORT_ONLY"
     """None. The difference is only reported, because the value is unmanaged or may be an equivalent spelling."""
 
+    @property
+    def in_place(self) -> bool:
+        """True for the operations that keep the object and its data."""
+        return self in (Change.ALTER, Change.CREATE_OR_ALTER)
+
 
 @dataclass(frozen=True)
 class IgnoredError:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, fields
 
 from freehold.base.sql import Sql
-from freehold.snowflake.model.property import Change, IgnoredError, ItemDiff, SpecField, Target
+from freehold.snowflake.model.property import IgnoredError, ItemDiff, SpecField, Target
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,8 +76,7 @@ class FieldDiff(ItemDiff):
     def cost(self) -> str | None:
         """What correcting the difference in place costs in data or money, or None. See `Property.cost`."""
         cost = self.field.property.cost
-        in_place = self.change in (Change.ALTER, Change.CREATE_OR_ALTER)
-        return cost(self.observed, self.desired) if cost and in_place else None
+        return cost(self.observed, self.desired) if cost and self.change.in_place else None
 
     def __str__(self) -> str:
         if self.message:

@@ -204,8 +204,7 @@ def _needs_listed_kind(provider: ProviderConfigSpec, provider_namespace: str, re
         return False
     # An empty allowedRoles restricts useRole, but that is no boundary for the ProviderConfig's own namespace.
     roles = provider.allowed_roles or (ALLOW_ALL if request.namespace == provider_namespace else ())
-    lists = (provider.allowed_databases or ALLOW_ALL, provider.allowed_schemas or ALLOW_ALL, roles)
-    return not all(map(_allows, lists))
+    return restricts_containers(provider) or not _allows(roles)
 
 
 def restricts_containers(provider: ProviderConfigSpec) -> bool:

@@ -53,7 +53,6 @@ from freehold.snowflake.planner.state import (
 
 _ADOPT_HINT = "set managementPolicies.adoptionPolicy to adopt"
 
-_CORRECTABLE_CHANGES = frozenset({Change.ALTER, Change.CREATE_OR_ALTER})
 _UNSAFE_CHANGES = frozenset({Change.RECREATE, Change.DESTRUCTIVE})
 
 
@@ -216,7 +215,7 @@ def _is_correctable(subject: ReconcileInput, drift: FieldDiff, diffs: tuple[Fiel
     A confirmation does not apply to drift. It stays in the manifest, and must not revert a later failover, for example.
     """
     sent = statements.applied_with(subject.kind, drift, diffs)
-    return drift.change in _CORRECTABLE_CHANGES and not any(each.cost for each in sent)
+    return drift.change.in_place and not any(each.cost for each in sent)
 
 
 def _with_cost_remedy(subject: ReconcileInput, difference: FieldDiff) -> FieldDiff:

@@ -155,9 +155,6 @@ def _unset_clause(keys: list[Sql]) -> Sql:
     return sql.sql("UNSET {all}", all=sql.join(keys, ", "))
 
 
-_IN_PLACE_CHANGES = frozenset({Change.ALTER, Change.CREATE_OR_ALTER})
-
-
 def requires_create_or_alter(diffs: Sequence[FieldDiff]) -> bool:
     """Return True if a diff can be corrected only by CREATE OR ALTER."""
     return any(each.change is Change.CREATE_OR_ALTER for each in diffs)
@@ -214,7 +211,7 @@ def build_create_or_alter(
     if (
         not kind.alter.create_or_alter
         or observation.parameters is None
-        or any(each.change not in _IN_PLACE_CHANGES for each in diffs)
+        or any(not each.change.in_place for each in diffs)
     ):
         return None
     if not requires_create_or_alter(diffs):

@@ -16,6 +16,7 @@ from freehold.api.common import Name, OwnName
 from freehold.api.resource import Domain, Rule, not_greater_than
 from freehold.api.text import Names, Text
 from freehold.base import sql
+from freehold.base.identifiers import duplicate_names
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.model.capabilities import (
@@ -28,7 +29,7 @@ from freehold.snowflake.model.capabilities import (
     Pending,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Choice, Codec, Identifier, OptionalString
+from freehold.snowflake.model.codecs import Choice, Codec, Identifier, OptionalString, StringSet
 from freehold.snowflake.model.fields import clause, comment, identifying, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import (
@@ -52,7 +53,7 @@ class _FamiliesCodec(Codec):
     """Codec for an ordered list of instance families."""
 
     def render(self, value: Any) -> Sql:
-        return sql.sql("({all})", all=sql.join(map(sql.literal, value), ", "))
+        return StringSet().render(value)
 
     def canonical(self, value: Any) -> tuple[str, ...]:
         return tuple(value)
@@ -117,7 +118,7 @@ class ComputePoolSpec(SnowflakeSpec):
 
 def _validate(spec: ComputePoolSpec) -> Iterator[str]:
     families = [spec.instance_family, *(spec.backup_instance_families or ())]
-    for family in sorted({each for each in families if families.count(each) > 1}):
+    for family in sorted(duplicate_names(families)):
         yield f"spec.backupInstanceFamilies: {family} is a duplicate or the instanceFamily; remove it"
 
 

@@ -17,6 +17,7 @@ from freehold.api.common import Reference
 from freehold.api.resource import Domain, exactly_one, only_when
 from freehold.api.text import Content, SqlText, Text
 from freehold.base import sql
+from freehold.base.identifiers import duplicate_names
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.model import composite_fields
@@ -183,7 +184,7 @@ def _validate(spec: CortexSearchServiceSpec) -> Iterator[str]:
     if spec.on in (spec.attributes or ()):
         yield f"spec.attributes: {spec.on} is the search column; remove it"
     for field, names in (("attributes", spec.attributes or []), ("primaryKey", spec.primary_key or [])):
-        for name in sorted({each for each in names if names.count(each) > 1}):
+        for name in sorted(duplicate_names(names)):
             yield f"spec.{field}: duplicate column {name}; remove one of them"
 
 

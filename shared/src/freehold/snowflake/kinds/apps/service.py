@@ -17,7 +17,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one, only_when
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, qualified, split_exact, split_in_schema
+from freehold.base.identifiers import InvalidName, duplicate_names, qualified, split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.kinds.common import handlers
@@ -252,7 +252,7 @@ def _check_health(observation: Observation) -> Broken | Pending | None:
 def _validate(spec: ServiceSpec) -> Iterator[str]:
     yield from _fields.unquoted_name_errors(spec, "databaseName", "schemaName", "name", "computePoolName")
     keys = [each.key for each in spec.using or ()]
-    for key in sorted({each for each in keys if keys.count(each) > 1}):
+    for key in sorted(duplicate_names(keys)):
         yield f"spec.using: duplicate key {key}; remove one of them"
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Generator, Iterable, Iterator, Mapping
 from operator import attrgetter
 from typing import Annotated, Any, Literal
@@ -10,7 +9,7 @@ from typing import Annotated, Any, Literal
 from freehold.api.common import Reference, ResourceRef
 from freehold.api.resource import Rule, exactly_one
 from freehold.api.text import Names
-from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.base.identifiers import duplicate_names, split_exact, split_in_schema
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
@@ -89,5 +88,5 @@ class ColumnsCodec(Codec):
 
 def duplicate_errors(field: str, columns: Iterable[str]) -> Iterator[str]:
     """Yield a validation error if a column is passed twice."""
-    if duplicates := [each for each, count in Counter(columns).items() if count > 1]:
+    if duplicates := duplicate_names(columns):
         yield f"spec.{field}: duplicate column {duplicates[0]}"

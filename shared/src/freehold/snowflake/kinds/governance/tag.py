@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from typing import Annotated, Any, Literal
 
@@ -13,7 +12,7 @@ from freehold.api.common import Reference
 from freehold.api.resource import Domain, Rule, at_most_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.base.identifiers import duplicate_names, split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
@@ -290,7 +289,7 @@ class TagSpec(RenamableSpec, InSchemaSpec):
 
 def _validate(spec: TagSpec) -> Iterator[str]:
     on_conflict, values = spec.on_conflict, spec.allowed_values
-    if duplicates := [each for each, count in Counter(values or ()).items() if count > 1]:
+    if duplicates := duplicate_names(values or ()):
         yield f"spec.allowedValues: duplicate value {duplicates[0]!r}"
     if on_conflict == _SEQUENCE:
         if not values:

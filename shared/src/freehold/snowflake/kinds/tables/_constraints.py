@@ -8,7 +8,6 @@ Source: "Creating constraints", "Modifying constraints" and "Dropping constraint
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Annotated, Any, Literal
@@ -20,7 +19,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names, SqlText
 from freehold.base import sql
-from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.base.identifiers import duplicate_names, split_exact, split_in_schema
 from freehold.base.identity import digest
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables.table_columns import expression_hash
@@ -52,9 +51,7 @@ def show_keys(key_type: str, target: Target) -> Sql:
 def duplicate_column_errors(columns: Mapping[str, Sequence[str] | None]) -> Iterator[str]:
     """Yield an error for each column that a key lists twice, which Snowflake rejects. `columns` is by field path."""
     for path, names in columns.items():
-        yield from (
-            f"spec.{path}: duplicate column {name}" for name, count in Counter(names or ()).items() if count > 1
-        )
+        yield from (f"spec.{path}: duplicate column {name}" for name in duplicate_names(names or ()))
 
 
 class ForeignKey(Model):

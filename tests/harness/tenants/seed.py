@@ -46,7 +46,7 @@ _SCENARIO_ACCOUNTS = [
 ]
 
 _REPLICATING = {"edition": "BUSINESS_CRITICAL", "peers": [f"ACME.{FAILOVER_ACCOUNT}"]}
-"""What the samples of failover groups and connections need in the test account."""
+"""Account settings that the samples of failover groups and connections require."""
 
 SEED = {
     "issuers": {TOKEN_ISSUER.url: TOKEN_ISSUER.keys},

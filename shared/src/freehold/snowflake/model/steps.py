@@ -74,7 +74,7 @@ class FieldDiff(ItemDiff):
 
     @property
     def cost(self) -> str | None:
-        """What correcting the difference in place costs in data or money, or None. See `Property.cost`."""
+        """The cost in data or money of correcting the difference in place, or None. See `Property.cost`."""
         cost = self.field.property.cost
         return cost(self.observed, self.desired) if cost and self.change.in_place else None
 

@@ -1,11 +1,13 @@
 """Snowflake parameters: their types, their defaults, and the resolution of effective values."""
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from zoneinfo import available_timezones
 
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
 from freehold_devstack.snowflake.sql.parser import Literal
+from freehold_devstack.snowflake.sql.tokens import TokenKind
 from freehold_devstack.snowflake.sql.values import (
     WAREHOUSE_SIZES,
     Boolean,
@@ -64,6 +66,18 @@ class _NameInSchema:
         if not isinstance(parts, tuple) or len(parts) != len(("database", "schema", "name")):
             raise LiteralTypeError
         return ".".join('"' + str(each).replace('"', '""') + '"' for each in parts)
+
+
+@dataclass(frozen=True)
+class _Fraction:
+    """A number with a scale of at least 1, which is stored as it is written."""
+
+    sql_name: str = "NUMBER"
+
+    def read(self, literal: Literal) -> Scalar:
+        if literal.kind is not TokenKind.NUMBER or not re.fullmatch(r"\d+\.\d+", literal.value):
+            raise LiteralTypeError
+        return literal.value
 
 
 @dataclass(frozen=True)
@@ -343,6 +357,7 @@ PARAMETERS: Mapping[str, ParameterDefinition] = {
             ParameterDefinition(f"REQUIRE_STORAGE_INTEGRATION_FOR_STAGE_{each}", Boolean(), False, "forbid credentials")
             for each in ("CREATION", "OPERATION")
         ),
+        ParameterDefinition("INITIAL_REPLICATION_SIZE_LIMIT_IN_TB", _Fraction(), "10", "limit of a first refresh"),
         ParameterDefinition("PERIODIC_DATA_REKEYING", Boolean(), False, "rekey old data every year"),
         ParameterDefinition("SSO_LOGIN_PAGE", Boolean(), False, "redirect logins to the identity provider"),
         ParameterDefinition("DISABLE_USER_PRIVILEGE_GRANTS", Boolean(), False, "disable granting privileges to users"),

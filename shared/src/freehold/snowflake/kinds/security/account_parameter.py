@@ -54,6 +54,22 @@ class _NameInSchema(QualifiedName):
 _NAME_IN_SCHEMA = _NameInSchema()
 
 
+class _Decimal(Codec):
+    """A number that is spelled with at least one decimal, because Snowflake rejects an integer."""
+
+    def render(self, value: Any) -> Sql:
+        return sql.keywords(self.canonical(value))
+
+    def canonical(self, value: Any) -> str:
+        if not re.fullmatch(r"[0-9]{1,20}(\.[0-9]{1,18})?", value):
+            raise ValueError(f"{value!r} is not a decimal number")
+        whole, _, fraction = value.partition(".")
+        return f"{int(whole)}.{fraction.rstrip('0') or 0}"
+
+
+_DECIMAL = _Decimal()
+
+
 @dataclass(frozen=True)
 class _Type:
     """The values of a parameter. A spec must use the spelling of `text`, so that one value has one hash.
@@ -76,6 +92,8 @@ class _Type:
         """Return a description of the valid values, or None if the text is one of them."""
         if self.codec is _NAME_IN_SCHEMA and (len(parts := _name_parts(text)) == 1 or _spell(parts) != text):
             return "DATABASE.SCHEMA.NAME, with quotes only around a part that contains a dot or a quote"
+        if self.codec is _DECIMAL and not re.fullmatch(r"(0|[1-9][0-9]{0,9})\.(0|[0-9]{0,8}[1-9])", text):
+            return "a number with at least one decimal and no other leading or trailing zeros, such as 10.0 or 0.25"
         if isinstance(self.allowed, range):
             valid = re.fullmatch("0|-?[1-9][0-9]{0,9}", text) and int(text) in self.allowed
             return None if valid else f"an integer from {self.allowed.start} to {self.allowed[-1]}"
@@ -145,12 +163,14 @@ PARAMETERS: Mapping[str, _Type] = {
     "DEFAULT_STREAMLIT_COMPUTE_POOL": _POOL,
     "DEFAULT_STREAMLIT_NOTEBOOK_WAREHOUSE": _Type(Identifier(), names="WAREHOUSE"),
     "DISALLOWED_SPCS_WORKLOAD_TYPES": _Type(STRING),
+    "ENABLE_CONSOLE_OUTPUT": _FLAG,
     "EVENT_TABLE": _Type(_NAME_IN_SCHEMA, names="EVENT TABLE"),
     "EXTERNAL_VOLUME": _Type(Identifier(), names="EXTERNAL VOLUME"),
     "GEOGRAPHY_OUTPUT_FORMAT": _GEO_FORMAT,
     "GEOMETRY_OUTPUT_FORMAT": _GEO_FORMAT,
     "HYBRID_TABLE_LOCK_TIMEOUT": _number(),
     "ICEBERG_VERSION_DEFAULT": _number(2, 3),
+    "INITIAL_REPLICATION_SIZE_LIMIT_IN_TB": _Type(_DECIMAL),
     "JSON_INDENT": _number(0, 16),
     "LISTING_AUTO_FULFILLMENT_REPLICATION_REFRESH_SCHEDULE": _Type(STRING),
     "LOG_EVENT_LEVEL": _LOG_LEVEL,
@@ -166,6 +186,7 @@ PARAMETERS: Mapping[str, _Type] = {
     "READ_CONSISTENCY_MODE": _choice("SESSION", "GLOBAL"),
     "SERVERLESS_TASK_MAX_STATEMENT_SIZE": _TASK_SIZE,
     "SERVERLESS_TASK_MIN_STATEMENT_SIZE": _TASK_SIZE,
+    "SHARE_RESTRICTIONS": _FLAG,
     "SQL_TRACE_QUERY_TEXT": _choice("ON", "OFF"),
     "STATEMENT_TIMEOUT_IN_SECONDS": _number(0, 604_800),
     "STORAGE_SERIALIZATION_POLICY": _choice("COMPATIBLE", "OPTIMIZED"),
@@ -186,6 +207,7 @@ PARAMETERS: Mapping[str, _Type] = {
 
 REFUSED = {
     "NETWORK_POLICY": "has its own kind, so that it has one owner; use a NetworkPolicyAttachment",
+    "SHARE_RESTRICTIONS": "applies only to the statement that adds accounts to a share; set it on the Share",
     "SIMULATED_DATA_SHARING_CONSUMER": "would hide rows from Freehold's sessions; set it on a user instead",
 }
 """Parameters that are known but rejected, with the reason."""

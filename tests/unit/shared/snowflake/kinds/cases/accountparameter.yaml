@@ -80,3 +80,15 @@
   claim: owned
   rows: []
   statements: [ALTER ACCOUNT SET WEEK_START = 1]
+- case: decimal number keeps its scale
+  spec: {key: INITIAL_REPLICATION_SIZE_LIMIT_IN_TB, value: '3.0'}
+  create: ALTER ACCOUNT SET INITIAL_REPLICATION_SIZE_LIMIT_IN_TB = 3.0
+- case: decimal number is read without its scale
+  spec: {key: INITIAL_REPLICATION_SIZE_LIMIT_IN_TB, value: '3.0'}
+  claim: owned
+  deleted: true
+  rows: [{key: INITIAL_REPLICATION_SIZE_LIMIT_IN_TB, value: '3', level: ACCOUNT}]
+  statements: [ALTER ACCOUNT UNSET INITIAL_REPLICATION_SIZE_LIMIT_IN_TB]
+- case: console output
+  spec: {key: ENABLE_CONSOLE_OUTPUT, value: 'true'}
+  create: ALTER ACCOUNT SET ENABLE_CONSOLE_OUTPUT = TRUE

@@ -23,6 +23,8 @@ _NAMES = {"EVENT TABLE": ("D.S.E", 'd."a.b".e'), "STAGE": ("D.S.P",), "COMPUTE P
         ("ALLOW_ID_TOKEN", "TRUE", "use one of true, false"),
         ("EVENT_TABLE", "EVENTS", "use DATABASE.SCHEMA.NAME"),
         ("EVENT_TABLE", 'D.S."E"', "use DATABASE.SCHEMA.NAME"),
+        ("SHARE_RESTRICTIONS", "false", "set it on the Share"),
+        *(("INITIAL_REPLICATION_SIZE_LIMIT_IN_TB", each, "such as 10.0") for each in ("3", "3.50", "-1.0", "1.0;")),
         ("WEEK_START", "8", "use an integer from 0 to 7"),
         ("WEEK_START", "01", "use an integer from 0 to 7"),
     ],
@@ -37,7 +39,7 @@ def test_every_parameter_is_read_as_it_was_set() -> None:
     for key, declared in PARAMETERS.items():
         if key in REFUSED or (declared.names and declared.names not in _NAMES):
             continue
-        texts = _NAMES.get(declared.names or "", ("UTC",))
+        texts = _NAMES.get(declared.names or "", ("0.0", "20.25") if key.endswith("_IN_TB") else ("UTC",))
         for value in (declared.allowed[0], declared.allowed[-1]) if declared.allowed else texts:
             spec = kind.spec.model_validate({"key": key, "value": str(value)})
             (target,) = case_targets(kind, spec)

@@ -190,6 +190,7 @@ spec:
                 - DISALLOWED_SPCS_WORKLOAD_TYPES
                 - ENABLE_AUTOMATIC_SENSITIVE_DATA_CLASSIFICATION_LOG
                 - ENABLE_BUDGET_EVENT_LOGGING
+                - ENABLE_CONSOLE_OUTPUT
                 - ENABLE_CORTEX_ANALYST
                 - ENABLE_DATA_COMPACTION
                 - ENABLE_EGRESS_COST_OPTIMIZER
@@ -218,6 +219,7 @@ spec:
                 - GEOMETRY_OUTPUT_FORMAT
                 - HYBRID_TABLE_LOCK_TIMEOUT
                 - ICEBERG_VERSION_DEFAULT
+                - INITIAL_REPLICATION_SIZE_LIMIT_IN_TB
                 - JDBC_TREAT_DECIMAL_AS_INT
                 - JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC
                 - JDBC_USE_SESSION_TIMEZONE
@@ -255,6 +257,7 @@ spec:
                 - SEARCH_PATH
                 - SERVERLESS_TASK_MAX_STATEMENT_SIZE
                 - SERVERLESS_TASK_MIN_STATEMENT_SIZE
+                - SHARE_RESTRICTIONS
                 - SIMULATED_DATA_SHARING_CONSUMER
                 - SQL_TRACE_QUERY_TEXT
                 - SSO_LOGIN_PAGE

@@ -148,6 +148,9 @@ workloadIdentity:
   # the identity with `account.serviceAccount.annotations` and `schema.serviceAccount.annotations`. One of ``, `AWS`,
   # `GCP`, `Azure`.
   cloudProvider: ''
+  # ARNs of AWS roles, or email addresses of GCP service accounts, that a ProviderConfig can list in its
+  # `impersonationPath`. Every namespace in `namespaces` can use each of them.
+  allowedImpersonation: []
   # Namespaces whose ProviderConfigs can log in with the token or the cloud identity. Defaults to the release namespace.
   namespaces: []
 

@@ -175,6 +175,11 @@ spec:
               workloadIdentity:
                 properties:
                   audience: {type: string}
+                  impersonationPath:
+                    items: {maxLength: 2048, minLength: 1, type: string}
+                    maxItems: 10
+                    minItems: 1
+                    type: array
                   provider:
                     default: OIDC
                     enum: [OIDC, AWS, GCP, Azure]
@@ -195,6 +200,7 @@ spec:
             - {rule: 'self.authenticationType in [''OAuthClientCredentials''] || !has(self.oauth)'}
             - {rule: 'self.authenticationType in [''WorkloadIdentity''] || !has(self.workloadIdentity)'}
             - {rule: '!has(self.proxy) || !has(self.workloadIdentity) || self.workloadIdentity.provider == ''OIDC'''}
+            - {rule: '!has(self.workloadIdentity) || !has(self.workloadIdentity.impersonationPath) || self.workloadIdentity.provider in [''AWS'', ''GCP'']'}
             - {rule: '!(self.authenticationType in [''KeyPair'', ''UsernamePassword'', ''ProgrammaticAccessToken'']) || has(self.user)'}
             - {rule: self.authenticationType != 'WorkloadIdentity' || !has(self.user)}
             - {rule: '!has(self.credentials) || !has(self.credentials.secretRef) || !has(self.oauth) || !has(self.oauth.clientSecretRef) || self.credentials.secretRef.name == self.oauth.clientSecretRef.name'}

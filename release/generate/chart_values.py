@@ -187,6 +187,10 @@ class WorkloadIdentity(Model):
     """Cloud whose identity of the Snowflake controllers' pods can be used to log in. It does not require `enabled`.
     Bind the identity with `account.serviceAccount.annotations` and `schema.serviceAccount.annotations`.
     """
+    allowed_impersonation: frozenset[Annotated[str, Field(pattern="^[A-Za-z0-9:/._@+=-]+$")]] = frozenset()
+    """ARNs of AWS roles, or email addresses of GCP service accounts, that a ProviderConfig can list in its
+    `impersonationPath`. Every namespace in `namespaces` can use each of them.
+    """
     namespaces: Namespaces = frozenset()
     """Namespaces whose ProviderConfigs can log in with the token or the cloud identity. Defaults to the release
     namespace.

@@ -62,6 +62,9 @@
   {{- with $values.workloadIdentity.cloudProvider }}
 - --workload-identity-cloud={{ . }}
   {{- end }}
+  {{- with $values.workloadIdentity.allowedImpersonation }}
+- --workload-identity-impersonation={{ join "," . }}
+  {{- end }}
 {{- end }}
 
 {{- if and (eq $component "account") (not $values.protectSecrets) }}

@@ -37,7 +37,7 @@ certificates:
 rateLimit:
   perController: {rate: 1, burst: 2}
   perAccount: {rate: 3, burst: 10000}
-workloadIdentity: {enabled: true, audience: snowflake.example, cloudProvider: Azure, namespaces: [default]}
+workloadIdentity: {enabled: true, audience: snowflake.example, cloudProvider: Azure, allowedImpersonation: [a@b.example], namespaces: [default]}
 fieldExports: {enabled: true}
 sqlStatements: {enabled: true, allowedWords: [CALL, DROP], denied: [DROP DATABASE]}
 metrics: {port: 8443, tls: {enabled: true, secretName: scraped}, authentication: true}

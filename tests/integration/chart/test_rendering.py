@@ -252,12 +252,14 @@ def test_workload_identity_namespaces_reach_every_process_and_default_to_release
 
 
 def test_cloud_identity_reaches_only_the_snowflake_controllers(release: Release) -> None:
-    manifests = release.manifests("workloadIdentity.cloudProvider=Azure", "postgres.enabled=true")
+    impersonation = "workloadIdentity.allowedImpersonation={a,b}"
+    manifests = release.manifests("workloadIdentity.cloudProvider=Azure", impersonation, "postgres.enabled=true")
     for deployment in of_kind(manifests, "Deployment"):
         pod = deployment["spec"]["template"]
         [container] = pod["spec"]["containers"]
         expected = container["name"] in ("account", "schema")
         assert ("--workload-identity-cloud=Azure" in container["args"]) is expected
+        assert ("--workload-identity-impersonation=a,b" in container["args"]) is expected
         assert ("azure.workload.identity/use" in pod["metadata"]["labels"]) is expected
 
 

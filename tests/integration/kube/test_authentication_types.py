@@ -69,6 +69,10 @@ INVALID = {
         WORKLOAD | {"workloadIdentity": {"provider": "AWS"}, "proxy": {"host": "proxy.example", "port": 3128}},
         "proxy must not be set unless workloadIdentity.provider is OIDC",
     ),
+    "impersonation without a cloud": (
+        WORKLOAD | {"workloadIdentity": {"impersonationPath": ["a"]}},
+        "impersonationPath requires the provider AWS or GCP",
+    ),
     "token file": (
         WORKLOAD | {"workloadIdentity": {"tokenFilePath": "/var/run/secrets/x"}},
         "the chart sets the token path",

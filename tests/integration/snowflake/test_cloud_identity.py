@@ -38,16 +38,18 @@ from freehold_devstack.snowflake.server.tls import Certificate
 METADATA_ADDRESS = "127.0.0.2"
 """Not the emulator's address, so that the driver reaches it only if Freehold allows that."""
 ARN = "arn:aws:iam::123456789012:role/freehold"
+ASSUMED_ARN = "arn:aws:iam::210987654321:role/assumed"
 KEY, OTHER_KEY = (rsa.generate_private_key(65537, 2048) for _ in range(2))
 ENTRA_ISSUER = "https://login.microsoftonline.com/tenant/v2.0"
 IDENTITIES = {
     "AWS": f"TYPE = AWS ARN = '{ARN}'",
+    "ASSUMED": f"TYPE = AWS ARN = '{ASSUMED_ARN}'",
     "GCP": "TYPE = GCP SUBJECT = '1234'",
     "AZURE": f"TYPE = AZURE ISSUER = '{ENTRA_ISSUER}' SUBJECT = '1234'",
 }
 SEED = {
     "issuers": {url: Issuer(url, key=KEY).keys for url in (GOOGLE_ISSUER, ENTRA_ISSUER)},
-    "aws_access_keys": {"ASIA1": {"arn": ARN, "secret": "genuine"}},
+    "aws_access_keys": {"ASIA1": {"arn": ARN, "secret": "genuine"}, "ASIA2": {"arn": ASSUMED_ARN, "secret": "assumed"}},
     "accounts": [
         {
             "statements": [
@@ -57,6 +59,11 @@ SEED = {
         }
     ],
 }
+
+ASSUME_ROLE_RESPONSE = """<AssumeRoleResponse><AssumeRoleResult><Credentials>
+<AccessKeyId>ASIA2</AccessKeyId><SecretAccessKey>assumed</SecretAccessKey><SessionToken>t</SessionToken>
+<Expiration>2099-01-01T00:00:00Z</Expiration>
+</Credentials></AssumeRoleResult></AssumeRoleResponse>"""
 
 every_cloud = pytest.mark.parametrize("cloud", ["AWS", "GCP", "Azure"])
 
@@ -74,6 +81,8 @@ class MetadataServer:
         key, headers = OTHER_KEY if self.forged else KEY, request.headers
         if not self.available:
             raise web.HTTPForbidden
+        if (await request.post()).get("RoleArn") == ASSUMED_ARN:
+            return web.Response(text=ASSUME_ROLE_RESPONSE, content_type="text/xml")
         if headers.get("Metadata-Flavor") == "Google":
             return web.Response(text=Issuer(GOOGLE_ISSUER, key=key).token(sub="1234", aud=request.query["audience"]))
         if headers.get("X-Identity-Header") == "header":
@@ -95,13 +104,14 @@ async def emulator(certificate: Certificate) -> AsyncIterator[SnowflakeEmulator]
 @pytest.fixture
 async def metadata(cloud: CloudProvider, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[MetadataServer]:
     metadata, app = MetadataServer(), web.Application()
-    app.router.add_get("/{path:.*}", metadata.handle)
+    app.router.add_route("*", "/{path:.*}", metadata.handle)
     async with TestServer(app, host=METADATA_ADDRESS) as server:
         environment = {
             "SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES": "127.0.0.1",
             "AWS_REGION": "us-west-2",
             "AWS_EC2_METADATA_DISABLED": "true",
             "AWS_CONTAINER_CREDENTIALS_FULL_URI": str(server.make_url("/v1/credentials")),
+            "AWS_ENDPOINT_URL_STS": str(server.make_url("/")),
             "IDENTITY_ENDPOINT": str(server.make_url("/token")),
             "IDENTITY_HEADER": "header",
         }
@@ -124,7 +134,9 @@ def settings(
         namespace=namespace,
         name="default",
         secret=None,
-        policy=LoginPolicy(hosts, frozenset({"platform"}), Path("token"), cloud if enabled else None),
+        policy=LoginPolicy(
+            hosts, frozenset({"platform"}), Path("token"), cloud if enabled else None, frozenset({ASSUMED_ARN})
+        ),
     )
 
 
@@ -138,6 +150,18 @@ async def test_cloud_identity_logs_in(
     cloud: CloudProvider, emulator: SnowflakeEmulator, snowflake: SnowflakeClient
 ) -> None:
     assert (await snowflake.verify(settings(cloud, address(emulator)))).user == cloud.upper()
+
+
+def impersonating(*path: str, provider: str = "AWS") -> dict[str, Any]:
+    return {"workloadIdentity": {"provider": provider, "impersonationPath": list(path)}}
+
+
+@pytest.mark.parametrize("cloud", ["AWS"])
+@pytest.mark.usefixtures("metadata")
+async def test_assumed_role_logs_in(
+    cloud: CloudProvider, emulator: SnowflakeEmulator, snowflake: SnowflakeClient
+) -> None:
+    assert (await snowflake.verify(settings(cloud, address(emulator) | impersonating(ASSUMED_ARN)))).user == "ASSUMED"
 
 
 @every_cloud
@@ -177,6 +201,10 @@ async def test_attestation_is_not_made_for_an_allowed_host_outside_snowflake(
     [
         ({}, {"namespace": "tenant"}, WorkloadIdentityNotAllowed),
         ({}, {"enabled": False}, NotSupported),
+        (impersonating(ARN), {}, WorkloadIdentityNotAllowed),
+        (impersonating(ARN, ASSUMED_ARN), {}, WorkloadIdentityNotAllowed),
+        (impersonating(f"{ASSUMED_ARN},{ARN}"), {}, WorkloadIdentityNotAllowed),
+        (impersonating(ASSUMED_ARN, provider="OIDC"), {}, ConfigurationError),
         ({"host": "attacker.example"}, {}, HostNotAllowed),
         ({"proxy": {"host": "127.0.0.1", "port": 3128}}, {}, ConfigurationError),
     ],

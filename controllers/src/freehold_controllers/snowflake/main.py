@@ -120,6 +120,9 @@ def start(
         workload_identity_cloud: Annotated[
             CloudProvider | None, typer.Option(help="Cloud whose identity of this pod ProviderConfigs may log in with.")
         ] = None,
+        workload_identity_impersonation: Annotated[
+            str, typer.Option(help="Comma-separated AWS roles or GCP service accounts that ProviderConfigs may assume.")
+        ] = "",
         allowed_privileged_roles: AllowedPrivilegedRoles = "",
         conflict_detail: ConflictDetail = OwnerDetail.NAMESPACE,
         disabled_kinds: DisabledKinds = "",
@@ -177,6 +180,7 @@ def start(
                         workload_identity_namespaces=frozenset(workload_identity_namespaces.split(",")),
                         token_file=workload_identity_token,
                         cloud_provider=workload_identity_cloud,
+                        allowed_impersonation=frozenset(workload_identity_impersonation.split(",")),
                     ),
                     allowed_privileged_roles=frozenset(allowed_privileged_roles.split(",")),
                     conflict_detail=conflict_detail,

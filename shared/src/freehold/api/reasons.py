@@ -182,7 +182,7 @@ class Reason(StrEnum):
     """The Secret or its key is missing, or Freehold may not read it. Remedy: Create the Secret and the RoleBinding
     `freehold-secrets` in that namespace."""
     WORKLOAD_IDENTITY_NOT_ALLOWED = "WorkloadIdentityNotAllowed"
-    """Workload identity is disabled, or not allowed in this namespace. Remedy: Enable it for the namespace under the
+    """Workload identity is disabled, or the namespace or impersonation is not allowed. Remedy: Allow it under the
     chart value `workloadIdentity`."""
 
 

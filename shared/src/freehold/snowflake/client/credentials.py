@@ -28,7 +28,12 @@ from cryptography.hazmat.primitives.serialization import (
 )
 
 from freehold.api.common import SecretKeyReference
-from freehold.snowflake.client.errors import ConfigurationError, NotSupported, SecretNotFound
+from freehold.snowflake.client.errors import (
+    ConfigurationError,
+    NotSupported,
+    SecretNotFound,
+    WorkloadIdentityNotAllowed,
+)
 from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.provider.login_policy import LoginPolicy
@@ -102,6 +107,7 @@ class CloudIdentity:
 
     source: str
     provider: CloudProvider
+    impersonation_path: tuple[str, ...] = ()
 
 
 RoleScopedCredential = ProgrammaticAccessToken | OAuthToken | ClientCredentials
@@ -260,6 +266,9 @@ def _build_client_credentials(spec: ProviderConfigSpec, values: SecretValues) ->
 
 def _build_workload_identity(spec: ProviderConfigSpec, policy: LoginPolicy) -> WorkloadIdentity | CloudIdentity:
     provider = spec.workload_identity.provider if spec.workload_identity else "OIDC"
+    path = tuple(spec.workload_identity.impersonation_path or ()) if spec.workload_identity else ()
+    if path and provider not in ("AWS", "GCP"):
+        raise ConfigurationError("spec.workloadIdentity.impersonationPath requires the provider AWS or GCP; remove it")
     if provider != "OIDC":
         if provider != policy.cloud_provider:
             raise NotSupported(
@@ -268,7 +277,13 @@ def _build_workload_identity(spec: ProviderConfigSpec, policy: LoginPolicy) -> W
             )
         if spec.proxy:
             raise ConfigurationError(f"spec.proxy: the proxy would receive the {provider} credentials; remove it")
-        return CloudIdentity(f"the {provider} identity of the pod", provider)
+        if denied := [each for each in path if each not in policy.allowed_impersonation]:
+            raise WorkloadIdentityNotAllowed(
+                f"spec.workloadIdentity.impersonationPath: {denied[0]} is not allowed in this installation; remove it, "
+                "or ask your Freehold administrator to add it to workloadIdentity.allowedImpersonation"
+            )
+        assumed = f" as {path[-1]}" if path else ""
+        return CloudIdentity(f"the {provider} identity of the pod{assumed}", provider, path)
     if policy.token_file is None:
         raise NotSupported(
             "workload identity is not enabled in this installation; use a Secret, or ask your Freehold "

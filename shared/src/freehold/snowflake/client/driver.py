@@ -151,7 +151,12 @@ async def authentication_options(settings: ConnectionSettings, timeout_seconds: 
     if isinstance(credential, ClientCredentials):
         return _role_scoped_options("OAUTH", await oauth.fetch_token(credential, settings, timeout_seconds), settings)
     if isinstance(credential, CloudIdentity):
-        return {"authenticator": "WORKLOAD_IDENTITY", "workload_identity_provider": credential.provider.upper()}
+        path = ",".join(credential.impersonation_path)
+        return {
+            "authenticator": "WORKLOAD_IDENTITY",
+            "workload_identity_provider": credential.provider.upper(),
+            **({"workload_identity_impersonation_path": path} if path else {}),
+        }
     token = _read_token_file(credential.token_file)
     return {"authenticator": "WORKLOAD_IDENTITY", "workload_identity_provider": "OIDC", "token": token}
 

@@ -56,6 +56,12 @@ class WorkloadIdentity(Model):
     """Source of the identity. OIDC is the service account token. The others use the cloud identity of Freehold's pods,
     and must be the installation's workloadIdentity.cloudProvider.
     """
+    impersonation_path: list[Annotated[Text, StringConstraints(min_length=1, max_length=2048)]] | None = Field(
+        default=None, min_length=1, max_length=10
+    )
+    """ARNs of AWS roles, or email addresses of GCP service accounts, that the pod's identity assumes in this order. The
+    last one logs in. Each must be in the installation's workloadIdentity.allowedImpersonation.
+    """
     token_file_path: Text | None = unsupported("the chart sets the token path; remove this field")
     """Path of the token file."""
     audience: Text | None = unsupported("use the chart value workloadIdentity.audience instead")
@@ -131,6 +137,12 @@ AUTHENTICATION_RULES = (
         "!has(self.proxy) || !has(self.workloadIdentity) || self.workloadIdentity.provider == 'OIDC'",
         "proxy must not be set unless workloadIdentity.provider is OIDC; it would receive the cloud credentials",
         "proxy",
+    ),
+    Rule(
+        "!has(self.workloadIdentity) || !has(self.workloadIdentity.impersonationPath) || "
+        "self.workloadIdentity.provider in ['AWS', 'GCP']",
+        "workloadIdentity.impersonationPath requires the provider AWS or GCP",
+        "workloadIdentity",
     ),
     _required_for("user", _TYPES_WITH_USER, "set it to the login name"),
     Rule(

@@ -34,9 +34,11 @@ def metadata_hosts(provider: CloudProvider, environment: Mapping[str, str]) -> I
 
 
 def token_hosts(provider: CloudProvider, environment: Mapping[str, str]) -> Iterator[str]:
-    """Yield the public hosts that exchange a service account token for a cloud identity, over HTTPS."""
+    """Yield the public hosts that issue a cloud identity for a token or for another identity, over HTTPS."""
     if provider == "Azure":
         yield "login.microsoftonline.com"
+    elif provider == "GCP":
+        yield "iamcredentials.googleapis.com"
     elif provider == "AWS":
         yield "sts.amazonaws.com"
         if region := environment.get("AWS_REGION") or environment.get("AWS_DEFAULT_REGION"):

@@ -69,12 +69,14 @@ class LoginPolicy:
             all the privileges that any account grants to it.
         token_file: Path of the workload identity token, or None if there is none.
         cloud_provider: The cloud whose identity the pods have and may use, or None.
+        allowed_impersonation: The AWS roles or GCP service accounts that the cloud identity may assume.
     """
 
     allowed_hosts: tuple[str, ...]
     workload_identity_namespaces: frozenset[str] = frozenset()
     token_file: Path | None = None
     cloud_provider: CloudProvider | None = None
+    allowed_impersonation: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)

@@ -235,6 +235,16 @@ spec:
                     - Azure
                     type: string
                     default: OIDC
+                  impersonationPath:
+                    items:
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                    maxItems: 10
+                    minItems: 1
+                    type: array
+                    description: ARNs of AWS roles, or email addresses of GCP service accounts, that the pod's identity assumes
+                      in this order. The last one logs in. Each must be in the installation's workloadIdentity.allowedImpersonation.
                   tokenFilePath:
                     type: string
                     description: 'Not supported: the chart sets the token path; remove this field.'
@@ -527,6 +537,10 @@ spec:
             - rule: '!has(self.proxy) || !has(self.workloadIdentity) || self.workloadIdentity.provider == ''OIDC'''
               message: proxy must not be set unless workloadIdentity.provider is OIDC; it would receive the cloud credentials
               fieldPath: .proxy
+            - rule: '!has(self.workloadIdentity) || !has(self.workloadIdentity.impersonationPath) || self.workloadIdentity.provider
+                in [''AWS'', ''GCP'']'
+              message: workloadIdentity.impersonationPath requires the provider AWS or GCP
+              fieldPath: .workloadIdentity
             - rule: '!(self.authenticationType in [''KeyPair'', ''UsernamePassword'', ''ProgrammaticAccessToken'']) || has(self.user)'
               message: user is required when authenticationType is KeyPair or UsernamePassword or ProgrammaticAccessToken;
                 set it to the login name

@@ -5,6 +5,6 @@ metadata:
 spec:
   name: PROVISIONING
   scimClient: OKTA
-  runAsRoleRef: {name: analyst}  # in a real account, a role that only has CREATE USER and CREATE ROLE
+  runAsRole: OKTA_PROVISIONER  # has CREATE USER and CREATE ROLE, and must be granted to Freehold's role
   syncPassword: false
   comment: Creates users and roles from the directory

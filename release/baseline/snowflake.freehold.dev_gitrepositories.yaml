@@ -38,6 +38,7 @@ spec:
                 enum: [Delete, Orphan]
                 type: string
               fetch: {maxLength: 256, minLength: 1, type: string}
+              fetchInterval: {maxLength: 7, pattern: '^[0-9]+(s|m|h)$', type: string}
               gitCredentials: {maxLength: 1024, minLength: 1, type: string}
               gitCredentialsRef:
                 properties:
@@ -91,6 +92,7 @@ spec:
             - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
             - {rule: '(has(self.apiIntegration) ? 1 : 0) + (has(self.apiIntegrationRef) ? 1 : 0) == 1'}
             - {rule: '(has(self.gitCredentials) ? 1 : 0) + (has(self.gitCredentialsRef) ? 1 : 0) <= 1'}
+            - {rule: '!has(self.fetchInterval) || duration(self.fetchInterval) >= duration(''1m'') && duration(self.fetchInterval) <= duration(''720h'')'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -40,6 +40,15 @@ GATEWAY_INTEGRATION = (
 )
 """Statements for the integration that the sample of ExternalFunction names. The sample of APIIntegration is for Git."""
 
+SAMPLE_ROLES = ("DATA_STEWARD", "OKTA_PROVISIONER")
+"""Roles that the samples name, and that must be granted to Freehold's role."""
+
+
+def create_sample_roles(grantee: str = "R") -> list[str]:
+    """Return the statements that create `SAMPLE_ROLES` and grant them to a role, given as SQL."""
+    return [text for each in SAMPLE_ROLES for text in (f"CREATE ROLE {each}", f"GRANT ROLE {each} TO ROLE {grantee}")]
+
+
 QUERIED_KINDS = {
     "CortexSearchService": ("Table",),
     "DynamicTable": ("Table",),

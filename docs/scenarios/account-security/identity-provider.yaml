@@ -48,6 +48,16 @@ spec:
   privileges: [CREATE USER, CREATE ROLE]
   onAccount: true
 ---
+# Snowflake creates a SCIM integration only for a role that the creating role has.
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: AccountRoleAssignment
+metadata:
+  name: provisioner-to-freehold
+  namespace: account-security
+spec:
+  roleRef: {name: provisioner}
+  toRole: FREEHOLD
+---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: SCIMIntegration
 metadata:

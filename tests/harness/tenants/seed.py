@@ -8,7 +8,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
 from freehold_devstack.snowflake.auth.issuer import Issuer
 from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
-from tests.harness.sample_manifests import GATEWAY_INTEGRATION
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, SAMPLE_ROLES
 from tests.harness.scenarios import SCENARIOS
 
 PASSWORD = "correct horse battery staple"
@@ -54,7 +54,7 @@ SEED = {
         {
             **_REPLICATING,
             "roles": {role: {"granted_to": ["SYSADMIN"]} for role in ("FREEHOLD", "SHORTSIGHTED")}
-            | {"DATA_STEWARD": {"granted_to": ["FREEHOLD"]}},
+            | {role: {"granted_to": ["FREEHOLD"]} for role in SAMPLE_ROLES},
             "users": {
                 name: {"password": PASSWORD, "roles": [role], "default_role": role}
                 for name, role in (

@@ -17,7 +17,7 @@ from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.model.property import SpecField, Target
-from freehold.snowflake.planner.hashes import spec_hash
+from freehold.snowflake.planner.hashes import referenced_fields, spec_hash
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.properties.custom_kinds import assert_no_exportable_secret
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
@@ -187,6 +187,9 @@ class Lifecycle:
     async def _apply(self, tree: SpecTree, **metadata: Any) -> None:
         metadata["annotations"] = {CONFIRM_CHANGE: spec_hash(self._kind, self._kind.spec.model_validate(tree))}
         problem, _ = await self._reconcile(tree, **metadata)
+        if f"{CONFIRM_CHANGE}=" in problem and referenced_fields(self._kind, self._kind.spec.model_validate(tree)):
+            metadata["annotations"] = {CONFIRM_CHANGE: problem.rpartition("=")[2].rstrip(".")}
+            problem, _ = await self._reconcile(tree, **metadata)
         if remedy := prerequisites.remedy(problem):
             (target,) = self._env.claimed(self._kind)
             self._env.accounts.run(remedy.format(name=target.name.text))

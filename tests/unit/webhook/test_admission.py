@@ -680,6 +680,17 @@ async def test_changing_argument_types_is_an_identity_change(
     assert "force-new" not in result.message
 
 
+@pytest.mark.parametrize("warehouse", ["old", "new"])
+async def test_hash_of_a_costly_change_is_given_unless_a_reference_changes(env: AdmissionEnv, warehouse: str) -> None:
+    table = {"databaseName": "D", "schemaName": "S", "name": "T", "targetLag": "DOWNSTREAM"}
+    old = {**table, "query": "SELECT 1", "warehouseRef": {"name": "old"}}
+    new = {**table, "query": "SELECT 2", "warehouseRef": {"name": warehouse}}
+    await env.create_object("DynamicTable", "a", "t", old)
+    result = await env.submit("DynamicTable", "a", "t", new, old=old)
+    (warning,) = (each for each in result.warnings if "confirm-change" in each)
+    assert ("confirm-change=" in warning) is (warehouse == "old")
+
+
 async def test_equivalent_argument_types_are_not_a_change(env: AdmissionEnv) -> None:
     await env.create_object("FunctionSQL", "a", "f", NUMBER_FUNCTION)
     for type_ in ("NUMBER(10, 2)", "DECIMAL", "int"):

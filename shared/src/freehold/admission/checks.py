@@ -137,7 +137,11 @@ def changes_effective(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[
         if not (costs := diff.change_costs(new.kind, old.spec, new.spec)):
             return
         spec_hash = hashes.spec_hash(new.kind, new.spec)
-        if new.resource.annotations.get(CONFIRM_CHANGE) != spec_hash:
+        referring = (field.attribute for field, _ in hashes.referenced_fields(new.kind, new.spec))
+        if any(getattr(old.spec, each) != getattr(new.spec, each) for each in referring):
+            # The hash covers the resolved names, which are not known here.
+            yield warning(f"the change needs confirmation: {validation.format_confirmation_request(costs, None)}")
+        elif new.resource.annotations.get(CONFIRM_CHANGE) != spec_hash:
             yield warning(f"the change is not applied yet: {validation.format_confirmation_request(costs, spec_hash)}")
 
 

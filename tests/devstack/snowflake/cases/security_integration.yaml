@@ -54,6 +54,9 @@ SAML2:
 # https://docs.snowflake.com/en/sql-reference/sql/create-security-integration-scim
 SCIM:
   - {as: ACCOUNTADMIN, sql: CREATE NETWORK POLICY "np" ALLOWED_IP_LIST = ('127.0.0.1')}
+  # The role must be granted to the creating role: https://github.com/snowflakedb/terraform-provider-snowflake/issues/1698
+  - {sql: CREATE SECURITY INTEGRATION i TYPE = SCIM SCIM_CLIENT = 'OKTA' RUN_AS_ROLE = 'R2', error: '001008', sqlstate: '22023'}
+  - GRANT ROLE r2 TO ROLE r
   - {sql: CREATE SECURITY INTEGRATION i TYPE = SCIM SCIM_CLIENT = 'GENERIC' RUN_AS_ROLE = '"R2"' NETWORK_POLICY = '"np"' SYNC_PASSWORD = TRUE, status: Integration I successfully created.}
   - {sql: SHOW SECURITY INTEGRATIONS LIKE 'I', rows: [{type: SCIM - GENERIC, category: SECURITY, enabled: 'true'}]}
   - ALTER ROLE r2 RENAME TO provisioner

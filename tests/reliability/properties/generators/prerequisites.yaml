@@ -18,7 +18,7 @@ accounts:
       PROJECTION POLICY: *in_schema
       SECRET: *in_schema
       STORAGE LIFECYCLE POLICY: *in_schema
-    roles: {R: {}, DATA_STEWARD: {granted_to: [R]}}
+    roles: {R: {}, DATA_STEWARD: {granted_to: [R]}, OKTA_PROVISIONER: {granted_to: [R]}}
     statements:
       - GRANT ROLE ACCOUNTADMIN TO ROLE R
       - CREATE WAREHOUSE READING
@@ -46,7 +46,7 @@ accounts:
     statements:
       - CREATE CONNECTION ARCHIVE
       - ALTER CONNECTION ARCHIVE ENABLE FAILOVER TO ACCOUNTS FREEHOLD.DEVSTACK
-      - CREATE FAILOVER GROUP ARCHIVE OBJECT_TYPES = ROLES ALLOWED_ACCOUNTS = FREEHOLD.DEVSTACK
+      - CREATE FAILOVER GROUP ARCHIVE OBJECT_TYPES = WAREHOUSES ALLOWED_ACCOUNTS = FREEHOLD.DEVSTACK
 
 # Statements to run after the samples and their twins are created.
 statements:
@@ -221,6 +221,8 @@ baseSpecs:
 
 # Values to draw, by suffix of `<Kind>.<path>`. The first match applies. For a list, these are its items.
 values:
+  SCIMIntegration.runAsRole: [OKTA_PROVISIONER, DATA_STEWARD]
+  SCIMIntegration.runAsRoleRef: [{name: analyst}]
   # Iceberg tables use the objects of their base specs.
   IcebergTable.catalog: [SNOWFLAKE]
   IcebergTable.catalogIntegrationRef: []
@@ -445,6 +447,7 @@ values:
   snowflakeACSURL: ["https://fh00001.snowflakecomputing.com/fed/login", "https://freehold-devstack.snowflakecomputing.com/fed/login"]
   snowflakeIssuerURL: ["https://fh00001.snowflakecomputing.com", "https://freehold-devstack.snowflakecomputing.com"]
   x509Cert: [MIHYMIGLAhQJoF3NzfascZZEd7M44p5RTirAPjAFBgMrZXAwDjEMMAoGA1UEAwwDaWRwMCAXDTI2MTIyNjExMTMzNVoYDzIwNTEwODE3MTExMzM1WjAOMQwwCgYDVQQDDANpZHAwKjAFBgMrZXADIQARndJdmAONVHEnFDhu5Xc1etVRSsSqd/iG9mEyiBROZjAFBgMrZXADQQDyR6MFse3zGhXJQGD/cuBn6orRM54mBDFmXOjZfvTjUQ3R5Lf9k5rKODqcEbczKh+4xr6Z5M93QZC3s1A/IyUB]
+  fetchInterval: [360h, 720h]
   rsaPublicKeyGracePeriod: [1h, 30m]
   runtimeName: [SYSTEM$WAREHOUSE_RUNTIME, SYSTEM$ST_CONTAINER_RUNTIME_PY3_11]
   startTimestamp: [IMMEDIATELY, 2031-01-01 00:00]
@@ -491,6 +494,7 @@ unobserved:
 
 # Statements that an administrator runs if a condition contains the given text.
 remedies:
+  RUN_AS_ROLE: GRANT ROLE ANALYST TO ROLE R
   cannot be added until the share has a database: GRANT USAGE ON DATABASE SALES TO SHARE {name}
 
 # Allowed differences between an altered object and a new object with the same spec.

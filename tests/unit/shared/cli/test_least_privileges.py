@@ -17,7 +17,7 @@ from freehold.snowflake.planner.role_script import AbsenceProof
 from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.paths import ROOT
-from tests.harness.sample_manifests import GATEWAY_INTEGRATION, grantable_kinds, load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample
 from tests.harness.tenants.seed import sample_accounts
 
 SAMPLES = deepcopy([load_sample(kind.name) for kind in grantable_kinds()])
@@ -33,7 +33,7 @@ def account(absence: AbsenceProof) -> ReconcilerRig:
     """Return an account in which the role script was run, with the other accounts that some samples depend on."""
     granted = role_script.required_grants(KINDS.values(), "R", absence, warehouse="READING")
     script = [line for line in role_script.render_script(granted, "R", absence) if not line.startswith("--")]
-    statements = ["CREATE WAREHOUSE READING", *script, "CREATE ROLE DATA_STEWARD", "GRANT ROLE DATA_STEWARD TO ROLE R"]
+    statements = ["CREATE WAREHOUSE READING", *script, *create_sample_roles()]
     rig = ReconcilerRig([*statements, *GATEWAY_INTEGRATION], *sample_accounts())
     rig.warehouse = "READING"
     return rig

@@ -118,7 +118,7 @@ from freehold_controllers.snowflake.shard_key import check_shard, shard_annotati
 from freehold_controllers.snowflake.slices import TRANSFER_BATCH
 
 _MAX_TIMER_INTERVAL = timedelta(minutes=5)
-"""Longest time between two reconciles of a resource that waits for a grace period to end."""
+"""Longest time between two reconciles of a resource that waits for a period to end."""
 
 _FUTURE_GRANTS_MAX_AGE_SECONDS = 60.0
 """Time for which the future grants of a database share the listings of its schemas. They only set a notice."""
@@ -137,6 +137,7 @@ class ReconcileContext:
         non_converging_hash: Hash of a spec that earlier updates failed to converge to.
         observed_deep: True once the reconcile has made a deep observation.
         removal_attempted: True once the reconcile has reached the step that revokes removed privileges.
+        until_next_period: Time until a field of `AlterOptions.periods` must be sent again, or None.
     """
 
     deps: Dependencies
@@ -147,6 +148,7 @@ class ReconcileContext:
     non_converging_hash: str | None
     observed_deep: bool = False
     removal_attempted: bool = False
+    until_next_period: timedelta | None = None
 
 
 class ManagedReconciler(Reconciler[ReconcileContext]):
@@ -172,9 +174,12 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         await _settle_rename(ctx)
         await reconcile(ctx)
         result = self._history.record_success(ctx.writer.resource, deep=ctx.observed_deep)
+        timers = [ctx.until_next_period] if ctx.until_next_period else []
         if expires_at := ctx.writer.stored.previous_key_expires_at:
             # After the time has passed, the delay doubles while the key cannot be observed.
-            remaining = max(abs(expires_at - self._deps.now), timedelta(seconds=1))
+            timers.append(abs(expires_at - self._deps.now))
+        if timers:
+            remaining = max(min(timers), timedelta(seconds=1))
             return Result(interval=min(remaining, result.interval or _MAX_TIMER_INTERVAL))
         return result
 
@@ -270,7 +275,9 @@ async def reconcile(ctx: ReconcileContext) -> None:
     prepared = await prepare.resolve_dependencies(managed, login.account.name, get, deps.secrets, writer.tracked or ())
     managed = replace(managed, spec=prepared.spec)
     writer.references = prepare.reference_conditions(managed)
-    writer.applied = prepared.field_hashes
+    now = deps.now
+    writer.applied = hashes.with_periods(kind, managed.spec, prepared.field_hashes, now)
+    ctx.until_next_period = hashes.until_next_period(kind, managed.spec, now)
     writer.applied_hash = hashes.applied_hash(writer.applied)
     writer.name = format_names([str(each) for each in resolved.names])
 

@@ -391,7 +391,11 @@ class SnowflakePlanner:
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters
         reader = _DependencyReader(get, self.logins, self.manifests, resource.namespace, notes)
         prepared = await prepare_spec(kind, resource.namespace, spec, tracked or (), reader)
-        return replace(prepared, spec_hash=hashes.spec_hash(kind, resource.parsed(kind.spec)))
+        return replace(
+            prepared,
+            spec_hash=hashes.spec_hash(kind, resource.parsed(kind.spec)),
+            field_hashes=hashes.with_periods(kind, spec, prepared.field_hashes, self.kube.server_time),
+        )
 
     async def _plan_removals(self, resource: Object, claims: Iterable[Claim]) -> tuple[PlanEntry, ...]:
         """Plan the removal of claimed objects that belong to a deleted resource or are no longer in its spec."""

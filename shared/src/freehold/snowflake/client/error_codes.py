@@ -50,6 +50,7 @@ class KnownError:
         pattern: Regular expression that identifies the error by part of its message instead of a number.
         unconfirmed: True if the error is known only from third parties, not from Snowflake or an observed response.
         by_others: True if a change to another object can remove the cause, such as a new column of a table.
+        refines: The number of a more general error. This entry replaces it if `pattern` matches.
     """
 
     numbers: tuple[int, ...]
@@ -58,6 +59,7 @@ class KnownError:
     pattern: str = ""
     unconfirmed: bool = False
     by_others: bool = False
+    refines: int | None = None
 
 
 def by_message(pattern: str, description: str, remedy: str = "", *, by_others: bool = False) -> KnownError:
@@ -484,6 +486,13 @@ PERMISSION_ERRORS = (
 
 MISSING_ERRORS = (
     KnownError(
+        (),
+        "the role of a SCIM integration does not exist, or is not granted to the creating role",
+        "Grant the role in runAsRole to Freehold's role, for example with an AccountRoleAssignment.",
+        pattern="for parameter 'RUN_AS_ROLE'",
+        refines=1008,
+    ),
+    KnownError(
         (606,),
         "no warehouse is active",
         "Set spec.warehouse in the ProviderConfig. If it is already set, grant USAGE on the warehouse to the role.",
@@ -729,7 +738,8 @@ _BY_SQLSTATE = {state: error_class for error_class, states in SQLSTATES.items() 
 def find_known_error(number: int | None, message: str = "") -> tuple[ErrorClass, KnownError] | None:
     """Find an error by number, then by message. Return its class and entry, or None if it is unknown."""
     if number in _BY_NUMBER:
-        return _BY_NUMBER[number]
+        refining = (each for each in _BY_PATTERN if each[1].refines == number and re.search(each[1].pattern, message))
+        return next(refining, _BY_NUMBER[number])
     return next((each for each in _BY_PATTERN if re.search(each[1].pattern, message)), None)
 
 

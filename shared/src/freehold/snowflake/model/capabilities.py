@@ -335,6 +335,8 @@ class AlterOptions(Part, Generic[S_contra]):
             steps. Suspension is added afterwards.
         before_create_or_alter: Adds to the steps that precede CREATE OR ALTER. It has the arguments of `rewrite`.
         overlap: Keeps a replaced value valid for some time.
+        periods: For a field that cannot be observed, returns the period in which it is sent again, or None. Each
+            period counts as a change of the field. Periods are counted from the Unix epoch.
     """
 
     separator: str = ", "
@@ -347,11 +349,13 @@ class AlterOptions(Part, Generic[S_contra]):
     rewrite: StepRewriter | None = None
     before_create_or_alter: StepRewriter | None = None
     overlap: Overlap[S_contra] | None = None
+    periods: Mapping[str, Callable[[S_contra], timedelta | None]] = field(default_factory=dict)
 
     def errors(self, declared: Declared) -> Iterator[str]:
         yield from declared.check_fields("only", self.only or ())
         yield from declared.check_fields("discriminator", filter(None, [self.discriminator]))
         yield from declared.check_fields("overlap", (self.overlap.field, self.overlap.spare) if self.overlap else ())
+        yield from declared.check_fields("periods", self.periods)
         for name, others in self.set_together.items():
             yield from declared.check_fields("set_together", (name, *others))
 

@@ -161,8 +161,8 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
         return blocked
     sent = (each for change in spec_changes for each in statements.applied_with(subject.kind, change, diffs))
     costs = [(each.name, each.cost) for each in sent if each.cost]
-    if costs and subject.confirmed_hash != subject.spec_hash:
-        request = validation.format_confirmation_request(costs, subject.spec_hash)
+    if costs and (missing := _missing_confirmation(subject)):
+        request = validation.format_confirmation_request(costs, missing)
         return Blocked(Reason.CONFIRMATION_REQUIRED, f"{subject}: {request}")
     detect_only = subject.spec.management_policies.drift_policy == "detect-only"
     external = () if detect_only else (each for each in diffs if each not in spec_changes)
@@ -186,6 +186,18 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
             condition="Converging",
         )
     return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
+
+
+def _missing_confirmation(subject: ReconcileInput) -> str | None:
+    """Return the hash that confirms a costly change, or None if the annotation already confirms it.
+
+    A reference can resolve to another object while the spec stays the same. The hash of the spec therefore does not
+    confirm a change that includes a resolved name.
+    """
+    resolved = hashes.resolved_hash(subject.kind, subject.spec, subject.spec_hash)
+    referenced = {field.name for _, field in hashes.referenced_fields(subject.kind, subject.spec)}
+    required = subject.spec_hash if referenced.isdisjoint(map(hashes.top_level_name, subject.changed)) else resolved
+    return None if subject.confirmed_hash in (required, resolved) else required
 
 
 def promotion_field(subject: ReconcileInput) -> str | None:

@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
 from freehold.base.text import truncate_middle
 from freehold.snowflake.model.capabilities import query_names
@@ -46,6 +47,8 @@ def diff_write_only_fields(
         changed = name not in tracked and any(each.partition("=")[0] == name.partition("=")[0] for each in tracked)
         if changed and name in unsent and read(spec) is not None:
             message = "differs from the value that the object was created with"
+            if isinstance(source := _value_at(spec, path), SecretKeyReference):
+                message = f"has a new value in Secret {source.name}, key {source.key}, which Snowflake cannot alter"
             yield FieldDiff(
                 "", read(spec), UNKNOWN, Change.RECREATE, message=message, causes=(name,), field=_write_only_field(path)
             )
@@ -59,6 +62,14 @@ def write_only_changes(
     for path, (read, _) in kind.write_only.items():
         if read(new) is not None and before[path] != after[path] and not _is_set_by_reference(old, path):
             yield _write_only_field(path), read(old), read(new)
+
+
+def _value_at(value: object, path: str) -> object:
+    """Return the value at a manifest path of nested models, or None."""
+    for name in path.split("."):
+        fields = spec_fields(type(value)) if isinstance(value, Model) else ()
+        value = next((getattr(value, each.attribute) for each in fields if each.name == name), None)
+    return value
 
 
 def _is_set_by_reference(model: object, path: str) -> bool:

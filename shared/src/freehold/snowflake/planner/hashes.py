@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
 
 import orjson
 
@@ -11,7 +13,8 @@ from freehold.base.identifiers import qualified
 from freehold.base.identity import digest
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
-from freehold.snowflake.model.property import Property, tracked_values
+from freehold.snowflake.model.property import Property, SpecField, tracked_values
+from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 
 _FIELD_HASH_LENGTH = 8
@@ -26,6 +29,24 @@ def spec_hash(kind: Kind, spec: SnowflakeSpec) -> str:
     return _hash({each.name: value for each in kind.fields if (value := getattr(spec, each.attribute)) is not None})
 
 
+def referenced_fields(kind: Kind, spec: SnowflakeSpec) -> list[tuple[SpecField, SpecField]]:
+    """Return (field that has a reference at any depth, field that receives the resolved name)."""
+    names = {top_level_name(each.field) for each in find_references(spec, "")}
+    fields = {each.attribute: each for each in kind.fields}
+    return [(each, fields[each.property.resolves_to or each.attribute]) for each in kind.fields if each.name in names]
+
+
+def top_level_name(path: str) -> str:
+    """Return the field of the spec that a path such as `columns[A].comment` starts with."""
+    return re.split(r"[.\[]", path, maxsplit=1)[0]
+
+
+def resolved_hash(kind: Kind, spec: SnowflakeSpec, written_hash: str) -> str:
+    """Return a hash of the `spec_hash` and the names that the references of the spec were resolved to."""
+    names = {field.name: getattr(spec, field.attribute) for _, field in referenced_fields(kind, spec)}
+    return _hash([written_hash, names])
+
+
 def field_hashes(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
     """Return a short hash for each managed field and list item that the spec sets. References must be resolved."""
     return dict.fromkeys(write_only_markers(kind, spec).values(), "created") | {
@@ -34,6 +55,21 @@ def field_hashes(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
         if each.property.managed and (value := each.value(spec)) is not None
         for name, part in tracked_values(each, value)
     }
+
+
+def with_periods(kind: Kind, spec: SnowflakeSpec, values: Mapping[str, str], now: datetime) -> Mapping[str, str]:
+    """Return the `field_hashes`, in which a field of `AlterOptions.periods` has a new hash in each of its periods."""
+    return dict(values) | {
+        name: _hash([values[name], int(now.timestamp() // period.total_seconds())])[:_FIELD_HASH_LENGTH]
+        for name, read in kind.alter.periods.items()
+        if (period := read(spec))
+    }
+
+
+def until_next_period(kind: Kind, spec: SnowflakeSpec, now: datetime) -> timedelta | None:
+    """Return the time until the result of `with_periods` changes, or None if it never does."""
+    periods = filter(None, (read(spec) for read in kind.alter.periods.values()))
+    return min((each - timedelta(seconds=now.timestamp()) % each for each in periods), default=None)
 
 
 def write_only_markers(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:

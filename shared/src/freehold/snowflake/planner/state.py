@@ -70,7 +70,7 @@ class ReconcileInput:
         overlap: State of the grace period of a replaced value, or None if none was started. See `Overlap`.
         force_new_hash: Value of the force-new annotation, or None.
         confirmed_hash: Value of the confirm-change annotation, or None.
-        spec_hash: Hash of the spec as written, which these two must match.
+        spec_hash: Hash of the spec as written, which these two must match. See also `hashes.resolved_hash`.
         create_or_alter_unsupported: The account does not support CREATE OR ALTER for this kind.
         update_attempts: Number of consecutive updates that did not converge.
         abandoned: An annotation requests that the object be left in Snowflake.

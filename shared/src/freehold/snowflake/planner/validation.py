@@ -136,10 +136,12 @@ def force_new_hint(kind: Kind, spec_hash: str, *, already_applied: bool = False)
     return f"To drop and recreate it, losing its data, {annotate}."
 
 
-def format_confirmation_request(costs: Iterable[tuple[str, str]], spec_hash: str) -> str:
-    """Format the request to confirm changes, each given as (field, cost)."""
+def format_confirmation_request(costs: Iterable[tuple[str, str]], confirming_hash: str | None) -> str:
+    """Format the request to confirm changes, each given as (field, cost). The hash is None if it is not known."""
     changes = "; ".join(f"if {name} is changed, {cost}" for name, cost in dict.fromkeys(costs))
-    return f"{changes}. To confirm this, annotate the resource with {CONFIRM_CHANGE}={spec_hash}."
+    if confirming_hash is None:
+        return f"{changes}. To confirm this, set {CONFIRM_CHANGE} to the hash from `freehold plan` or the condition."
+    return f"{changes}. To confirm this, annotate the resource with {CONFIRM_CHANGE}={confirming_hash}."
 
 
 def force_new_confirmed(annotations: Mapping[str, str], spec_hash: str) -> bool:

@@ -31,7 +31,14 @@ class Export(ReconcilerRig):
     """An integration and a FieldExport of one of its secrets. `calls` has the export's write statements."""
 
     def __init__(self) -> None:
-        super().__init__(["CREATE ROLE R", "CREATE ROLE P", "GRANT CREATE INTEGRATION ON ACCOUNT TO ROLE R"])
+        super().__init__(
+            [
+                "CREATE ROLE R",
+                "CREATE ROLE P",
+                "GRANT ROLE P TO ROLE R",
+                "GRANT CREATE INTEGRATION ON ACCOUNT TO ROLE R",
+            ]
+        )
         self.kube = ServerSideApplyApi(CrashPoint(0, done=False))
         self.apply_provider_config()
         self.calls: list[str] = []

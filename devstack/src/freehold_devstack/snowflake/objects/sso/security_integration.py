@@ -72,7 +72,10 @@ def _with_ids(context: Context, name: str, value: Value) -> Value:
         return value
     ids = []
     for each in (value,) if isinstance(value, str) else as_strings(value):
-        if (role := context.catalog.find("ROLE", each)) is None:
+        role = context.catalog.find("ROLE", each)
+        # Snowflake's SCIM guides grant the role to the creating role first. Without that it is reported as missing:
+        # https://github.com/snowflakedb/terraform-provider-snowflake/issues/1698
+        if role is None or (name == "RUN_AS_ROLE" and role.id not in context.authorizer.primary_roles):
             raise errors.invalid_parameter_value(each, name)
         ids.append(role.id)
     return tuple(ids)

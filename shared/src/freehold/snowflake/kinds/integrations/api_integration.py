@@ -88,7 +88,9 @@ class UserAuthentication(Model):
     client_id: Word | None = prop("OAUTH_CLIENT_ID")
     """Client ID of the application."""
     client_secret: SecretKeyReference | None = secret("OAUTH_CLIENT_SECRET")
-    """Secret key that contains the client secret. It cannot be changed in place: name another key, with force-new."""
+    """Secret key that contains the client secret. ALTER API INTEGRATION cannot change it. After the Secret changes, the
+    resource reports ImmutableField until force-new recreates the integration.
+    """
     access_token_validity: int | None = prop("OAUTH_ACCESS_TOKEN_VALIDITY", ge=1, le=2**31 - 1)
     """Lifetime of an access token, in seconds."""
     refresh_token_validity: int | None = prop("OAUTH_REFRESH_TOKEN_VALIDITY", ge=1, le=2**31 - 1)

@@ -2,11 +2,15 @@
 
 A database, share or external volume that leaves a primary group is dropped in every target account at the next
 refresh. Such a change therefore needs confirmation, and a member that was added externally is only reported.
+
+A refresh also replaces the users, roles and network policies of a target account, if the group has those types. See
+"Replication considerations" in Snowflake's user guide. Adding such a type needs confirmation. Freehold does not start
+the refreshes of such a group in its own account.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Annotated, Any, Literal
 
 from freehold.api.common import Name, OwnName, Reference
@@ -27,24 +31,31 @@ from freehold.snowflake.kinds.replication._linked import (
     primary_name,
     promotion,
 )
-from freehold.snowflake.kinds.replication.names import AccountIdentifier
+from freehold.snowflake.kinds.replication.names import AccountIdentifier, parse_primary
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
+    CurrentLogin,
+    Lockout,
+    LoginReview,
     ObjectType,
     Query,
     ShowOptions,
     StatusOptions,
+    Unverifiable,
 )
 from freehold.snowflake.model.codecs import Codec, Identifier, ScheduleCodec, StringSet
 from freehold.snowflake.model.fields import comment, diffed, keyword_clause, object_name, prop, ref, suspended
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row
-from freehold.snowflake.model.property import KEEP, ItemDiff
+from freehold.snowflake.model.property import KEEP, ItemDiff, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import RenamableSpec
+from freehold.snowflake.model.steps import FieldDiff
 
 _MAX_MEMBERS = 1_000
+_LOGIN_TYPES = frozenset({"NETWORK POLICIES", "ROLES", "USERS"})
+"""Replicated types that a login depends on."""
 
 ReplicatedType = Literal[
     "ACCOUNT PARAMETERS",
@@ -95,7 +106,17 @@ class _IntegrationTypesCodec(_ObjectTypesCodec):
 def _object_types_cost(old: Any, new: Any) -> str | None:
     with_members = {"DATABASES", "EXTERNAL VOLUMES", "SHARES"}
     removed = (with_members if old is UNKNOWN else with_members.intersection(old or ())).difference(new or ())
-    return _dropped(f"the group's {' and '.join(sorted(removed)).lower()} are") if removed else None
+    costs = [_dropped(f"the group's {_format_types(removed)} are")] if removed else []
+    if added := _LOGIN_TYPES.intersection(new or ()).difference(() if old is UNKNOWN else old or ()):
+        costs.append(
+            f"the next refresh replaces the {_format_types(added)} of every target account, which can lock Freehold "
+            "out of them"
+        )
+    return ", and ".join(costs) or None
+
+
+def _format_types(types: Iterable[str]) -> str:
+    return " and ".join(sorted(types)).lower()
 
 
 def _dropped(subject: str) -> str:
@@ -194,6 +215,35 @@ def _observe_suspended(observation: Observation) -> object:
     return {"SUSPENDED": True, "STARTED": False, "NULL": False}.get(str(state or "NULL").upper(), UNKNOWN)
 
 
+def _review(target: Target, spec: Any, diffs: tuple[FieldDiff, ...], _login: CurrentLogin) -> LoginReview:
+    """Refuse to create or resume a secondary group that replaces what a login depends on.
+
+    The source account cannot be read from here, so it is unknown whether the login exists there.
+    """
+    resumes = any(each.name == "suspended" and not each.desired for each in diffs)
+    if spec is None or spec.as_replica_of is None or (diffs and not resumes):
+        return None
+    primary = parse_primary(spec.as_replica_of)
+    rows = yield sql.keywords("SHOW FAILOVER GROUPS")
+    # The primary of an existing group may have been renamed or moved by a failover.
+    linked = [
+        row
+        for row in rows
+        if (row["organization_name"], row["account_name"], row["name"]) == primary
+        or (resumes and row["name"] == target.parts[-1])
+    ]
+    if not any(row["object_types"] for row in linked):
+        raise Unverifiable(f"SHOW FAILOVER GROUPS does not list the object types of {spec.as_replica_of}")
+    types = _LOGIN_TYPES.intersection(each for row in linked for each in _ObjectTypesCodec().read(row["object_types"]))
+    if not types:
+        return None
+    remedy = "resume the group" if resumes else "create the group, and adopt it with managementPolicies.adoptionPolicy"
+    return (
+        f"a refresh replaces the {_format_types(types)} of this account with those of {spec.as_replica_of}. Make sure "
+        f"that the same login works in the source account. Then, outside Freehold, {remedy}"
+    )
+
+
 # --- Kind ---
 
 
@@ -215,7 +265,9 @@ class FailoverGroupSpec(RenamableSpec):
         min_length=1,
         max_length=12,
     )
-    """Types of objects to replicate. Removing DATABASES, SHARES or EXTERNAL VOLUMES needs confirmation."""
+    """Types of objects to replicate. Removing DATABASES, SHARES or EXTERNAL VOLUMES needs confirmation. So does adding
+    USERS, ROLES or NETWORK POLICIES.
+    """
     allowed_databases: list[Annotated[Name, Names("DATABASE", "attachTo", privilege="MONITOR")]] | None = _members(
         "database"
     )
@@ -289,7 +341,8 @@ class FailoverGroupSpec(RenamableSpec):
     """Suspends the scheduled refreshes of a secondary group. Snowflake suspends them after a failover."""
     promote: Text | None = promotion(
         "the group fails over to this account, the other accounts become read-only, and changes since the last refresh "
-        "are missing here"
+        "are missing here. If the group replicates users, roles or network policies, later refreshes replace those of "
+        "the other accounts, which can lock Freehold out of them"
     )
     """Arbitrary string, such as a date. Setting or changing it on an existing group makes that the primary, once. This
     needs confirmation. A later failover to another account is reported and never reverted.
@@ -333,6 +386,7 @@ FAILOVER_GROUP = ObjectKind(
         inapplicable=lambda spec: ("suspended",) if spec.promote else (),
     ),
     failover=FAILOVER,
+    lockout=Lockout(review=_review),
     rules=(
         exactly_one("asReplicaOf", "objectTypes"),
         Rule("has(self.objectTypes) == has(self.allowedAccounts)", "objectTypes and allowedAccounts need each other"),

@@ -7,17 +7,19 @@ from datetime import timedelta
 from typing import Annotated, Literal
 
 from freehold.api.common import Name, Reference, ReferenceWithKind
-from freehold.api.resource import Domain, at_most_one, exactly_one
+from freehold.api.resource import Domain, at_most_one, duration_within, exactly_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split_in_schema
+from freehold.base.sql import Sql
 from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Identifier, QualifiedName
 from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.property import KEEP
+from freehold.snowflake.model.property import KEEP, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.provider.config import Duration, parse_duration
 
 
 class GitCredentialsReference(ReferenceWithKind):
@@ -27,6 +29,10 @@ class GitCredentialsReference(ReferenceWithKind):
         "SecretWithBasicAuthentication", "SecretWithAuthorizationCodeGrant", "SecretWithClientCredentials"
     ] = "SecretWithBasicAuthentication"
     """Kind of the resource."""
+
+
+def _fetch(repository: Target, _desired: object, _observed: object) -> tuple[Sql, ...]:
+    return (repository.alter(sql.keywords("FETCH")),)
 
 
 class GitRepositorySpec(InSchemaSpec):
@@ -63,15 +69,14 @@ class GitRepositorySpec(InSchemaSpec):
     """Reference to the secret. Alternative to gitCredentials."""
     comment: Text | None = comment()
     """Comment on the repository."""
-    fetch: Text | None = custom(
-        alter=lambda repository, _desired, _observed: (repository.alter(sql.keywords("FETCH")),),
-        reset=KEEP,
-        min_length=1,
-        max_length=256,
-    )
-    """Arbitrary string, such as a commit hash. Setting or changing it fetches the repository. To fetch on a schedule,
-    run ALTER GIT REPOSITORY ... FETCH from a Task.
-    """
+    fetch: Text | None = custom(alter=_fetch, reset=KEEP, min_length=1, max_length=256)
+    """Arbitrary string, such as a commit hash. Setting or changing it fetches the repository."""
+    fetch_interval: Duration | None = custom(alter=_fetch, reset=KEEP)
+    """Fetches the repository once in each interval, from 1m to 720h. The resource is not Ready while a fetch fails."""
+
+
+def _fetch_period(spec: GitRepositorySpec) -> timedelta | None:
+    return parse_duration(spec.fetch_interval) if spec.fetch_interval else None
 
 
 GIT_REPOSITORY = ObjectKind(
@@ -84,10 +89,11 @@ GIT_REPOSITORY = ObjectKind(
     statement_timeout=timedelta(minutes=4),
     show=ShowOptions(paginated=False),
     status=StatusOptions(volatile={"last_fetched_at", "repository_size"}),
-    alter=AlterOptions(separator=" "),
+    alter=AlterOptions(separator=" ", periods={"fetchInterval": _fetch_period}),
     rules=(
         *IN_SCHEMA_RULES,
         exactly_one("apiIntegration", "apiIntegrationRef"),
         at_most_one("gitCredentials", "gitCredentialsRef"),
+        duration_within("fetchInterval", "1m", "720h"),
     ),
 )

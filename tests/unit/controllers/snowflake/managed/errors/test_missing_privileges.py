@@ -15,7 +15,7 @@ from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
-from tests.harness.sample_manifests import GATEWAY_INTEGRATION, grantable_kinds, load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample
 from tests.harness.tenants.seed import sample_accounts
 
 SAMPLES = [load_sample(kind.name) for kind in grantable_kinds()]
@@ -58,8 +58,8 @@ async def follow_advice(rig: ReconcilerRig, keys: Sequence[Key]) -> list[str]:
 
 async def create_samples(*, hints: bool) -> tuple[ReconcilerRig, list[Key]]:
     rig = account("CREATE WAREHOUSE W", "GRANT USAGE ON WAREHOUSE W TO ROLE R", *GATEWAY_INTEGRATION, hints=hints)
-    rig.sql("CREATE ROLE DATA_STEWARD")
-    rig.sql("GRANT ROLE DATA_STEWARD TO ROLE R")
+    for statement in create_sample_roles():
+        rig.sql(statement)
     rig.warehouse = "W"
     keys = [rig.apply(each["kind"], each["metadata"]["name"], deepcopy(each["spec"])) for each in SAMPLES]
     assert await follow_advice(rig, keys)

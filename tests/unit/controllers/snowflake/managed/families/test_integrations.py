@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 import pytest
 
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_devstack.snowflake.engine.seed import SeedAccount
@@ -153,8 +155,23 @@ async def test_changed_oauth_client_secret_is_reported_because_it_cannot_be_alte
     rig.secrets["s"] = ("uid", {"k": "second-key"})
     assert await rig.reconcile(key) == []
     assert rig.sync_error(key).startswith("ImmutableField")
-    assert "apiUserAuthentication.clientSecret" in rig.sync_error(key)
+    assert "apiUserAuthentication.clientSecret has a new value in Secret s, key k" in rig.sync_error(key)
+    rig.stored(key)["metadata"]["annotations"] = {FORCE_NEW_ANNOTATION: rig.sync_error(key).rpartition("=")[2][:-1]}
+    assert "'second-key'" in (await rig.reconcile(key))[-1]
     assert "-key" not in repr((rig.stored(key), rig.events))
+
+
+async def test_repository_is_fetched_once_in_each_interval(rig: ReconcilerRig) -> None:
+    await rig.reconcile(rig.apply("APIIntegration", "i", GIT))
+    spec = {**IN_SCHEMA, "name": "G", "origin": "https://a/r.git", "apiIntegration": "I", "fetchInterval": "720h"}
+    key = rig.apply("GitRepository", "g", spec)
+    await rig.reconcile(key)
+    assert await rig.reconcile(key) == []
+    rig.kube.clock += timedelta(hours=720)
+    assert await rig.reconcile(key, key) == ['ALTER GIT REPOSITORY "D"."PUBLIC"."G" FETCH']
+    del rig.stored(key)["spec"]["fetchInterval"]
+    rig.kube.clock += timedelta(hours=720)
+    assert (await rig.reconcile(key), rig.sync_error(key)) == ([], "")
 
 
 async def test_changed_copy_statement_states_the_cost_of_recreating_the_pipe(rig: ReconcilerRig) -> None:

@@ -25,7 +25,7 @@ EXTERNAL = {
 @pytest.fixture
 def rig() -> ReconcilerRig:
     grant = "GRANT CREATE INTEGRATION, CREATE ROLE ON ACCOUNT TO ROLE R"
-    return ReconcilerRig(["CREATE ROLE R", "CREATE ROLE P", "CREATE ROLE OTHER", grant])
+    return ReconcilerRig(["CREATE ROLE R", "CREATE ROLE P", "GRANT ROLE P TO ROLE R", "CREATE ROLE OTHER", grant])
 
 
 @pytest.mark.parametrize(
@@ -124,3 +124,13 @@ async def test_issuer_of_another_integration_is_reported(rig: ReconcilerRig) -> 
     keys = [rig.apply("ExternalOAuthIntegration", name.lower(), {**EXTERNAL, "name": name}) for name in "IJ"]
     assert len(await rig.reconcile(*keys)) == 1
     assert "issuer" in rig.sync_error(keys[1])
+
+
+async def test_scim_integration_is_retried_until_its_role_is_granted(rig: ReconcilerRig) -> None:
+    key = rig.apply("SCIMIntegration", "i", {**SCIM, "runAsRole": "OTHER"})
+    assert await rig.reconcile(key) == []
+    assert "Grant the role in runAsRole to Freehold's role" in rig.sync_error(key)
+    assert "Stalled" not in {each["type"] for each in rig.stored(key)["status"]["conditions"]}
+    rig.sql("GRANT ROLE OTHER TO ROLE R")
+    assert await rig.reconcile(key)
+    assert not rig.sync_error(key)

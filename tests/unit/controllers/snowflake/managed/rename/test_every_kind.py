@@ -26,7 +26,7 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from tests.harness.fakes import emulated_account
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import ACCOUNT, SETTINGS, FakeConnector
-from tests.harness.sample_manifests import GATEWAY_INTEGRATION, grantable_kinds, load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample
 from tests.harness.tenants.seed import sample_accounts
 
 NOT_RENAMABLE = {
@@ -153,9 +153,9 @@ def empty_estate(role: str = "R") -> Estate:
     absence = AbsenceProof.MANAGE_GRANTS
     granted = role_script.required_grants(KINDS.values(), role, absence, warehouse="READING")
     script = [line for line in role_script.render_script(granted, role, absence) if not line.startswith("--")]
-    steward = ["CREATE ROLE DATA_STEWARD", f"GRANT ROLE DATA_STEWARD TO ROLE {quote(role)}"]
+    roles = create_sample_roles(quote(role))
     accounts = sample_accounts()
-    estate = Estate(["CREATE WAREHOUSE READING", *script, *steward, *GATEWAY_INTEGRATION], *accounts)
+    estate = Estate(["CREATE WAREHOUSE READING", *script, *roles, *GATEWAY_INTEGRATION], *accounts)
     estate.role, estate.warehouse = role, "READING"
     estate.apply_provider_config(role=role)
     return estate

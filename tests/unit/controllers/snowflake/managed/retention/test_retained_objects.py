@@ -15,7 +15,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.snowflake.released_claims import MAX_FIRST_DELAY, ReleasedClaimCollector
 from tests.harness.fakes.reconciler import ACCOUNT, FakeConnector, ProcessCrashed, build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
-from tests.harness.sample_manifests import GATEWAY_INTEGRATION, load_sample
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, load_sample
 
 IN_SCHEMA = {"databaseName": "D", "schemaName": "S"}
 TABLE = {**IN_SCHEMA, "name": "T", "columns": [{"name": "A", "type": "VARCHAR"}]}
@@ -209,8 +209,7 @@ async def test_deleting_all_samples_finishes_and_keeps_data_and_protection(rig: 
         "SecondaryConnection",
     )
     samples = [load_sample(kind) for kind in KINDS if kind not in skipped]
-    rig.sql("CREATE ROLE DATA_STEWARD", role="R")
-    for statement in ("GRANT ROLE DATA_STEWARD TO ROLE R", *GATEWAY_INTEGRATION):
+    for statement in (*create_sample_roles(), *GATEWAY_INTEGRATION):
         rig.sql(statement)
     keys = pending = [rig.apply(each["kind"], each["metadata"]["name"], each["spec"]) for each in samples]
     for _ in range(6):

@@ -11,8 +11,10 @@ from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.hashes import spec_hash
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.estate import Estate, crashed_estates
+from tests.harness.fakes.reconciler import ACCOUNT
 
 GROUP, CONNECTION = "FAILOVER GROUP", "CONNECTION"
 PRIMARY_GROUP = {"objectTypes": ["DATABASES"], "allowedDatabases": ["D"], "allowedAccounts": ["FREEHOLD.DR"]}
@@ -20,7 +22,7 @@ REPLICA = {"asReplicaOf": "FREEHOLD.DR.X"}
 PRIMARIES = [("FailoverGroup", PRIMARY_GROUP), ("PrimaryConnection", {"enableFailoverToAccounts": ["FREEHOLD.DR"]})]
 SECONDARIES = ["FailoverGroup", "SecondaryConnection"]
 REMOTE_PRIMARY = {
-    GROUP: ["CREATE FAILOVER GROUP X OBJECT_TYPES = ROLES ALLOWED_ACCOUNTS = FREEHOLD.DEVSTACK"],
+    GROUP: ["CREATE FAILOVER GROUP X OBJECT_TYPES = WAREHOUSES ALLOWED_ACCOUNTS = FREEHOLD.DEVSTACK"],
     CONNECTION: ["CREATE CONNECTION X", "ALTER CONNECTION X ENABLE FAILOVER TO ACCOUNTS FREEHOLD.DEVSTACK"],
 }
 
@@ -230,3 +232,51 @@ async def test_database_outside_the_allow_lists_is_not_replicated(
     spec = {"name": "X", "objectTypes": ["DATABASES"], "allowedAccounts": ["FREEHOLD.DR"], **members}
     assert await accounts.reconcile(accounts.apply("FailoverGroup", "x", spec)) == []
     assert accounts.error.startswith(f"{reason}NotAllowed")
+
+
+@pytest.mark.parametrize("replicated", ["USERS", "ROLES", "NETWORK POLICIES", "WAREHOUSES"])
+async def test_refreshes_that_replace_a_login_are_not_started(replicated: str) -> None:
+    accounts, is_safe = Accounts("FailoverGroup"), replicated == "WAREHOUSES"
+    status = {"account": ACCOUNT.model_dump(), "user": "U"}
+    accounts.kube.put(PROVIDER_CONFIG.path, "other", "m", spec={"authenticationType": "KeyPair"}, status=status)
+    accounts.remote(
+        f"CREATE FAILOVER GROUP X OBJECT_TYPES = {replicated} ALLOWED_ACCOUNTS = FREEHOLD.DEVSTACK "
+        "REPLICATION_SCHEDULE = '10 MINUTE'"
+    )
+    assert bool(await accounts.start(**REPLICA)) is is_safe
+    assert ("would lock itself out" in accounts.error) is not is_safe
+    accounts.sql("CREATE FAILOVER GROUP IF NOT EXISTS X AS REPLICA OF FREEHOLD.DR.X", "R")
+    sent = await accounts.change(suspended=True, managementPolicies={"adoptionPolicy": "adopt"})
+    assert sent == ['ALTER FAILOVER GROUP "X" SUSPEND']
+    assert bool(await accounts.change(suspended=False)) is is_safe
+
+
+async def test_replicating_users_needs_confirmation() -> None:
+    accounts = Accounts("FailoverGroup")
+    await accounts.start(**PRIMARY_GROUP)
+    accounts.edit("x", objectTypes=["DATABASES", "USERS"])
+    assert await accounts.settle() == []
+    assert "replaces the users of every target account" in accounts.error
+    assert await accounts.change()
+
+
+async def test_confirmation_does_not_cover_a_reference_that_resolves_to_another_object() -> None:
+    async def point_reference_to(database: str) -> list[str]:
+        if accounts.stored(Key("Database", "n", "d")):
+            accounts.edit("d", name=database)
+        else:
+            accounts.apply("Database", "d", {"name": database, "managementPolicies": {"observeOnly": True}})
+        return await accounts.settle()
+
+    accounts = Accounts("FailoverGroup")
+    accounts.sql("CREATE DATABASE F")
+    await point_reference_to("D")
+    await accounts.start(
+        objectTypes=["DATABASES"], allowedDatabaseRefs=[{"name": "d"}], allowedAccounts=["FREEHOLD.DR"]
+    )
+    for database in ("E", "F"):
+        assert await point_reference_to(database) == []
+        assert accounts.error.startswith("ConfirmationRequired")
+        confirmed = accounts.error.rpartition("=")[2].rstrip(".")
+        accounts.stored(accounts.resource)["metadata"]["annotations"] = {CONFIRM_CHANGE: confirmed}
+        assert f'ALTER FAILOVER GROUP "X" ADD "{database}" TO ALLOWED_DATABASES' in await accounts.settle()

@@ -271,8 +271,8 @@ spec:
                     type: string
                     description: Client ID of the application.
                   clientSecret:
-                    description: 'Secret key that contains the client secret. It cannot be changed in place: name another
-                      key, with force-new.'
+                    description: Secret key that contains the client secret. ALTER API INTEGRATION cannot change it. After
+                      the Secret changes, the resource reports ImmutableField until force-new recreates the integration.
                     properties:
                       name:
                         description: Name of the Secret.

@@ -184,7 +184,8 @@ spec:
                 minItems: 1
                 type: array
                 description: Types of objects to replicate. Removing DATABASES, SHARES or EXTERNAL VOLUMES needs confirmation.
-                  A change that costs data or money requires the freehold.dev/confirm-change annotation.
+                  So does adding USERS, ROLES or NETWORK POLICIES. A change that costs data or money requires the freehold.dev/confirm-change
+                  annotation.
               allowedDatabases:
                 items:
                   maxLength: 255

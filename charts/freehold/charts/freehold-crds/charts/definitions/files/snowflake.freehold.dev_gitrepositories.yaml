@@ -267,8 +267,13 @@ spec:
                 maxLength: 256
                 minLength: 1
                 type: string
-                description: Arbitrary string, such as a commit hash. Setting or changing it fetches the repository. To fetch
-                  on a schedule, run ALTER GIT REPOSITORY ... FETCH from a Task.
+                description: Arbitrary string, such as a commit hash. Setting or changing it fetches the repository.
+              fetchInterval:
+                maxLength: 7
+                pattern: ^[0-9]+(s|m|h)$
+                type: string
+                description: Fetches the repository once in each interval, from 1m to 720h. The resource is not Ready while
+                  a fetch fails.
             required:
             - name
             - origin
@@ -285,6 +290,10 @@ spec:
               message: exactly one of apiIntegration and apiIntegrationRef must be set
             - rule: '(has(self.gitCredentials) ? 1 : 0) + (has(self.gitCredentialsRef) ? 1 : 0) <= 1'
               message: at most one of gitCredentials and gitCredentialsRef may be set
+            - rule: '!has(self.fetchInterval) || duration(self.fetchInterval) >= duration(''1m'') && duration(self.fetchInterval)
+                <= duration(''720h'')'
+              message: fetchInterval must be between 1m and 720h
+              fieldPath: .fetchInterval
           status:
             description: Most recently observed state of the object.
             properties:

@@ -28,6 +28,9 @@ SETTLE_PERIOD = timedelta(minutes=1)
 
 _MIN_RETRY_DELAY, _MAX_RETRY_DELAY = timedelta(seconds=1), timedelta(seconds=30)
 
+_BUSY_PERIOD = timedelta(seconds=2)
+"""Time after a resource became Ready during which more resources of its namespace are expected to follow."""
+
 C = TypeVar("C")
 
 
@@ -83,7 +86,14 @@ class Reconciler(ABC, Generic[C]):
         if blocked.pause_for is not None:
             return PauseGroup(blocked.pause_for)
         if blocked.retryable or blocked.reason in RETRYABLE:
-            raise RetryableError(blocked.message, delay_first_retry=blocked.delay_first_retry)
+            awaits_others = (blocked.caused_by_others or blocked.needs_grant) and not resource.deleting
+            raise RetryableError(
+                blocked.message,
+                delay_first_retry=blocked.delay_first_retry,
+                # The message is no part of the cause, because it may differ on every attempt.
+                cause=(blocked.reason, blocked.condition, awaits_others),
+                retry_early=awaits_others and not self._track_if_quiet(resource, started),
+            )
         return self.requeue_stalled(ctx, blocked)
 
     def _await_others(self, resource: Object, blocked: Blocked, started: float) -> Blocked:
@@ -95,10 +105,22 @@ class Reconciler(ABC, Generic[C]):
             quiet = min(waited.total_seconds(), time.monotonic() - last_ready)
             if not is_current(resource, RECONCILING) or quiet < SETTLE_PERIOD.total_seconds():
                 # The delay doubles, because it equals the time waited so far.
-                delay = min(max(waited, _MIN_RETRY_DELAY), _MAX_RETRY_DELAY)
+                longest = _MAX_RETRY_DELAY if self._track_if_quiet(resource, started) else _BUSY_PERIOD
+                delay = min(max(waited, _MIN_RETRY_DELAY), longest)
                 return replace(blocked, retryable=True, retry_after=delay, condition=RECONCILING)
         tracker.track_namespace(resource.key)
         return replace(blocked, retry_after=_MIN_RETRY_DELAY) if last_ready > started else blocked
+
+    def _track_if_quiet(self, resource: Object, started: float) -> bool:
+        """Enqueue the resource when another one of its namespace becomes Ready, and return True.
+
+        Return False if one has just become Ready. The caller then retries soon, which is cheaper than once per event.
+        """
+        tracker = self._common.tracker
+        quiet = tracker.last_ready(resource.namespace) < started - _BUSY_PERIOD.total_seconds()
+        if quiet:
+            tracker.track_namespace(resource.key)
+        return quiet
 
     @abstractmethod
     def resource_type(self, key: Key, /) -> ResourceType:

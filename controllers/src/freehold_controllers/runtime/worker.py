@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Hashable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
@@ -81,18 +81,29 @@ class Forget:
 
 
 class RetryableError(Exception):
-    """A possibly temporary failure, retried with backoff. `delay_first_retry` starts with a long delay."""
+    """A possibly temporary failure, retried with backoff.
 
-    def __init__(self, message: str, *, delay_first_retry: bool = False) -> None:
+    Attributes:
+        delay_first_retry: Start with a long delay.
+        cause, retry_early: See `WorkQueue.failed`.
+    """
+
+    def __init__(
+        self, message: str, *, delay_first_retry: bool = False, cause: Hashable = None, retry_early: bool = False
+    ) -> None:
         super().__init__(message)
+        self.cause = cause
+        self.retry_early = retry_early
         self.delay_first_retry = delay_first_retry
 
 
 @dataclass(frozen=True, slots=True)
 class _Failed:
-    """Result: the reconcile failed. The backoff assumes at least `prior_failures` earlier failures."""
+    """Result: the reconcile failed. The attributes are the arguments of `WorkQueue.failed`."""
 
     prior_failures: int = 0
+    cause: Hashable = None
+    retry_early: bool = False
 
 
 ReconcileOutcome = Result | RetryAfter | PauseGroup | Forget
@@ -144,7 +155,7 @@ async def _process_item(item: WorkItem, queue: WorkQueue, reconcile: Reconcile, 
         case Forget():
             queue.done(key)
         case _Failed():
-            queue.failed(key, prior_failures=result.prior_failures)
+            queue.failed(key, cause=result.cause, prior_failures=result.prior_failures, retry_early=result.retry_early)
 
 
 def _span_attributes(key: Key) -> Mapping[str, str]:
@@ -158,7 +169,7 @@ async def _try_reconcile(item: WorkItem, reconcile: Reconcile) -> ReconcileOutco
     except RetryableError as error:
         # The condition and the Event report this once. A higher log level would repeat it on every retry.
         _log.debug("reconcile will be retried: %s", error)
-        return _Failed(_DELAYED_RETRY_FAILURES if error.delay_first_retry else 0)
+        return _Failed(_DELAYED_RETRY_FAILURES if error.delay_first_retry else 0, error.cause, error.retry_early)
     except Conflict as error:
         _log.info("write conflict, retrying: %s", error)
     except (ApiError, NotActive) as error:

@@ -12,8 +12,9 @@ from __future__ import annotations
 
 import asyncio
 import heapq
+import math
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Hashable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
@@ -92,6 +93,9 @@ RETRY_BACKOFF = Backoff(initial=1.0, maximum=1200.0)
 """Backoff after consecutive failures. It ends at 10 to 20 minutes, so that failing keys do not use up the rate limit.
 """
 
+EARLY_RETRY_FRACTION = 1 / 16
+"""Fraction of the backoff after which a key is retried if the cause of its failure may be about to end."""
+
 INITIAL_SYNC_KEYS_PER_SECOND = 100
 """Pace of the initial sync. It is exceeded if the sync would otherwise take longer than one resync interval."""
 
@@ -114,6 +118,14 @@ class WorkItem:
     key: Key
     not_before: float
     priority: Priority
+
+
+@dataclass(frozen=True, slots=True)
+class _Failures:
+    """The number of a key's failures with one cause, and the monotonic time at which their backoff ends."""
+
+    count: int = 0
+    backoff_ends: float = -math.inf
 
 
 class QueueClosed(Exception):
@@ -143,7 +155,7 @@ class WorkQueue:
         self._idle_since: float | None = None
         self._dirty: dict[Key, Priority] = {}
         self._not_before: dict[Key, float] = {}
-        self._failures: dict[Key, int] = {}
+        self._failures: dict[Key, dict[Hashable, _Failures]] = {}
         self._spread_until = clock()
         self._parked = ParkedKeys()
         self._changed = asyncio.Event()
@@ -217,11 +229,28 @@ class WorkQueue:
         self._unpark(key)
         self._finish(key, requeue_after, priority)
 
-    def failed(self, key: Key, *, prior_failures: int = 0) -> None:
-        """Finish a failed key and requeue it with backoff, assuming at least `prior_failures` earlier failures."""
-        self._failures[key] = max(self._failures.get(key, 0), prior_failures) + 1
+    def failed(self, key: Key, *, cause: Hashable = None, prior_failures: int = 0, retry_early: bool = False) -> None:
+        """Finish a failed key and requeue it with backoff.
+
+        Each cause has its own backoff until the key succeeds. A new cause is therefore retried soon, and causes that
+        alternate still slow down. A failure before the end of the backoff does not lengthen it, because the number of
+        events says nothing about how long the cause lasts.
+
+        Args:
+            cause: One of a small set of values.
+            prior_failures: Assume at least this many earlier failures.
+            retry_early: Wait for only `EARLY_RETRY_FRACTION` of the backoff.
+        """
+        by_cause, now = self._failures.setdefault(key, {}), self._clock()
+        earlier = by_cause.get(cause, _Failures())
+        counts = now >= earlier.backoff_ends
+        count = max(earlier.count + counts, prior_failures + 1)
+        delay = self._backoff.delay(count)
+        by_cause[cause] = _Failures(count, now + delay if counts else earlier.backoff_ends)
+        if retry_early:
+            delay = max(delay * EARLY_RETRY_FRACTION, self._backoff.initial)
         self._unpark(key)
-        self._finish(key, self._backoff.delay(self._failures[key]), Priority.RETRY)
+        self._finish(key, delay, Priority.RETRY)
 
     def park(self, key: Key, retry_in: float) -> None:
         """Finish a key and park it until another key of its group gets through or `resume_group` is called.

@@ -67,7 +67,9 @@ def blocked_by_error(
         reason = _REASON_BY_ERROR_CLASS.get(error.error_class, Reason.RECONCILE_ERROR)
         numbered = error.number is not None
         message = f"{subject}: Snowflake error {error}" if numbered else f"{subject}: {error}"
-    caused_by_others = isinstance(error, SnowflakeError) and error.caused_by_others
+    caused_by_others = isinstance(error, SnowflakeError) and (
+        error.caused_by_others or error_class is ErrorClass.MISSING or isinstance(error, RoleNotGranted)
+    )
     return Blocked(
         reason,
         message,

@@ -207,7 +207,7 @@ async def _inspect_transferred_object(observer: Observer) -> tuple[RunningObject
     query = graph.query.build(target) if graph else kind.list_query(target).query
     rows = await reader.query(query) if graph or not deep else ()
     reason = graph.transfer_blocker(target, rows) if graph else None
-    blocked = Blocked(Reason.DEPENDENCY_NOT_READY, f"{target} {reason}") if reason else None
+    blocked = Blocked(Reason.DEPENDENCY_NOT_READY, f"{target} {reason}", caused_by_others=True) if reason else None
     if deep:
         observed = await replace(reader, details=query_names(suspension.queries)).observe("deep")
     else:
@@ -241,7 +241,7 @@ async def _check_new_owner(observer: Observer, spec: SnowflakeSpec, running_obje
         message = (
             f"{running_object.target} is running, and its new owner lacks {privilege}. {remedy}, or suspend it first."
         )
-        return Blocked(Reason.DEPENDENCY_NOT_READY, message, retryable=True)
+        return Blocked(Reason.DEPENDENCY_NOT_READY, message, retryable=True, caused_by_others=True)
     return None
 
 

@@ -72,6 +72,7 @@ async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | No
                 Reason.DEPENDENCY_NOT_READY,
                 f"Cannot create {observer.target}: {target} not found. Create it, correct {field}Name, or use "
                 f"{field}Ref.",
+                caused_by_others=True,
             )
     return await _check_prerequisite(observer, spec)
 
@@ -87,7 +88,8 @@ async def _check_prerequisite(observer: Observer, spec: SnowflakeSpec) -> Blocke
     if not isinstance(observed, Observation):
         return None
     if reason := prerequisite.unready and prerequisite.unready(observed.row):
-        return Blocked(Reason.DEPENDENCY_NOT_READY, f"Cannot create {observer.target}: {target} {reason}.")
+        message = f"Cannot create {observer.target}: {target} {reason}."
+        return Blocked(Reason.DEPENDENCY_NOT_READY, message, caused_by_others=True)
     for flag, description in prerequisite.rejected_flags.items():
         if observed.row.get(flag) in ("Y", "true"):
             message = (

@@ -130,12 +130,51 @@ async def test_delayed_first_retry_starts_later_in_backoff(queue: WorkQueue, clo
     assert await take_ready(queue) == [A]
 
 
+@pytest.mark.parametrize(
+    ("causes", "delays"),
+    [("aaaabb", (1, 2, 4, 8, 1, 2)), ("abababab", (1, 1, 2, 2, 4, 4, 8, 8))],
+    ids=["new cause", "alternating causes"],
+)
+async def test_each_cause_has_its_own_backoff(
+    queue: WorkQueue, clock: ManualClock[float], causes: str, delays: tuple[int, ...]
+) -> None:
+    queue.add(A)
+    for cause, delay in zip(causes, delays, strict=True):
+        assert await take_ready(queue) == [A]
+        queue.failed(A, cause=cause)
+        clock.now += delay - 0.5
+        assert await take_ready(queue) == []
+        clock.now += 0.5
+    assert await take_ready(queue) == [A]
+
+
+async def test_retries_for_events_do_not_lengthen_backoff(queue: WorkQueue, clock: ManualClock[float]) -> None:
+    for _ in range(10):
+        queue.add(A, Priority.RETRY)
+        assert await take_ready(queue) == [A]
+        queue.failed(A)
+    clock.now += 1
+    assert await take_ready(queue) == [A]
+
+
+async def test_early_retries_slow_down_over_time(queue: WorkQueue, clock: ManualClock[float]) -> None:
+    queue.add(A)
+    attempts: list[int] = []
+    for second in range(80):
+        clock.now = second
+        if await take_ready(queue):
+            attempts.append(second)
+            queue.failed(A, retry_early=True)
+    assert attempts[:5] == [0, 1, 2, 3, 4]
+    assert attempts[-1] - attempts[-2] == 4
+
+
 async def test_change_bypasses_and_resets_backoff(queue: WorkQueue, clock: ManualClock[float]) -> None:
     queue.add(A)
     for _ in range(5):
         await take_ready(queue)
         queue.failed(A)
-        queue.add(A, Priority.RETRY)
+        clock.now += 60
     queue.add(A, Priority.CHANGE)
     assert await take_ready(queue) == [A]
     queue.failed(A)

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from typing import Any
+
+import pytest
 
 from freehold.kube.objects import Key, Object
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.reconciler import SETTLE_PERIOD
-from freehold_controllers.runtime.worker import RetryAfter
+from freehold_controllers.runtime.worker import RetryableError, RetryAfter
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.reconciler import build_dependencies
@@ -63,6 +66,48 @@ async def test_misspelled_column_is_stalled_after_a_few_attempts_and_retried_on_
         assert woken(deps.tracker, "n") == [key]
         await reconcile(key)
         assert true_conditions(rig, key) == {"Stalled"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec"),
+    [
+        pytest.param("View", {**VIEW, "statement": "SELECT A FROM D.PUBLIC.LATER"}, id="table in a query"),
+        pytest.param("View", VIEW, id="column in a query"),
+        pytest.param("Sequence", {**IN_SCHEMA, "schemaName": "LATER", "name": "S"}, id="schema by name"),
+        pytest.param("AccountRole", {"name": "A"}, id="privilege"),
+    ],
+)
+async def test_waiting_resource_is_enqueued_when_another_becomes_ready(kind: str, spec: dict[str, Any]) -> None:
+    rig = new_rig()
+    key = rig.apply(kind, "waiting", spec)
+    async with rig.client() as client:
+        deps = build_dependencies(rig.kube, client, lambda: 0.0, rig.events)
+        reconcile = ManagedReconciler(deps)
+
+        async def retries_soon() -> bool:
+            try:
+                return isinstance(await reconcile(key), RetryAfter)
+            except RetryableError as error:
+                return error.retry_early
+
+        await retries_soon()
+        assert woken(deps.tracker, "n") == [key]
+        # While resources keep becoming Ready, one retry serves many events.
+        assert await retries_soon()
+        assert woken(deps.tracker, "n") == []
+
+
+async def test_missing_reference_and_missing_table_are_different_causes() -> None:
+    rig = new_rig()
+    view = {"name": "V", "statement": "SELECT A FROM D.PUBLIC.LATER"}
+    causes = set[object]()
+    async with rig.client() as client:
+        reconcile = ManagedReconciler(build_dependencies(rig.kube, client, lambda: 0.0, rig.events))
+        for schema in ({"schemaRef": {"name": "later"}}, IN_SCHEMA):
+            with pytest.raises(RetryableError) as raised:
+                await reconcile(rig.apply("View", "v", {**view, **schema}))
+            causes.add(raised.value.cause)
+    assert len(causes) == 2
 
 
 def woken(tracker: DependencyTracker, namespace: str) -> list[Key]:

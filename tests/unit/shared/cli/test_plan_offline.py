@@ -116,6 +116,14 @@ def test_plan_reads_directories_and_reports_empty_input(tmp_path: Path) -> None:
     assert result.stderr.startswith("nothing to plan")
 
 
+@pytest.mark.parametrize("kind", ["FieldExport", "SQLStatement"])
+def test_plan_names_the_resources_that_it_does_not_plan(tmp_path: Path, kind: str) -> None:
+    text = f"{MANIFESTS}---\n{{kind: {kind}, metadata: {{name: extra}}}}"
+    result = RUNNER.invoke(app, ["plan", "--offline", "-f", _write_manifests(tmp_path, text)])
+    assert result.exit_code == 0
+    assert f"{kind} extra is not in the plan" in result.stderr
+
+
 def test_plan_reports_missing_file(tmp_path: Path) -> None:
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", str(tmp_path / "none.yaml")])
     assert result.exit_code == 1

@@ -124,6 +124,7 @@ EXIT_CHANGES = 2
 
 
 _POSTGRES_KINDS = tuple(path.kind for path in postgres.PLANNED_TYPES)
+_UNPLANNED_KINDS = CUSTOM_KINDS.keys() - _POSTGRES_KINDS
 
 
 class PlanFormat(StrEnum):
@@ -190,10 +191,13 @@ def plan(
     Exits with 0 if there are no changes, 2 if there are changes, and 1 if a resource is denied or cannot be planned.
     """
     try:
-        manifests = load_manifests(files, PROVIDER_CONFIG, *(CUSTOM_KINDS[kind].resource for kind in _POSTGRES_KINDS))
+        loaded = load_manifests(files, PROVIDER_CONFIG, *(each.resource for each in CUSTOM_KINDS.values()))
+        manifests = [each for each in loaded if each["kind"] not in _UNPLANNED_KINDS]
         set_namespaces(manifests, namespace or context_namespace(context), enforce=bool(namespace))
     except ManifestError as error:
         raise console.fail(str(error)) from error
+    for each in (each for each in loaded if each["kind"] in _UNPLANNED_KINDS):
+        console.warning(f"{each['kind']} {each['metadata']['name']} is not in the plan: this kind cannot be planned")
     postgres_manifests = [each for each in manifests if each["kind"] in _POSTGRES_KINDS]
     snowflake_manifests = [each for each in manifests if each["kind"] not in _POSTGRES_KINDS]
     object_manifests = [each for each in snowflake_manifests if each["kind"] in KINDS]

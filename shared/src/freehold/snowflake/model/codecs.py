@@ -5,14 +5,33 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Self
 
 from freehold.base import schedules, sql
 from freehold.base.identifiers import needs_quotes, qualified, split, split_exact, split_name_list, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.model.observation import UNKNOWN
-from freehold.snowflake.sql import datatypes
+from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType
+
+
+class CanonicalSql(str):
+    """SQL in the form in which it is compared and hashed. Messages show `readable` instead."""
+
+    __slots__ = ("_written",)
+    _written: str
+
+    @classmethod
+    def of(cls, canonical: str, written: str) -> Self:
+        """Return the canonical form of the SQL text `written`."""
+        value = cls(canonical)
+        value._written = written
+        return value
+
+    @property
+    def readable(self) -> str:
+        """The SQL as it was written, on one line and without comments."""
+        return lexer.one_line(self._written)
 
 
 class Codec:

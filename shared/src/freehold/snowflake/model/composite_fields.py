@@ -23,7 +23,7 @@ from freehold.api.text import Names, NamesByKey
 from freehold.base import sql
 from freehold.base.identifiers import split
 from freehold.base.sql import Sql
-from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Number
+from freehold.snowflake.model.codecs import Boolean, CanonicalSql, Choice, Codec, Number
 from freehold.snowflake.model.observation import (
     PARSE_ERRORS,
     UNKNOWN,
@@ -246,7 +246,8 @@ class SqlFragment(Codec):
         return fragment if self._quotable else sql.mark_sensitive(fragment, visible=not self._secret)
 
     def canonical(self, value: Any) -> str:
-        return " ".join(lexer.canonical_tokens(lexer.strip_semicolon(str(value))))
+        text = lexer.strip_semicolon(str(value))
+        return CanonicalSql.of(" ".join(lexer.canonical_tokens(text)), text)
 
     def read(self, raw: object) -> Any:
         return None if raw is None else self.canonical(str(raw)) if str(raw).strip() else UNKNOWN

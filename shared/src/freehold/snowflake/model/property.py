@@ -19,7 +19,7 @@ from freehold.api.markers import Marker
 from freehold.base import sql
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
-from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Number
+from freehold.snowflake.model.codecs import Boolean, CanonicalSql, Choice, Codec, Number
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, FieldReader, Observation, Unknown
 
 
@@ -488,6 +488,7 @@ def _format_value(value: object) -> str:
         return "[" + ", ".join(sorted(map(_format_value, value))) + "]"
     if value is None or value is UNKNOWN:
         return "not set" if value is None else "unknown"
+    value = value.readable if isinstance(value, CanonicalSql) else value
     return orjson.dumps(value, default=str, option=orjson.OPT_PASSTHROUGH_DATACLASS).decode()
 
 

@@ -17,6 +17,7 @@ from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
 from freehold.base.text import truncate_middle
 from freehold.snowflake.model.capabilities import query_names
+from freehold.snowflake.model.codecs import CanonicalSql
 from freehold.snowflake.model.kind import MAX_STATUS_VALUE_BYTES, Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Unknown
 from freehold.snowflake.model.property import (
@@ -99,6 +100,7 @@ def unmanaged_values(kind: Kind, spec: SnowflakeSpec, observation: Observation) 
             continue
         value = prop.read(observation)
         if isinstance(prop.read(shallow), Unknown) and not isinstance(value, Unknown) and value is not None:
+            value = value.readable if isinstance(value, CanonicalSql) else value
             text = value if isinstance(value, str) and not prop.secret else prop.format_value(value)
             values[field.name] = truncate_middle(text, MAX_STATUS_VALUE_BYTES)
     return values

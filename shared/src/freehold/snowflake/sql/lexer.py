@@ -12,6 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import Literal
 
 from freehold.base import sql
@@ -174,6 +175,16 @@ def canonical_tokens(text: str) -> tuple[str, ...]:
     except InvalidBody:
         return (text,)
     return tuple(_normalize_identifier(each.text) if each.kind == "name" else each.text for each in tokens)
+
+
+def one_line(text: str) -> str:
+    """Return the SQL for display. Comments and whitespace become one space. Invalid SQL is returned unchanged."""
+    try:
+        tokens = tokenize(text)
+    except InvalidBody:
+        return text
+    gaps = ("", *(" " if before.end < after.start else "" for before, after in pairwise(tokens)))
+    return "".join(gap + text[each.start : each.end] for gap, each in zip(gaps, tokens, strict=True))
 
 
 def strip_semicolon(text: str) -> str:

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Any
 
+from freehold.snowflake.model.codecs import CanonicalSql
 from freehold.snowflake.model.composite_fields import SqlFragment
 from freehold.snowflake.sql import lexer
 from freehold.snowflake.sql.lexer import InvalidBody, Token
@@ -23,7 +24,7 @@ class CopyStatementCodec(SqlFragment):
     def canonical(self, value: Any) -> str:
         text = lexer.strip_semicolon(str(value).replace("\r\n", "\n"))
         try:
-            return " ".join(text[token.start : token.end] for token in lexer.tokenize(text))
+            return CanonicalSql.of(" ".join(text[token.start : token.end] for token in lexer.tokenize(text)), text)
         except InvalidBody:
             return text.strip()
 

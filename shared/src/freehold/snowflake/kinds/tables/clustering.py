@@ -10,7 +10,7 @@ from pydantic import Field
 from freehold.api.text import SqlText
 from freehold.base import sql
 from freehold.base.sql import Sql
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import CanonicalSql, Codec
 from freehold.snowflake.model.fields import Options, custom
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import Target
@@ -23,14 +23,16 @@ class ClusteringKeyCodec(Codec):
     """Codec for clustering expressions, which SHOW prints as LINEAR(...)."""
 
     def canonical(self, value: Sequence[str]) -> str:
-        return " , ".join(" ".join(lexer.canonical_tokens(each)) for each in value)
+        canonical = " , ".join(" ".join(lexer.canonical_tokens(each)) for each in value)
+        return CanonicalSql.of(canonical, ", ".join(lexer.to_sql(each).text for each in value))
 
     def read(self, raw: object) -> str | None:
         tokens = lexer.canonical_tokens(str(raw)) if raw else ()
         expression_tokens = (
             tokens[2:-1] if tokens[:2] == ("LINEAR", "(") else tokens[1:-1] if tokens[:1] == ("(",) else tokens
         )
-        return " ".join(expression_tokens) or None
+        written = str(raw) if expression_tokens == tokens else str(raw).partition("(")[2].rpartition(")")[0]
+        return CanonicalSql.of(" ".join(expression_tokens), written) or None
 
 
 def _cluster_by_clause(expressions: Sequence[str]) -> Sql:

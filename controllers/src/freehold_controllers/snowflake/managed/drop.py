@@ -71,7 +71,7 @@ async def find_drop_blocker(
     deps: Dependencies, managed: ManagedResource, client: ExternalClient, inputs: ReconcileInput
 ) -> Blocked | None:
     """Return the reason the object cannot be dropped now, or None."""
-    if blocked := _lockout_blocker(deps, client, inputs):
+    if blocked := _lockout_blocker(client, inputs):
         return blocked
     # Check the cap before any query, because a resource that waits for it is retried often.
     if blocked := _drop_cap_blocker(deps, managed):
@@ -139,7 +139,7 @@ async def disable(
     decision: Disable,
 ) -> Release | Sql:
     """Disable an object that is kept by default, unless Freehold logs in with it. In ReadOnly mode, return the SQL."""
-    if _lockout_blocker(deps, client, inputs) or inputs.kind.drop.disable is None:
+    if _lockout_blocker(client, inputs) or inputs.kind.drop.disable is None:
         return decide_deletion.retain_by_default(inputs, "It stays enabled because a ProviderConfig logs in with it.")
     statement = inputs.kind.drop.disable.statement(inputs.target)
     if deps.read_only:
@@ -184,13 +184,9 @@ async def remove_blocking_references(
             await client.execute(statement)
 
 
-def _lockout_blocker(deps: Dependencies, client: ExternalClient, inputs: ReconcileInput) -> Blocked | None:
-    if inputs.kind.lockout is None or inputs.claim is None:
-        return None
-    account = inputs.claim.identity.account.key
-    configs = deps.reflectors[PROVIDER_CONFIG.kind].store.values()
-    users = {each.status.get("user") for each in configs if (each.status.get("account") or {}).get("key") == account}
-    return decide_deletion.check_drop_lockout(inputs.kind, inputs.target, {client.user, *users})
+def _lockout_blocker(client: ExternalClient, inputs: ReconcileInput) -> Blocked | None:
+    users = {client.user, *(each.user for each in client.logins())}
+    return decide_deletion.check_drop_lockout(inputs.kind, inputs.target, users)
 
 
 async def check_recreatable(

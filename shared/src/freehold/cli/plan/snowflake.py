@@ -45,6 +45,7 @@ from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import (
     find_references,
 )
@@ -200,6 +201,19 @@ class SnowflakePlanner:
         held = await claim_store(self.kube).list_by_holder(resource_holder(resource))
         return await self._plan_removals(resource, held)
 
+    def _observer(
+        self,
+        resource: Object,
+        login: PlanLogin,
+        target: Target,
+        details: frozenset[str] = frozenset(),
+        spec: SnowflakeSpec | None = None,
+    ) -> Observer:
+        kind, tag = KINDS[resource.kind], _query_tag(resource)
+        return Observer(
+            self.snowflake, login.settings, login.role, kind, target, tag, details, spec, logins=lambda: login.logins
+        )
+
     def _used_resources(self) -> dict[Key, set[Key]]:
         """Return, for each resource, those whose objects its spec uses, such as the table of a foreign key."""
         owners = {identity: key for key, identities in self.identities.items() for identity in identities}
@@ -263,10 +277,7 @@ class SnowflakePlanner:
         spec, details = prepared.spec, prepared.detail_queries
 
         def observer_for(name: Name | Binding) -> Observer:
-            target = kind.target_for(name)
-            return Observer(
-                self.snowflake, login.settings, login.role, kind, target, _query_tag(resource), details, spec
-            )
+            return self._observer(resource, login, kind.target_for(name), details, spec)
 
         expanded = await self._expand(resource, spec, resolved.identities, observer_for, notes)
         observe_only = spec.management_policies.observe_only
@@ -364,10 +375,9 @@ class SnowflakePlanner:
         if blocked := check_rename_lockout(old, [config] if config else []):
             raise ResourceDenied(blocked.message)
         claim = await self._dry_run_claim(old, resolved, resource)
-        target, tag = kind.target_for(old.name), _query_tag(resource)
         entry = await plan_rename(
             resource.key,
-            Observer(self.snowflake, login.settings, login.role, kind, target, tag),
+            self._observer(resource, login, kind.target_for(old.name)),
             ReconcileInput(kind, spec, kind.target_for(change.old.name), claim, login.role),
             old.with_name(change.name),
             restricted=login.settings.role not in (None, login.role),
@@ -416,9 +426,7 @@ class SnowflakePlanner:
             if (successor := self.claimants.get(claim.name, resource.key)) != resource.key:
                 yield PlanEntry(resource.key, str(target), PlanAction.NONE, reason=f"kept, and moves to {successor}")
                 continue
-            observer = Observer(
-                self.snowflake, login.settings, login.role, kind, target, _query_tag(resource), detail_queries
-            )
+            observer = self._observer(resource, login, target, detail_queries)
             reconcile_input = await self._apply_annotations(
                 ReconcileInput(kind, spec, target, claim.spec, login.role, tracked), resource, resolved
             )
@@ -575,7 +583,7 @@ async def _plan_reconcile(
         return await _check_droppable(observer, simulated, login, store, force=force)
 
     plan = await dry_run(
-        replace(observer, logins=lambda: login.logins),
+        observer,
         await scope_grants.with_overlaps(store, observer, subject, observed),
         observed,
         login=CurrentLogin(login.user, login.fingerprint),
@@ -686,7 +694,6 @@ async def _check_droppable(
     blocked = check_drop_lockout(subject.kind, subject.target, login.users)
     if blocked is None and force and subject.claim:
         blocked = check_foreign_claims(subject, await retained.foreign_claims_inside(store, subject.claim))
-    observer = replace(observer, logins=lambda: login.logins)
     return blocked or await preflight.find_drop_blocker(observer, subject, subject.tracked, force=force)
 
 

@@ -268,8 +268,7 @@ def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[Fiel
         for each in diff.diff_fields(kind, spec, observed, tracked, subject.unsent)
         if _is_actionable(subject, each)
     )
-    diffs += tuple(_digest_diffs(subject, observed, diffs))
-    diffs += tuple(_repair_diffs(subject, observed, diffs))
+    diffs += tuple(_reapply_diffs(subject, observed, diffs))
     return statements.with_recreate_fallback(
         kind,
         target,
@@ -305,26 +304,22 @@ def _block_unobservable_changes(subject: ReconcileInput, observed: Observation) 
     return None
 
 
-def _digest_diffs(subject: ReconcileInput, observed: Observation, diffs: tuple[FieldDiff, ...]) -> Iterator[FieldDiff]:
-    """Yield a diff for each field whose digest has changed, unless that field already differs."""
-    for field in subject.kind.fields if subject.digests else ():
-        known, current = subject.digests.get(field.name), observed.row.get(field.property.digest)
-        if known and current and known != current and all(each.name != field.name for each in diffs):
-            value = field.property.canonical(field.value(subject.spec))
-            message = "was changed outside Freehold"
-            yield FieldDiff("", value, value, message=message, restored=f"{message} and was applied again", field=field)
-
-
-def _repair_diffs(subject: ReconcileInput, observed: Observation, diffs: tuple[FieldDiff, ...]) -> Iterator[FieldDiff]:
-    """Yield a diff for the field that repairs a broken object, unless that field already differs."""
+def _reapply_diffs(subject: ReconcileInput, observed: Observation, diffs: tuple[FieldDiff, ...]) -> Iterator[FieldDiff]:
+    """Yield a diff for each field that is not in `diffs`, if its digest has changed or it repairs a broken object."""
     health = subject.kind.health.check(observed) if subject.kind.health else None
-    if not isinstance(health, Broken) or any(each.name == health.repaired_by for each in diffs):
-        return
     for field in subject.kind.fields:
-        if field.name == health.repaired_by:
+        known, current = subject.digests.get(field.name), observed.row.get(field.property.digest)
+        if known and current and known != current:
+            change, message = Change.ALTER, "was changed outside Freehold"
+            restored = f"{message} and was applied again"
+        elif isinstance(health, Broken) and field.name == health.repaired_by:
+            change, message = field.property.change, f"must be applied again: {health.message}"
+            restored = f"was applied again: {health.message}"
+        else:
+            continue
+        if all(each.name != field.name for each in diffs):
             value = field.property.canonical(field.value(subject.spec))
-            message, restored = f"must be applied again: {health.message}", f"was applied again: {health.message}"
-            yield FieldDiff("", value, value, field.property.change, message=message, restored=restored, field=field)
+            yield FieldDiff("", value, value, change, message=message, restored=restored, field=field)
 
 
 def _force_new_pending(subject: ReconcileInput) -> bool:

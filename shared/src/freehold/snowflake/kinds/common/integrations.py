@@ -2,18 +2,36 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
+from dataclasses import dataclass, field
 from functools import partial
+from typing import TypeVar
 
 from freehold.api.common import OwnName
-from freehold.snowflake.model.capabilities import Adoption, ObjectType, Query, ShowOptions
+from freehold.api.resource import Domain
+from freehold.snowflake.model.capabilities import DESCRIBE, Adoption, ObjectType, Query, ShowOptions
 from freehold.snowflake.model.fields import described, object_name, prop
+from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation
 from freehold.snowflake.model.property import KEEP
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 
-INTEGRATION_SHOW = ShowOptions(paginated=False)
+S = TypeVar("S", bound=SnowflakeSpec)
+
+MAP_KEY = r"[A-Za-z0-9_.-]+"
+_MAP_SEPARATOR = re.compile(rf", (?={MAP_KEY}=)")
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
+class IntegrationKind(ObjectKind[S]):
+    """A kind whose objects are integrations. Most of their properties are read with DESCRIBE."""
+
+    domain: Domain = Domain.ACCOUNT
+    holds_data: bool = False
+    queries: tuple[Query, ...] = (DESCRIBE,)
+    show: ShowOptions = field(default=ShowOptions(paginated=False))
 
 
 class IntegrationSpec(SnowflakeSpec):
@@ -32,6 +50,19 @@ required_text = partial(described, missing=UNKNOWN, reset=KEEP, min_length=1, ma
 def integration_type(category: str) -> ObjectType:
     """Return the object type of a category, such as `STORAGE`."""
     return ObjectType(f"{category} INTEGRATION", Scope.ACCOUNT, namespace="INTEGRATION", securable="INTEGRATION")
+
+
+def parse_map(text: str, separator: re.Pattern[str] = _MAP_SEPARATOR) -> dict[str, str]:
+    """Return the entries of a map that DESCRIBE prints as `{a=1, b=2}`, without quotes or escapes.
+
+    A value that contains `, key=` is read as two entries.
+
+    Raises:
+        ValueError: The text is not a map.
+    """
+    if not (text.startswith("{") and text.endswith("}")):
+        raise ValueError("the value is not in braces")
+    return dict(entry.split("=", 1) for entry in separator.split(text[1:-1]) if entry)
 
 
 def adopts_only(

@@ -14,21 +14,21 @@ from pydantic import ConfigDict, Field
 
 from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
-from freehold.api.resource import Domain, Rule, only_when, required_exactly_when, with_cel_rules
+from freehold.api.resource import Rule, only_when, required_exactly_when, with_cel_rules
 from freehold.api.text import Text
 from freehold.base import sql
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.kinds.common.integrations import (
-    INTEGRATION_SHOW,
+    IntegrationKind,
     IntegrationSpec,
     adopts_only,
     integration_type,
+    parse_map,
 )
 from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, OptionalString, StringSet
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import Options, comment, described, diffed, prop
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, FieldReader, Observation, describe_property
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff, set_to, spec_fields
 from freehold.snowflake.model.secrets import secret
@@ -116,11 +116,8 @@ def _described_group(keyword: str) -> FieldReader:
     """Return a reader for a group that DESCRIBE prints as `{KEY=value, KEY=null}`."""
 
     def read(observation: Observation) -> object:
-        text = describe_property(keyword)(observation)
-        if not (isinstance(text, str) and text.startswith("{") and text.endswith("}")):
-            return UNKNOWN
-        entries = (each.split("=", 1) for each in _ENTRY_SEPARATOR.split(text[1:-1]))
-        return {key: _described_value(value) for key, value in entries}
+        entries = parse_map(str(describe_property(keyword)(observation)), _ENTRY_SEPARATOR)
+        return {key: _described_value(value) for key, value in entries.items()} or UNKNOWN
 
     return read
 
@@ -218,15 +215,11 @@ class CatalogIntegrationSpec(IntegrationSpec):
 _IS_GLUE, _IS_REST = "self.catalogSource == 'GLUE'", "self.catalogSource in ['POLARIS', 'ICEBERG_REST']"
 _SOURCES = ("GLUE", "OBJECT_STORE", "POLARIS", "ICEBERG_REST")
 
-CATALOG_INTEGRATION = ObjectKind(
+CATALOG_INTEGRATION = IntegrationKind(
     spec=CatalogIntegrationSpec,
-    domain=Domain.ACCOUNT,
     type=integration_type("CATALOG"),
-    holds_data=False,
     orphan_by_default=True,
     recreation_cost="its grants are lost, and Snowflake generates a new external ID, which a trust policy must name",
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     status=StatusOptions(
         outputs={
             "glueAWSIAMUserARN": describe_property("GLUE_AWS_IAM_USER_ARN"),

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, TypeVar
 
-from freehold.api.resource import Domain, Rule
+from freehold.api.resource import Rule
 from freehold.snowflake.kinds.common.integrations import (
-    INTEGRATION_SHOW,
+    IntegrationKind,
     IntegrationSpec,
     adopts_only,
     integration_type,
@@ -74,16 +74,12 @@ def storage_integration(
         cloud: The name of the storage service in messages.
     """
     fixed_provider = "" if "storage_provider" in spec.model_fields else f" STORAGE_PROVIDER = '{provider}'"
-    return ObjectKind(
+    return IntegrationKind(
         spec=spec,
-        domain=Domain.ACCOUNT,
         type=integration_type("STORAGE"),
-        holds_data=False,
         orphan_by_default=True,
         recreation_cost="its stages stop working until their storage integration is set again",
         short_names=(short_name,),
-        queries=(DESCRIBE,),
-        show=INTEGRATION_SHOW,
         status=StatusOptions(outputs=outputs),
         create=CreateOptions(after_name=f"TYPE = EXTERNAL_STAGE{fixed_provider}"),
         alter=AlterOptions(separator=" ", set_together=set_together or {}),

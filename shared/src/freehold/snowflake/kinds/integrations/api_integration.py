@@ -13,7 +13,7 @@ from pydantic import ConfigDict, Field
 
 from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
-from freehold.api.resource import Domain, at_most_one, only_when, required_exactly_when, with_cel_rules
+from freehold.api.resource import at_most_one, only_when, required_exactly_when, with_cel_rules
 from freehold.api.text import Names, Text
 from freehold.base.identifiers import split_exact, split_in_schema
 from freehold.snowflake.kinds.common import arns
@@ -24,20 +24,19 @@ from freehold.snowflake.kinds.common.allowed_secrets import (
     validate_allowed_secrets,
 )
 from freehold.snowflake.kinds.common.integrations import (
-    INTEGRATION_SHOW,
+    IntegrationKind,
     IntegrationSpec,
     adopts_only,
     integration_type,
+    parse_map,
     required_text,
 )
 from freehold.snowflake.kinds.common.references import SecretReference
 from freehold.snowflake.kinds.integrations import _azure
-from freehold.snowflake.kinds.integrations._described_maps import parse_map
 from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, QualifiedNameSet, StringSet
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, described, prop, ref
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, describe_property
 from freehold.snowflake.model.property import KEEP, Change, ClausePosition, set_to
 from freehold.snowflake.model.secrets import SecretInput, secret
@@ -205,17 +204,13 @@ _AZURE = "self.apiProvider == 'azure_api_management'"
 _GIT = "self.apiProvider == 'git_https_api'"
 _SECRET_FIELDS = ("allowedAuthenticationSecrets", "allowedAuthenticationSecretRefs")
 
-API_INTEGRATION = ObjectKind(
+API_INTEGRATION = IntegrationKind(
     spec=APIIntegrationSpec,
-    domain=Domain.ACCOUNT,
     type=integration_type("API"),
-    holds_data=False,
     orphan_by_default=True,
     recreation_cost="its external functions and Git repositories stop working, and it gets a new AWS external ID",
     short_names=("apii",),
-    queries=(DESCRIBE,),
     write_only={"apiUserAuthentication.clientSecret": (_client_secret_version, None)},
-    show=INTEGRATION_SHOW,
     status=StatusOptions(
         outputs={
             "apiAWSIAMUserARN": describe_property("API_AWS_IAM_USER_ARN"),

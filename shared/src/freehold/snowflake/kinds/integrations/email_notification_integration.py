@@ -11,18 +11,17 @@ from typing import Annotated
 
 from pydantic import Field
 
-from freehold.api.resource import Domain, Rule
+from freehold.api.resource import Rule
 from freehold.api.text import Text
 from freehold.snowflake.kinds.common.integrations import (
-    INTEGRATION_SHOW,
+    IntegrationKind,
     IntegrationSpec,
     adopts_only,
     integration_type,
 )
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, unset_first
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, unset_first
 from freehold.snowflake.model.codecs import OptionalString, StringSet
 from freehold.snowflake.model.fields import comment, described
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import column
 
 Address = Annotated[Text, Field(max_length=254, pattern=r"^[^@,\s]+@[^@,\s]+$")]
@@ -52,14 +51,10 @@ def _warnings(spec: EmailNotificationIntegrationSpec) -> Iterator[str]:
         yield "allowedRecipients is not set, so every verified address can receive email; list the recipients"
 
 
-EMAIL_NOTIFICATION_INTEGRATION = ObjectKind(
+EMAIL_NOTIFICATION_INTEGRATION = IntegrationKind(
     spec=EmailNotificationIntegrationSpec,
-    domain=Domain.ACCOUNT,
     type=integration_type("NOTIFICATION"),
-    holds_data=False,
     short_names=("eni",),
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     create=CreateOptions(after_name="TYPE = EMAIL"),
     # UNSET goes first, so that a removed list of recipients does not conflict with the other list.
     alter=AlterOptions(separator=" ", rewrite=unset_first),

@@ -9,22 +9,21 @@ from __future__ import annotations
 from functools import partial
 from typing import Literal
 
-from freehold.api.resource import Domain, Rule, required_exactly_when
+from freehold.api.resource import Rule, required_exactly_when
 from freehold.api.text import Text
 from freehold.base import sql
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.kinds.common.integrations import (
-    INTEGRATION_SHOW,
+    IntegrationKind,
     IntegrationSpec,
     adopts_only,
     integration_type,
     required_text,
 )
 from freehold.snowflake.kinds.integrations import _azure
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, StatusOptions
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice
 from freehold.snowflake.model.fields import clause, comment, described
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, column, describe_property
 from freehold.snowflake.model.property import KEEP, Change, set_to
 
@@ -102,16 +101,12 @@ _FIELDS_BY_FORM = (
     (("azureTenantID",), "self.notificationProvider.startsWith('AZURE_')", "the Azure providers"),
 )
 
-QUEUE_NOTIFICATION_INTEGRATION = ObjectKind(
+QUEUE_NOTIFICATION_INTEGRATION = IntegrationKind(
     spec=QueueNotificationIntegrationSpec,
-    domain=Domain.ACCOUNT,
     type=integration_type("NOTIFICATION"),
-    holds_data=False,
     orphan_by_default=True,
     recreation_cost="the pipes, stages and tasks that use it no longer receive or send notifications",
     short_names=("qni",),
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     status=StatusOptions(
         outputs={
             "sfAWSIAMUserARN": describe_property("SF_AWS_IAM_USER_ARN"),

@@ -15,22 +15,22 @@ from typing import Annotated, Any
 from pydantic import Field
 
 from freehold.api.common import Reference
-from freehold.api.resource import Domain, Rule, at_most_one
+from freehold.api.resource import Rule, at_most_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.integrations import (
-    INTEGRATION_SHOW,
+    MAP_KEY,
+    IntegrationKind,
     IntegrationSpec,
     adopts_only,
     integration_type,
+    parse_map,
 )
-from freehold.snowflake.kinds.integrations._described_maps import KEY, parse_map
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions
 from freehold.snowflake.model.codecs import Codec, OptionalString, QualifiedName
 from freehold.snowflake.model.fields import comment, described, ref
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, column
 from freehold.snowflake.model.property import KEEP
 
@@ -52,7 +52,7 @@ class _HeadersCodec(Codec):
 
 def _check_headers(headers: Mapping[str, str]) -> None:
     for name in headers:
-        if not re.fullmatch(KEY, name):
+        if not re.fullmatch(MAP_KEY, name):
             raise ValueError(f"{name!r} is not a header name; use letters, digits and the characters _ . -")
 
 
@@ -109,14 +109,10 @@ def _warnings(spec: WebhookNotificationIntegrationSpec) -> Iterator[str]:
         )
 
 
-WEBHOOK_NOTIFICATION_INTEGRATION = ObjectKind(
+WEBHOOK_NOTIFICATION_INTEGRATION = IntegrationKind(
     spec=WebhookNotificationIntegrationSpec,
-    domain=Domain.ACCOUNT,
     type=integration_type("NOTIFICATION"),
-    holds_data=False,
     short_names=("wni",),
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     create=CreateOptions(after_name="TYPE = WEBHOOK"),
     alter=AlterOptions(separator=" "),
     adoption=adopts_only(column("type"), "WEBHOOK".__eq__, "WEBHOOK"),

@@ -8,9 +8,8 @@ from __future__ import annotations
 from typing import Any, Literal, TypeVar
 
 from freehold.api.common import SecretKeyReference
-from freehold.api.resource import Domain
 from freehold.api.text import Text
-from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, adopts_only
+from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, adopts_only
 from freehold.snowflake.kinds.common.security_integrations import (
     SECURITY_INTEGRATION,
     PrintedList,
@@ -100,13 +99,9 @@ def _declare(spec: type[S], grant: str) -> ObjectKind[S]:
     expected = f"{_TYPE} with OAUTH_GRANT {grant}"
     # OAUTH_GRANT is optional, except for a JWT bearer. Without it, each secret determines the flow.
     accepted = {expected} if grant == "JWT_BEARER" else {expected, f"{_TYPE} with OAUTH_GRANT unset"}
-    return ObjectKind(
+    return IntegrationKind(
         spec=spec,
-        domain=Domain.ACCOUNT,
         type=SECURITY_INTEGRATION,
-        holds_data=False,
-        queries=(DESCRIBE,),
-        show=INTEGRATION_SHOW,
         create=CreateOptions(after_name=f"TYPE = {_TYPE} AUTH_TYPE = OAUTH2 OAUTH_GRANT = {grant}"),
         adoption=adopts_only(_type_and_grant, accepted.__contains__, expected, queries=(DESCRIBE,)),
     )

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from pydantic import StringConstraints
 
 from freehold.api.common import Name, Reference
-from freehold.api.resource import Domain, at_most_one, exactly_one
+from freehold.api.resource import at_most_one, exactly_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split_in_schema
@@ -19,12 +19,11 @@ from freehold.snowflake.kinds.common.allowed_secrets import (
     validate_allowed_secrets,
 )
 from freehold.snowflake.kinds.common.handlers import IntegrationsCodec
-from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, integration_type
+from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, integration_type
 from freehold.snowflake.kinds.common.references import APIAuthenticationReference, SecretReference
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions
+from freehold.snowflake.model.capabilities import AlterOptions
 from freehold.snowflake.model.codecs import QualifiedNameSet
 from freehold.snowflake.model.fields import comment, described, ref
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.property import KEEP
 
 _MAX_ITEMS = 100
@@ -88,14 +87,10 @@ class ExternalAccessIntegrationSpec(IntegrationSpec):
     """Comment on the integration."""
 
 
-EXTERNAL_ACCESS_INTEGRATION = ObjectKind(
+EXTERNAL_ACCESS_INTEGRATION = IntegrationKind(
     spec=ExternalAccessIntegrationSpec,
-    domain=Domain.ACCOUNT,
     type=integration_type("EXTERNAL ACCESS"),
-    holds_data=False,
     short_names=("eai",),
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     alter=AlterOptions(separator=" "),
     rules=(
         exactly_one("allowedNetworkRules", "allowedNetworkRuleRefs"),

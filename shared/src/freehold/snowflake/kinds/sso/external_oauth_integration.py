@@ -11,9 +11,9 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from freehold.api.common import Reference
-from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
+from freehold.api.resource import Rule, at_most_one, exactly_one
 from freehold.api.text import Text
-from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, adopts_only
+from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, adopts_only
 from freehold.snowflake.kinds.common.public_keys import check_public_key
 from freehold.snowflake.kinds.common.security_integrations import (
     SECURITY_INTEGRATION,
@@ -35,7 +35,6 @@ from freehold.snowflake.model.capabilities import (
 )
 from freehold.snowflake.model.codecs import Choice, IdentifierLiteral, OptionalString
 from freehold.snowflake.model.fields import comment, described, ref
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, column, describe_property
 from freehold.snowflake.model.property import Target, set_to
 from freehold.snowflake.model.steps import FieldDiff
@@ -141,13 +140,9 @@ def _review(target: Target, spec: Any, diffs: tuple[FieldDiff, ...], login: Curr
     return f"it logs in with the tokens that this integration accepts. Change the ProviderConfig's login first{revert}"
 
 
-EXTERNAL_OAUTH_INTEGRATION = ObjectKind(
+EXTERNAL_OAUTH_INTEGRATION = IntegrationKind(
     spec=ExternalOAuthIntegrationSpec,
-    domain=Domain.ACCOUNT,
     type=SECURITY_INTEGRATION,
-    holds_data=False,
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     affects_all_users=lambda _names: True,
     create=CreateOptions(after_name="TYPE = EXTERNAL_OAUTH", unique_fields=("issuer",)),
     alter=AlterOptions(discriminator="externalOAuthType"),

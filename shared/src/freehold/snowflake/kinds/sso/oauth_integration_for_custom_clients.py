@@ -9,18 +9,17 @@ import operator
 from typing import Any, Literal
 
 from freehold.api.common import Reference
-from freehold.api.resource import Domain, Rule, at_most_one
+from freehold.api.resource import Rule, at_most_one
 from freehold.api.text import Text
-from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, adopts_only
+from freehold.snowflake.kinds.common.integrations import IntegrationKind, adopts_only
 from freehold.snowflake.kinds.common.public_keys import PublicKeyCodec, check_public_key, public_key_fingerprint
 from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEGRATION, mandatory
 from freehold.snowflake.kinds.sso import _fields, _snowflake_oauth
 from freehold.snowflake.kinds.sso._fields import GrantedRole, NetworkPolicyName
 from freehold.snowflake.kinds.sso._snowflake_oauth import RedirectUri, SnowflakeOAuthSpec
-from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions
+from freehold.snowflake.model.capabilities import CreateOptions
 from freehold.snowflake.model.codecs import Choice, IdentifierLiteral
 from freehold.snowflake.model.fields import described, ref
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import column, describe_property
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
@@ -73,15 +72,11 @@ class OAuthIntegrationForCustomClientsSpec(SnowflakeOAuthSpec):
     """Second public key, for rotation."""
 
 
-OAUTH_INTEGRATION_FOR_CUSTOM_CLIENTS = ObjectKind(
+OAUTH_INTEGRATION_FOR_CUSTOM_CLIENTS = IntegrationKind(
     spec=OAuthIntegrationForCustomClientsSpec,
-    domain=Domain.ACCOUNT,
     type=SECURITY_INTEGRATION,
-    holds_data=False,
     orphan_by_default=True,
     recreation_cost=_snowflake_oauth.RECREATION_COST,
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     status=_snowflake_oauth.STATUS,
     create=CreateOptions(after_name="TYPE = OAUTH OAUTH_CLIENT = CUSTOM"),
     drop=_fields.DISABLE_IF_KEPT,

@@ -9,16 +9,15 @@ import operator
 from typing import Literal, get_args
 
 from freehold.api.common import Reference
-from freehold.api.resource import Domain, Rule
-from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, adopts_only
+from freehold.api.resource import Rule
+from freehold.snowflake.kinds.common.integrations import IntegrationKind, adopts_only
 from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEGRATION, irremovable
 from freehold.snowflake.kinds.sso import _fields, _snowflake_oauth
 from freehold.snowflake.kinds.sso._fields import NetworkPolicyName
 from freehold.snowflake.kinds.sso._snowflake_oauth import RedirectUri, SnowflakeOAuthSpec
-from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions
+from freehold.snowflake.model.capabilities import CreateOptions
 from freehold.snowflake.model.codecs import IdentifierLiteral, OptionalString
 from freehold.snowflake.model.fields import described, ref
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import KEEP
 
@@ -43,15 +42,11 @@ class OAuthIntegrationForPartnerApplicationsSpec(SnowflakeOAuthSpec):
     """Reference to a NetworkPolicy resource. Alternative to networkPolicy."""
 
 
-OAUTH_INTEGRATION_FOR_PARTNER_APPLICATIONS = ObjectKind(
+OAUTH_INTEGRATION_FOR_PARTNER_APPLICATIONS = IntegrationKind(
     spec=OAuthIntegrationForPartnerApplicationsSpec,
-    domain=Domain.ACCOUNT,
     type=SECURITY_INTEGRATION,
-    holds_data=False,
     orphan_by_default=True,
     recreation_cost=_snowflake_oauth.RECREATION_COST,
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     status=_snowflake_oauth.STATUS,
     create=CreateOptions(after_name="TYPE = OAUTH", unique_fields=("oauthClient",)),
     drop=_fields.DISABLE_IF_KEPT,

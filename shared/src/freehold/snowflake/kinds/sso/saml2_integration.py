@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Literal
 
-from freehold.api.resource import Domain
 from freehold.api.text import Text
-from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, adopts_only
+from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, adopts_only
 from freehold.snowflake.kinds.common.public_keys import check_certificate
 from freehold.snowflake.kinds.common.security_integrations import (
     SECURITY_INTEGRATION,
@@ -21,7 +20,6 @@ from freehold.snowflake.kinds.sso._fields import OptionalPem, flag
 from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, OptionalString
 from freehold.snowflake.model.fields import comment, described
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, describe_property
 
 NameIDFormat = Literal[
@@ -96,16 +94,12 @@ def _warnings(spec: SAML2IntegrationSpec) -> Iterator[str]:
         yield f"snowflakeACSURL is {acs}, but it should be snowflakeIssuerURL followed by {_ACS_PATH}"
 
 
-SAML2_INTEGRATION = ObjectKind(
+SAML2_INTEGRATION = IntegrationKind(
     spec=SAML2IntegrationSpec,
-    domain=Domain.ACCOUNT,
     type=SECURITY_INTEGRATION,
-    holds_data=False,
     # It also stays enabled, because a retained authentication policy may allow no other way to log in.
     orphan_by_default=True,
     recreation_cost="Snowflake generates a new certificate, which the identity provider must be given",
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     affects_all_users=lambda _names: True,
     status=StatusOptions(
         outputs={

@@ -7,15 +7,14 @@ from datetime import timedelta
 from typing import Literal
 
 from freehold.api.common import Reference
-from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
+from freehold.api.resource import Rule, at_most_one, exactly_one
 from freehold.api.text import Text
-from freehold.snowflake.kinds.common.integrations import INTEGRATION_SHOW, IntegrationSpec, adopts_only
+from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, adopts_only
 from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEGRATION, mandatory
 from freehold.snowflake.kinds.sso._fields import DISABLE_IF_KEPT, GrantedRole, NetworkPolicyName, subtype
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, SecretOutput, StatusOptions
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, SecretOutput, StatusOptions
 from freehold.snowflake.model.codecs import IdentifierLiteral
 from freehold.snowflake.model.fields import comment, described, ref
-from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import set_to
 
@@ -47,15 +46,11 @@ class SCIMIntegrationSpec(IntegrationSpec):
     """Comment on the integration."""
 
 
-SCIM_INTEGRATION = ObjectKind(
+SCIM_INTEGRATION = IntegrationKind(
     spec=SCIMIntegrationSpec,
-    domain=Domain.ACCOUNT,
     type=SECURITY_INTEGRATION,
-    holds_data=False,
     orphan_by_default=True,
     recreation_cost="its access tokens become invalid, so the identity provider needs a new one",
-    queries=(DESCRIBE,),
-    show=INTEGRATION_SHOW,
     affects_all_users=lambda _names: True,
     status=StatusOptions(
         secret_outputs={

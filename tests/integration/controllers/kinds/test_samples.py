@@ -1,7 +1,10 @@
-"""Tests that apply and delete the documented sample of every kind."""
+"""A test that creates, updates, repairs and deletes the documented sample of every kind."""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass
 from typing import Any
 
 import yaml
@@ -11,8 +14,13 @@ from freehold.base.identity import Binding, Identity
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import BindingKind
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.snowflake.engine.journal import JournalEntry
 from tests.harness.paths import SAMPLES
 from tests.harness.tenants.tenant import RETRY_DEADLINE, Tenant
+
+_WRITES = "^(ALTER|COMMENT|CREATE|DROP|GRANT|REVOKE)"
+_NEW_OWNER = "SEQUENCE_OWNER"
 
 
 def _sample(kind: str) -> dict[str, Any]:
@@ -20,36 +28,183 @@ def _sample(kind: str) -> dict[str, Any]:
     return manifest
 
 
-def test_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None:
+_SAMPLES = {kind: _sample(kind) for kind in KINDS}
+_NAMES = {kind: sample["metadata"]["name"] for kind, sample in _SAMPLES.items()}
+
+
+@dataclass(frozen=True)
+class _Edit:
+    """A change to the spec of a sample.
+
+    Attributes:
+        statement: Regular expression for the start of the one statement that applies the change.
+        drift: (old, new) text that turns this statement into an external change. By default, the binding is removed.
+        second_policy: Kind of the policy that the change refers to. It is a copy of that kind's sample.
+    """
+
+    spec: Mapping[str, Any]
+    statement: str
+    drift: tuple[str, str] | None = None
+    second_policy: str | None = None
+
+
+_EDITS = {
+    "AccountParameter": _Edit({"value": "false"}, "ALTER ACCOUNT SET PREVENT_UNLOAD_TO_INLINE_URL = FALSE"),
+    "GrantOwnership": _Edit(
+        # Without adoption, an owner that another user has set is only reported.
+        {"accountRole": _NEW_OWNER, "managementPolicies": {"adoptionPolicy": "adopt"}},
+        f'GRANT OWNERSHIP ON SEQUENCE .* "{_NEW_OWNER}"',
+        (_NEW_OWNER, "DATA_STEWARD"),
+    ),
+    "ResourceMonitor": _Edit({"creditQuota": 600}, "ALTER RESOURCE MONITOR .* CREDIT_QUOTA = 600", ("600", "700")),
+    "TableConstraint": _Edit({"properties": {"rely": True}}, "ALTER TABLE .* RELY", (" RELY", " NORELY")),
+    "TagAssociation": _Edit({"tagValue": "public"}, "ALTER SCHEMA .* SET TAG .* = 'public'"),
+}
+"""Edits of the kinds that have no mutable comment, grant option or policy."""
+
+
+def _edit(kind: str, name: str) -> _Edit | None:
+    """Return the edit of a sample with this fully qualified name, or None if the kind has nothing to alter."""
+    declared = KINDS[kind]
+    fields = {each.name: each.property for each in declared.fields}
+    mutable = {field for field, each in fields.items() if each.managed and not each.always_recreates}
+    if kind in _EDITS:
+        return _EDITS[kind]
+    if "comment" in mutable:
+        target = re.escape(name.partition("(")[0])
+        statement = f"(ALTER|COMMENT ON) [A-Z ]+ {target}.* (SET COMMENT =|IS) 'Edited {kind}'$"
+        return _Edit({"comment": f"Edited {kind}"}, statement, ("'Edited ", "'Drifted "))
+    if "withGrantOption" in mutable:
+        return _Edit({"withGrantOption": True}, f"GRANT {re.escape(name.partition(', ')[0])} WITH GRANT OPTION$")
+    if "policyName" in mutable and (reference := fields["policyRef"].reference):
+        policy = _SAMPLES[reference.kind]["spec"]["name"]
+        spec = {"policyRef": {"name": "second"}}
+        return _Edit(spec, f'ALTER .* (SET|ADD) .*"{policy}_2"', second_policy=reference.kind)
+    assert not mutable, f"{kind} has the mutable fields {sorted(mutable)}; add it to _EDITS"
+    return None
+
+
+def test_sample_of_every_kind_is_created_updated_repaired_and_dropped(tenant: Tenant) -> None:
     tenant.allow_export_writes()
     tenant.apply_sample_secrets()
     tenant.wait_ready("providerconfig", "default")
-    samples = {kind: _sample(kind) for kind in KINDS}
     since = tenant.emulator.sequence
-    for kind, sample in samples.items():
-        tenant.apply(kind, sample["metadata"]["name"], spec=sample["spec"])
-    for kind, sample in samples.items():
-        tenant.wait_ready(kind, sample["metadata"]["name"], deadline=RETRY_DEADLINE)
+    for kind, sample in _SAMPLES.items():
+        tenant.apply(kind, _NAMES[kind], spec=sample["spec"])
+    _wait_ready(tenant, KINDS)
+    sent = _writes(tenant, since)
     _check_custom_kinds(tenant)
-    objects = {
-        kind: (tenant.get(kind, sample["metadata"]["name"]) or {})["status"]["fullyQualifiedName"]
-        for kind, sample in samples.items()
-    }
+    objects = {kind: (tenant.get(kind, name) or {})["status"]["fullyQualifiedName"] for kind, name in _NAMES.items()}
+    edits = {kind: edit for kind, name in objects.items() if (edit := _edit(kind, name))}
+    policies = [each.second_policy for each in edits.values() if each.second_policy]
+    for kind in policies:
+        spec = _SAMPLES[kind]["spec"]
+        tenant.apply(kind, "second", spec={**spec, "name": f"{spec['name']}_2"})
+    tenant.emulator.sql(f"CREATE ROLE {_NEW_OWNER}")
+    tenant.emulator.sql(f"GRANT ROLE {_NEW_OWNER} TO ROLE FREEHOLD")
+
+    updates = _update(tenant, edits)
+    _drift_and_wait_for_repair(tenant, objects, edits, updates)
+
+    since = tenant.emulator.sequence
     # Delete bindings first. Dropping an object would remove its bindings without a separate statement.
-    for has_bindings in (True, False):
-        to_delete = {kind: sample for kind, sample in samples.items() if KINDS[kind].has_bindings is has_bindings}
-        for kind, sample in to_delete.items():
-            tenant.delete(kind, sample["metadata"]["name"])
-        for kind, sample in to_delete.items():
-            tenant.wait_deleted(kind, sample["metadata"]["name"])
-    verbs = "^(ALTER|CREATE|DROP|GRANT|REVOKE)"
-    sent = [each.text for each in tenant.emulator.statements(verbs, since=since, outcome="ok")]
+    bindings = [(kind, name) for kind, name in _NAMES.items() if KINDS[kind].has_bindings]
+    others = [each for each in _NAMES.items() if each not in bindings] + [(kind, "second") for kind in policies]
+    for resources in (bindings, others):
+        for kind, name in resources:
+            tenant.delete(kind, name)
+        for kind, name in resources:
+            tenant.wait_deleted(kind, name)
+    sent += _writes(tenant, since)
+    tenant.emulator.sql(f"DROP ROLE {_NEW_OWNER}")
     for kind, name in objects.items():
         for begin, end in _statement_prefixes(kind, name):
             expected = [True, False] if end else [True]
-            assert [text.startswith(begin) for text in sent if text.startswith((begin, end or begin))] == expected, (
-                begin
-            )
+            matching = [each.text for each in sent if each.text.startswith((begin, end or begin))]
+            assert [text.startswith(begin) for text in matching] == expected, begin
+
+
+def _writes(tenant: Tenant, since: int) -> list[JournalEntry]:
+    """Return the successful write statements of the controllers."""
+    return [each for each in tenant.emulator.statements(_WRITES, since=since, outcome="ok") if each.query_tag]
+
+
+def _wait_for_all(tenant: Tenant, kinds: Collection[str], done: Callable[[str], bool], goal: str) -> None:
+    """Wait until each kind's sample is done. A timeout reports the conditions of all that are not."""
+    pending = list(kinds)
+
+    def all_done() -> bool:
+        while pending and done(pending[-1]):
+            pending.pop()
+        return not pending
+
+    def describe() -> str:
+        return "\n".join(f"{kind}: {tenant.conditions(kind, _NAMES[kind])}" for kind in pending if not done(kind))
+
+    wait_until(all_done, RETRY_DEADLINE, f"all samples to be {goal}", describe)
+
+
+def _wait_ready(tenant: Tenant, kinds: Collection[str]) -> None:
+    """Wait until the samples are Ready and Synced for their current generation, without drift."""
+
+    def is_ready(kind: str) -> bool:
+        true = {type_ for type_, each in tenant.conditions(kind, _NAMES[kind]).items() if each["status"] == "True"}
+        return true >= {"Ready", "Synced"} and "DriftDetected" not in true
+
+    _wait_for_all(tenant, kinds, is_ready, "ready")
+
+
+def _update(tenant: Tenant, edits: Mapping[str, _Edit]) -> dict[str, JournalEntry]:
+    """Apply all edits, and return the statement that each one caused."""
+    since = tenant.emulator.sequence
+    for kind, edit in edits.items():
+        assert tenant.patch(kind, _NAMES[kind], spec=edit.spec)["metadata"]["generation"] == 2, kind
+    _wait_ready(tenant, edits)
+    sent = _writes(tenant, since)
+    matches = {kind: [each for each in sent if re.match(edit.statement, each.text)] for kind, edit in edits.items()}
+    assert not {kind: found for kind, found in matches.items() if len(found) != 1}, "\n".join(map(str, sent))
+    assert not [each.text for each in sent if each.is_a("DROP")]
+    return {kind: found[0] for kind, found in matches.items()}
+
+
+def _drift_and_wait_for_repair(
+    tenant: Tenant, objects: Mapping[str, str], edits: Mapping[str, _Edit], updates: Mapping[str, JournalEntry]
+) -> None:
+    """Change every object and binding outside of Freehold, and wait until a resync has restored it."""
+    since = tenant.emulator.sequence
+    repairs: dict[str, str] = {}
+    for kind, name in objects.items():
+        if (edit := edits.get(kind)) and edit.drift:
+            tenant.emulator.sql(updates[kind].text.replace(*edit.drift))
+            repairs[kind] = edit.statement
+        else:
+            tenant.emulator.sql(_unbind(kind, name.split(", ")[0]))
+            repairs[kind] = edit.statement if edit else re.escape(_statement_prefixes(kind, name)[0][0])
+    sent: list[JournalEntry] = []
+
+    def count(kind: str) -> int:
+        return sum(bool(re.match(repairs[kind], each.text)) for each in sent)
+
+    def is_repaired(kind: str) -> bool:
+        if not count(kind):
+            sent[:] = _writes(tenant, since)
+        return count(kind) > 0
+
+    _wait_for_all(tenant, KINDS, is_repaired, "repaired")
+    _wait_ready(tenant, KINDS)
+    sent[:] = _writes(tenant, since)
+    assert not [kind for kind in KINDS if count(kind) != 1], "\n".join(map(str, sent))
+    assert not [each.text for each in sent if each.is_a("DROP") or each.is_a("CREATE")]
+
+
+def _unbind(kind: str, fqn: str) -> str:
+    """Return the statement that removes a binding, or an empty string if there is none."""
+    declared = KINDS[kind]
+    assert isinstance(declared, BindingKind), f"{kind} has no field that can drift"
+    binding = Identity.parse("A", declared.object_class, fqn).name
+    assert isinstance(binding, Binding)
+    statement = declared.statements.unbind(binding, False)
+    return statement.text if statement else ""
 
 
 def _check_custom_kinds(tenant: Tenant) -> None:
@@ -83,11 +238,8 @@ def _statement_prefixes(kind: str, name: str) -> list[tuple[str, str | None]]:
         return [(f"{create} {declared.object_type} {bare}", f"DROP {declared.object_type} {name}")]
     prefixes: list[tuple[str, str | None]] = []
     for fqn in name.split(", "):
-        binding = Identity.parse("A", declared.object_class, fqn).name
-        assert isinstance(binding, Binding)
-        end = declared.statements.unbind(binding, False)
         # Without its row, a row access policy cannot be dropped by name.
-        text = end.text.replace("ALL ROW ACCESS POLICIES", "ROW ACCESS POLICY") if end else ""
+        text = _unbind(kind, fqn).replace("ALL ROW ACCESS POLICIES", "ROW ACCESS POLICY")
         prefixes.append((_bind_prefix(text), text) if text else (f"GRANT {fqn} ", None))
     return prefixes
 

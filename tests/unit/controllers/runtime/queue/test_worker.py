@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Hashable
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
@@ -27,6 +28,8 @@ class Requeue:
     again: float | None = None
     failed: bool = False
     earlier: int = 0
+    cause: Hashable = None
+    early: bool = False
 
 
 class RecordingQueue(WorkQueue):
@@ -40,8 +43,8 @@ class RecordingQueue(WorkQueue):
         self.last_requeue, self.priority = Requeue(requeue_after), priority
         self.close()
 
-    def failed(self, _key: Key, *, prior_failures: int = 0) -> None:
-        self.last_requeue = Requeue(failed=True, earlier=prior_failures)
+    def failed(self, _key: Key, *, cause: Hashable = None, prior_failures: int = 0, retry_early: bool = False) -> None:
+        self.last_requeue = Requeue(failed=True, earlier=prior_failures, cause=cause, early=retry_early)
         self.close()
 
 
@@ -80,6 +83,11 @@ async def test_delayed_first_retry_waits_32_seconds() -> None:
     assert slow is not None
     assert slow.failed
     assert replace(RETRY_BACKOFF, random=lambda: 0).delay(slow.earlier + 1) == 32
+
+
+async def test_cause_and_early_retry_reach_the_queue() -> None:
+    error = RetryableError("no such table yet", cause="table", retry_early=True)
+    assert await outcome(error) == Requeue(failed=True, cause="table", early=True)
 
 
 async def test_deleted_resource_is_not_requeued() -> None:

@@ -31,6 +31,8 @@ SLOW_GROUPS = (
     "tests/reliability/model/test_model.py",
     "tests/devstack/snowflake/sql/test_statements.py",
     "tests/reliability/properties",
+    "tests/reliability/model",
+    "tests/unit/controllers/snowflake/managed/rename",
 )
 """Prefixes of the groups that take long, in the order in which they start. All other groups fill the remaining time."""
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import base64
 import subprocess
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any, Self
@@ -38,6 +39,15 @@ _TYPES = {
 """API version and kind, by kind name or its lowercase form."""
 
 
+@contextmanager
+def _ignore_not_found() -> Iterator[None]:
+    try:
+        yield
+    except ApiError as error:
+        if error.status != HTTPStatus.NOT_FOUND:
+            raise
+
+
 @dataclass(frozen=True)
 class Tenant:
     """A namespace whose resources are reconciled against the emulator."""
@@ -56,9 +66,10 @@ class Tenant:
         self.control_plane.api.delete(self.path("Namespace", self.namespace))
 
     def clear(self) -> None:
-        """Delete all resources and remove their finalizers, so that the controllers stop reconciling them.
+        """Delete all resources, their finalizers and their claims, so that the controllers stop reconciling them.
 
-        Deleting the namespace takes ten times as long and leaves resources whose deletion is blocked.
+        Deleting the namespace takes ten times as long and leaves resources whose deletion is blocked. Remaining claims
+        would slow down later tests, because the API server reads all claims to list those of one holder.
         """
         api = self.control_plane.api
         for resource in reversed(RESOURCES):  # ProviderConfigs last
@@ -66,12 +77,13 @@ class Tenant:
             # resourceVersion 0 is served from the API server's cache.
             listed = api.get(path, resourceVersion="0") if resource.path.namespaced else None
             for each in listed["items"] if listed else ():
-                try:
+                with _ignore_not_found():
                     api.delete(f"{path}/{each['metadata']['name']}")
                     api.patch(f"{path}/{each['metadata']['name']}", {"metadata": {"finalizers": None}})
-                except ApiError as error:
-                    if error.status != HTTPStatus.NOT_FOUND:
-                        raise
+        for claim in self.items("Claim"):
+            if claim["spec"]["holder"]["namespace"] == self.namespace:
+                with _ignore_not_found():
+                    self.delete("Claim", claim["metadata"]["name"])
 
     def setup_provider(self, user: str, password: str, name: str = "default", **spec: Any) -> None:
         """Apply a ProviderConfig, its Secret, and the RoleBinding that lets Freehold read the Secret."""

@@ -137,7 +137,8 @@ def manifest(env: TelemetryEnvironment, kind: Kind, name: str, object_name: str,
 
 def kubectl_apply(env: TelemetryEnvironment, text: str) -> str:
     """Apply a manifest and return kubectl's output."""
-    applied = env.tenant.kubectl("apply", "--server-side", "--filename=-", input=text, check=False)
+    # Validation would download and parse the schemas of all kinds each time.
+    applied = env.tenant.kubectl("apply", "--server-side", "--validate=false", "--filename=-", input=text, check=False)
     return applied.stdout + applied.stderr
 
 

@@ -1,5 +1,6 @@
 """Process utilities: children that die with their parent, process identity that survives PID reuse, and polling."""
 
+import os
 import shutil
 import signal
 import time
@@ -17,8 +18,8 @@ DIE_WITH_PARENT = ("setpriv", "--pdeathsig", "KILL", "--") if shutil.which("setp
 Other systems lack this. There, the next start or `devstack down` stops the processes of a killed supervisor.
 """
 
-GO_RUNTIME_ENV = {"GOGC": "300"}
-"""Less frequent garbage collection for Go programs, because CPU is scarcer here than memory."""
+GO_RUNTIME_ENV = {"GOGC": "300", "GOMAXPROCS": str(max(1, (os.cpu_count() or 1) // 2))}
+"""Saves CPU time in Go programs: less frequent garbage collection, and fewer threads that look for work."""
 
 
 @dataclass(frozen=True)

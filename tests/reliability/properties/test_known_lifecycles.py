@@ -65,6 +65,7 @@ CHANGES = [
     ("View", {}, {**PROJECTED, **OTHER_QUERY}),
     ("View", {"aggregationPolicy": OTHER_POLICY}, {"aggregationPolicy": {**OTHER_POLICY, "entityKey": ["A"]}}),
     ("View", DATA_METRICS, OTHER_QUERY),
+    ("View", {"changeTracking": True}, OTHER_QUERY),
     ("View", DATA_METRICS, DATA_METRICS | OTHER_QUERY),
     ("FunctionSQL", {"volatility": "IMMUTABLE", "returnsNotNull": False}, {}),
     ("ResourceMonitor", {"notifyUsers": ["LOADER", "LOADER"]}, {}),

@@ -163,13 +163,15 @@ def requires_create_or_alter(diffs: Sequence[FieldDiff]) -> bool:
 def tracked_after_create_or_alter(diffs: Sequence[FieldDiff], tracked: Iterable[str]) -> frozenset[str]:
     """Return the tracked names that must survive an update by CREATE OR ALTER.
 
-    That statement leaves policies and similar fields to follow-up statements, which remove only tracked values.
+    That statement leaves policies and similar fields to follow-up statements, which remove only tracked values. It may
+    also keep an omitted field that has a statement of its own, such as the change tracking of a view.
     """
     fields = (each.field for each in diffs if requires_create_or_alter(diffs))
     deferred = {
         each.name
         for each in fields
-        if (each.property.items and each.property.items.create_or_alter_clause)
+        if each.property.separate_statement
+        or (each.property.items and each.property.items.create_or_alter_clause)
         or not each.property.allowed_in_create(or_alter=True)
     }
     return frozenset(name for name in tracked if name.partition("[")[0].partition(".")[0] in deferred)

@@ -183,6 +183,11 @@ ERROR_CASES = [
     ),
     *((kind, _signature("V", '"v"'), None) for kind in ("MaskingPolicy", "RowAccessPolicy")),
     ("MaskingPolicy", _signature("V", "v"), "spec.signature[1].name: duplicate argument name V"),
+    (
+        "Warehouse",
+        {"warehouseType": "INTERACTIVE", "tables": ["A"]},
+        "spec.tables[0]: must be a fully qualified name with three parts",
+    ),
 ]
 
 

@@ -15,7 +15,7 @@ from freehold.api.common import Name, OwnName, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, not_greater_than, only_when
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split_exact
+from freehold.base.identifiers import split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank, spellings
 from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
@@ -317,6 +317,7 @@ class WarehouseSpec(RenamableSpec):
         source="show.tables",
         codec=QualifiedNameSet(),
         clause=_tables_clause,
+        check=split_in_schema,
         max_length=1000,
     )
     """Fully qualified names of the tables that an interactive warehouse serves."""

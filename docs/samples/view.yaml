@@ -9,6 +9,6 @@ spec:
     - {name: REGION}
     - {name: CURRENCY, comment: What is paid in}
   statement: |
-    SELECT LINES:region::VARCHAR, LINES:currency::VARCHAR
+    SELECT LINES:region::VARCHAR AS REGION, LINES:currency::VARCHAR AS CURRENCY
     FROM SALES.RAW.ORDERS
   comment: Where each order was placed

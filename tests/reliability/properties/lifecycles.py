@@ -99,7 +99,7 @@ class Lifecycle:
         """
         self._env.reset()
         created = await self._converge(first)
-        assert self._env.written or not created, "nothing was sent"
+        assert self._env.written or all([await self._is_built_in(each) for each in created]), "nothing was sent"
         # A field that is never read would compare equal to any value.
         unread = {
             f"{self._kind.name}.{name}" for each in created.values() for name in first if each.get(name) is UNKNOWN
@@ -180,6 +180,10 @@ class Lifecycle:
         self._assert_same(
             [each for each in self._observed_fields if not self._is_kept(each, tree)], observed, new, "in a new object"
         )
+
+    async def _is_built_in(self, target: Target) -> bool:
+        observed = await self._env.observe(self._kind, target)
+        return observed is not None and self._kind.is_built_in(target, observed.row)
 
     def _is_kept(self, each: SpecField, tree: SpecTree) -> bool:
         return each.property.reset.keep and each.name not in tree

@@ -529,6 +529,8 @@ differences:
   # The one or two columns of a dropped primary key stay NOT NULL.
   - ^(?:Iceberg)?Table.(?:columns|droppedColumns) is (.*)nullable=False(, key=False.*), in a new object \1nullable=True\2$
   - ^(?:Iceberg)?Table.(?:columns|droppedColumns) is (.*)nullable=False(, key=False.*)nullable=False(, key=False.*), in a new object \1nullable=True\2nullable=True\3$
+  # A default collation applies only to columns that are added later. The column may also have been a primary key.
+  - ^Table.(?:columns|droppedColumns) is (.*name='CUSTOMER'[^=]*=[^=]*='VARCHAR'.*?collation=)\S+( known=True\), nullable=)\w+(.*), in a new object \1\S+\2\w+\3$
   # An app that was created with the legacy syntax stays a legacy app.
   - ^Streamlit.\w+ is UNKNOWN, in a new
   # The new object has no database.
@@ -571,6 +573,7 @@ rejections:
     - is not allowed by integration
     - ^ExternalStage .* is not in the cloud of the stage
     - ^Grant\w+ ResourceAlreadyExists. grant USAGE ON (DATABASE|SCHEMA) .* TO (DATABASE ROLE|SHARE)
+    - ^GrantPrivilegesToDatabaseRole .* USAGE ON DATABASE .* is granted by Snowflake .* withGrantOption is false
     - ^NetworkPolicyAttachment .* cannot be activated
     - ^(Iceberg)?Table\w* .* does not match column .* that it refers to
     - ^StreamOn\w+ .* (Time travel data is not available|Change tracking is not enabled)
@@ -581,6 +584,7 @@ rejections:
     - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to an object in the same schema)
   conflict with an unmanaged value:
     - To change it in place, also set (refreshMode|transient|targetPath|volatility|nullInputBehavior|isAggregate|memoizable)
+    - ^View ImmutableField.* To change it in place, also set columns(?!.*'columns')
     - ^Streamlit (?!.*'rootLocation').* can't be used with ROOT_LOCATION
     - ^(\w*Database|Schema|\w*Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)

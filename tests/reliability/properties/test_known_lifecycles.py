@@ -83,6 +83,15 @@ async def test_update_from_one_spec_to_another_converges(
     await Lifecycle(env, KINDS[kind]).run(first, second, second)
 
 
+async def test_storage_lifecycle_policy_is_replaced_while_dynamic_table_is_redefined(env: PropertyEnvironment) -> None:
+    base = prerequisites.sample_fields("DynamicTable") | {"name": "X"}
+    first, second = (
+        {**base, "refreshMode": mode, "storageLifecyclePolicy": {**OTHER_POLICY, "columns": [column]}}
+        for mode, column in (("INCREMENTAL", "ID"), ("FULL", "PLACED_AT"))
+    )
+    await Lifecycle(env, KINDS["DynamicTable"]).run(first, second, second)
+
+
 async def test_packages_stay_managed_without_snowpark(env: PropertyEnvironment) -> None:
     bare = prerequisites.sample_fields("FunctionPython")
     full = {**bare, "snowparkPackage": "snowflake-snowpark-python"}

@@ -134,7 +134,8 @@ def move_policies(
 ) -> tuple[Step, ...]:
     """Add the steps that take the view's policies off the columns that CREATE OR ALTER may remove.
 
-    Each policy is replaced in one statement. Return no step that detaches a policy if the removal would still fail.
+    A policy that protects data is replaced in one statement. Return no step that detaches a policy if the removal
+    would still fail.
     """
     described = (observation.details or {}).get(DETAIL) or ()
     existing = {str(row["name"]) for row in described}
@@ -143,11 +144,8 @@ def move_policies(
         if not (isinstance(policy, PolicyType) and isinstance(current, AttachedPolicy) and current.columns):
             continue
         if diff.desired is None or existing.issuperset(diff.desired.columns):
-            (statement,), (undo,) = (
-                policy.replace(target, current, diff.desired),
-                policy.replace(target, diff.desired, current),
-            )
-            steps += (Step(statement, undo=undo),)
+            forward, back = policy.replace(target, current, diff.desired), policy.replace(target, diff.desired, current)
+            steps += tuple(Step(each, undo=undo) for each, undo in zip(forward, reversed(back), strict=True))
         else:
             return tuple(each for each in steps if not each.undo)
     return steps

@@ -177,9 +177,11 @@ class Lifecycle:
         self.history.append("after recreation")
         await self._apply(tree)
         new = await self._observe()
-        self._assert_same(
-            [each for each in self._observed_fields if not self._is_kept(each, tree)], observed, new, "in a new object"
-        )
+        # A replaced value stays in the spare field during its grace period.
+        overlap = self._kind.alter.overlap
+        spare = overlap.spare if overlap and overlap.period(self._kind.spec.model_validate(tree)) else None
+        fields = [each for each in self._observed_fields if not self._is_kept(each, tree) and each.name != spare]
+        self._assert_same(fields, observed, new, "in a new object")
 
     async def _is_built_in(self, target: Target) -> bool:
         observed = await self._env.observe(self._kind, target)

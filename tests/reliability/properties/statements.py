@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
+from typing import Any
 
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds.tables._constraints import CanonicalConstraint
 from freehold.snowflake.model.capabilities import BindingStatements
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Observation
@@ -47,6 +50,16 @@ def update_statements(kind: Kind, target: Target, old: SnowflakeSpec, new: Snowf
     return tuple(step.statement for step in statements.build_alter(kind, target, new, observation, diffs))
 
 
+def _with_generated_names(observed: Any) -> Any:
+    """Name the constraints that have no name, as Snowflake does."""
+    if not isinstance(observed, tuple):
+        return observed
+    return tuple(
+        replace(each, name=each.name or "SYS_CONSTRAINT") if isinstance(each, CanonicalConstraint) else each
+        for each in observed
+    )
+
+
 def field_diffs(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[FieldDiff]:
     """Yield the field diffs, using the old spec as the observed state."""
     sent = field_hashes(kind, old)
@@ -57,7 +70,7 @@ def field_diffs(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[
             if before == after:
                 continue
             if prop.diff is not None:
-                observed = prop.codec.canonical(before if before is not None else ())
+                observed = _with_generated_names(prop.codec.canonical(before if before is not None else ()))
                 yield from (FieldDiff.from_item(each, item_diff) for item_diff in prop.diff(new, observed, sent))
             elif after is not None or not prop.reset.keep:
                 observed, desired = (

@@ -81,6 +81,7 @@ class ModelEnvironment:
         for each in self.users.resources:
             self._deps.unready.on_change(None, each)
         self._reconcile = ManagedReconciler(self._deps)
+        self._last_reconciled: dict[Key, float] = {}
 
     def reconcile(self, key: Key, injector: FaultInjector | None = None, *, resync: bool = False) -> None:
         """Reconcile a resource once.
@@ -92,8 +93,13 @@ class ModelEnvironment:
         self.run_tasks([self.reconcile_task(key, resync=resync)], injector)
 
     async def reconcile_task(self, key: Key, *, resync: bool = False) -> None:
-        with context.use_priority(Priority.RESYNC if resync else Priority.CHANGE):
-            await self._reconcile(key, -math.inf if resync else math.inf)
+        # Like the work queue, never offer a resource an observation from before its previous reconcile.
+        not_before = self._last_reconciled.get(key, -math.inf) if resync else math.inf
+        try:
+            with context.use_priority(Priority.RESYNC if resync else Priority.CHANGE):
+                await self._reconcile(key, not_before)
+        finally:
+            self._last_reconciled[key] = self._now()
 
     async def follow_pointers_task(self) -> None:
         """Move the claims without a holder that follow a rename, and delete unused pointers."""

@@ -435,7 +435,7 @@ async def test_invalid_value_is_denied(env: AdmissionEnv) -> None:
     spec = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
     result = await env.submit("Warehouse", "a", "w", spec)
     assert result.outcome is Outcome.DENIED
-    assert result.message.startswith("spec.tables: invalid identifier 'a..b'; separate the parts with dots")
+    assert result.message.startswith("spec.tables[0]: invalid identifier 'a..b'; separate the parts with dots")
     assert env.claims == {}
 
 

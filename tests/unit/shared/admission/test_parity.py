@@ -26,6 +26,7 @@ from freehold.cli.plan.postgres import plan_postgres
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import CONFIG_MAPS, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner import validation
 from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.runtime.worker import RetryableError
@@ -380,8 +381,15 @@ def _key(kind: str, qualified_name: str) -> Key:
     return Key(kind, (namespace or "n") if DECLARED[kind].resource.path.namespaced else "", name)
 
 
+def _omit_field_checks(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Simulate a declaration that lacks a `check`. Only then does an invalid value reach `fields_renderable`."""
+    monkeypatch.setattr(validation, "_fields_to_validate", lambda _model: ())
+
+
 @pytest.mark.parametrize("case", CASES.values(), ids=CASES)
-async def test_all_callers_reach_the_same_verdict(case: Case) -> None:
+async def test_all_callers_reach_the_same_verdict(case: Case, monkeypatch: pytest.MonkeyPatch) -> None:
+    if case.check == "fields_renderable":
+        _omit_field_checks(monkeypatch)
     site, kind, key = Installation(case), DECLARED[case.kind], _key(case.kind, "x")
     for each in (*case.given, *([(case.kind, "x", case.old)] if case.old else []), *case.then):
         await site.apply(*each)
@@ -459,7 +467,8 @@ async def test_plan_refuses_a_conflict_that_arises_after_admission(monkeypatch: 
     assert "n/db" in entry.reason
 
 
-def test_observe_only_resource_need_not_be_renderable() -> None:
+def test_observe_only_resource_need_not_be_renderable(monkeypatch: pytest.MonkeyPatch) -> None:
+    _omit_field_checks(monkeypatch)
     kind, spec = KINDS["Warehouse"], {**UNRENDERABLE, "managementPolicies": {"observeOnly": True}}
     assert validate.spec_error(Subject(kind, Object({"spec": spec}), kind.spec.model_validate(spec))) is None
 

@@ -158,6 +158,12 @@ def later_identities(identity: Identity, changes: Sequence[NameChange]) -> set[I
     return found
 
 
+def renamed_baseline(claim: ClaimSpec, changes: Sequence[NameChange]) -> frozenset[str]:
+    """Return the quoted names that the objects of a claim's baseline get through renames that it has yet to follow."""
+    objects = baseline_objects(claim.identity.identity, claim.baseline or ()) if changes else ()
+    return frozenset(later.fqn for each in objects for later in later_identities(each, changes) if later != each)
+
+
 def is_needed(pointer: NameChange, claim: ClaimSpec) -> bool:
     """Return True if a claim has yet to follow a pointer. Another pointer counts, because claims will follow it."""
     if change := NameChange.of(claim):

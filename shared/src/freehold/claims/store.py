@@ -113,6 +113,10 @@ class ClaimStore:
         pages = self.pages(label_selector=f"{PHASE_LABEL}=Released")
         return [each async for page in pages for each in page if each.spec.released]
 
+    async def list_pointers(self) -> list[Claim]:
+        """Return all claims in phase Renamed."""
+        return [each async for page in self.pages(label_selector=f"{PHASE_LABEL}=Renamed") for each in page]
+
     async def list_by_grantee(self, grant: Identity, *, bulk_only: bool = False) -> tuple[Claim, ...]:
         """Return the claims on privileges of a grant's grantee, or only those on all or future objects."""
         pages = self.pages(label_selector=f"{BULK_GRANTEE_LABEL if bulk_only else GRANTEE_LABEL}={grant.grantee_hash}")

@@ -53,3 +53,13 @@ def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
         step("move_privilege", files=["grant1", "grant3", "grant2"], then=("concurrent", 268, None)),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_single_grant_does_not_take_over_a_baseline_that_has_yet_to_follow_a_rename() -> None:
+    first = [("all in database", ("SELECT",)), ("neighbor's table", ("SELECT", "INSERT"))]
+    options = {"by_name": False, "webhook": True, "baseline": "grants on its table", "first": first}
+    steps = [
+        step("begin", topic="grants", deletion=(None, 15), **options, then=("changed", 13, None)),
+        step("rename_and_remove", removed=19, renamed=[37], then=("settle", 538, None)),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -15,6 +15,7 @@ from freehold.base.identifiers import InvalidName, printed_forms, split, split_s
 from freehold.base.identity import Binding, Identity, Name
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, OwnershipProof
+from freehold.claims.renames import NameChange, renamed_baseline
 from freehold.claims.store import ClaimStore
 from freehold.snowflake.client.client import inherited_roles
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -220,6 +221,18 @@ async def read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
 
     Claims on single objects are included only for a grant on all objects.
     """
+    overlaps = await _read_overlaps(store, identity)
+    if not any(each.claim.spec.baseline for each in overlaps):
+        return overlaps
+    # A pointer is deleted only after the baselines have followed it, so these are read again afterwards.
+    pointers = [change for each in await store.list_pointers() if (change := NameChange.of(each.spec))]
+    return [
+        replace(each, renamed_baseline=renamed_baseline(each.claim.spec, pointers))
+        for each in await _read_overlaps(store, identity)
+    ]
+
+
+async def _read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
     on_all, overlaps = parse_scope(identity.name), []
     scope = on_all or parse_bulk_grant(identity.name, "FUTURE")
     for claim in await store.list_by_grantee(identity, bulk_only=on_all is None):

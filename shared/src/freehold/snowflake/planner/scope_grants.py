@@ -97,11 +97,13 @@ class Overlap:
         holder: None if it is gone or unread.
         grantable: Names, as SHOW GRANTS prints them, of all objects that the claim's role owns or has the grant option
             on. None if the role may grant on any object, or if that is unknown.
+        renamed_baseline: The new names of objects that the claim's baseline still lists by an old name.
     """
 
     claim: Claim
     holder: Object | None = None
     grantable: frozenset[str] | None = None
+    renamed_baseline: frozenset[str] = frozenset()
 
     @cached_property
     def binding(self) -> Binding:
@@ -164,7 +166,8 @@ class Overlap:
             attempt = spec.create_attempt
             since = spec.ownership.created_on if spec.ownership else attempt.pending_since if attempt else None
             return {each for each in self.select(names) if since and state.created_on(each) >= since}
-        return outside_baseline(self.select(names), spec.baseline) if spec.may_own_object else set()
+        baseline = (*(spec.baseline or ()), *self.renamed_baseline)
+        return outside_baseline(self.select(names), baseline) if spec.may_own_object else set()
 
 
 def outside_baseline(names: Iterable[Name], baseline: Iterable[str] | None) -> set[Name]:

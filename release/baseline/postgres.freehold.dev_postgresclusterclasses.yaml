@@ -44,7 +44,7 @@ spec:
                                             type: array
                                         required: [key, operator]
                                         type: object
-                                      maxItems: 50
+                                      maxItems: 20
                                       type: array
                                     matchFields:
                                       items:
@@ -59,13 +59,13 @@ spec:
                                             type: array
                                         required: [key, operator]
                                         type: object
-                                      maxItems: 50
+                                      maxItems: 20
                                       type: array
                                   type: object
                                 weight: {format: int64, maximum: 100, minimum: 1, type: integer}
                               required: [weight, preference]
                               type: object
-                            maxItems: 50
+                            maxItems: 20
                             type: array
                           requiredDuringSchedulingIgnoredDuringExecution:
                             properties:
@@ -85,7 +85,7 @@ spec:
                                             type: array
                                         required: [key, operator]
                                         type: object
-                                      maxItems: 50
+                                      maxItems: 20
                                       type: array
                                     matchFields:
                                       items:
@@ -100,10 +100,10 @@ spec:
                                             type: array
                                         required: [key, operator]
                                         type: object
-                                      maxItems: 50
+                                      maxItems: 20
                                       type: array
                                   type: object
-                                maxItems: 50
+                                maxItems: 20
                                 minItems: 1
                                 type: array
                             required: [nodeSelectorTerms]

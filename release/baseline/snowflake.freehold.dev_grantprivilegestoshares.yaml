@@ -47,7 +47,7 @@ spec:
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 required: [name]
                 type: object
-              onFunction: {type: string}
+              onFunction: {maxLength: 16384, type: string}
               onSchema: {maxLength: 1024, minLength: 1, type: string}
               onSchemaRef:
                 properties:

@@ -30,7 +30,7 @@ spec:
                 maxItems: 500
                 minItems: 1
                 type: array
-              artifactRepository: {type: string}
+              artifactRepository: {maxLength: 1024, type: string}
               body: {maxLength: 1000000, minLength: 1, type: string}
               comment: {maxLength: 1000000, type: string}
               databaseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}

@@ -44,18 +44,21 @@ spec:
                   matchExpressions:
                     items:
                       properties:
-                        key: {type: string}
+                        key: {maxLength: 317, type: string}
                         operator:
                           enum: [In, NotIn, Exists, DoesNotExist]
                           type: string
                         values:
-                          items: {type: string}
+                          items: {maxLength: 63, type: string}
+                          maxItems: 1000
                           type: array
                       required: [key, operator]
                       type: object
+                    maxItems: 50
                     type: array
                   matchLabels:
-                    additionalProperties: {type: string}
+                    additionalProperties: {maxLength: 63, type: string}
+                    maxProperties: 50
                     type: object
                 type: object
               allowedNamespaces:
@@ -174,7 +177,7 @@ spec:
               warehouse: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               workloadIdentity:
                 properties:
-                  audience: {type: string}
+                  audience: {maxLength: 1024, type: string}
                   impersonationPath:
                     items: {maxLength: 2048, minLength: 1, type: string}
                     maxItems: 10
@@ -184,7 +187,7 @@ spec:
                     default: OIDC
                     enum: [OIDC, AWS, GCP, Azure]
                     type: string
-                  tokenFilePath: {type: string}
+                  tokenFilePath: {maxLength: 1024, type: string}
                 type: object
                 x-kubernetes-validations:
                 - {rule: '!has(self.tokenFilePath)'}

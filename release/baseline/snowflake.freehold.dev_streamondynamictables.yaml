@@ -28,7 +28,7 @@ spec:
                   offset: {format: int64, maximum: 0, minimum: -31536000, type: integer}
                   statement: {maxLength: 64, minLength: 1, pattern: '^[0-9A-Za-z-]+$', type: string}
                   stream: {maxLength: 1024, minLength: 1, type: string}
-                  timestamp: {format: date-time, type: string}
+                  timestamp: {format: date-time, maxLength: 64, type: string}
                 type: object
                 x-kubernetes-validations:
                 - {rule: '(has(self.timestamp) ? 1 : 0) + (has(self.offset) ? 1 : 0) + (has(self.statement) ? 1 : 0) + (has(self.stream) ? 1 : 0) == 1'}

@@ -61,7 +61,7 @@ spec:
                           type: object
                         using:
                           items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
-                          maxItems: 100
+                          maxItems: 50
                           minItems: 1
                           type: array
                       type: object

@@ -117,7 +117,7 @@ spec:
                 enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE]
                 type: string
               sessionParameters:
-                additionalProperties: {type: string}
+                additionalProperties: {maxLength: 4096, type: string}
                 maxProperties: 52
                 type: object
               sqlStatement: {maxLength: 1000000, minLength: 1, type: string}

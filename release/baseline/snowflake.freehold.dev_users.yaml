@@ -79,7 +79,7 @@ spec:
                 required: [name]
                 type: object
               parameters:
-                additionalProperties: {type: string}
+                additionalProperties: {maxLength: 4096, type: string}
                 maxProperties: 59
                 type: object
               password:

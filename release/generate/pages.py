@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import inspect
+import re
 from collections.abc import Iterator
 from enum import EnumType
 from inspect import cleandoc
@@ -83,7 +84,7 @@ def _error_section(error_class: ErrorClass) -> Iterator[str]:
 
 def _format_error_key(row: KnownError) -> str:
     if row.pattern:
-        patterns = row.pattern.replace(".*", "…").replace("\\", "").split("|")
+        patterns = re.sub(r"\.\{1,[0-9]+\}", "…", row.pattern).replace("\\", "").split("|")
         return " or ".join(f"“{text}”" for text in patterns)
     return ", ".join(f"{number:06d}{'*' if row.unconfirmed else ''}" for number in row.numbers)
 

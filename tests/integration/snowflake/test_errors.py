@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
@@ -48,7 +49,7 @@ class ErrorCase:
 
 def sample_message(pattern: str) -> str:
     """Return a message that matches a pattern of the error table."""
-    return pattern.replace(".*", "'X'").replace("\\", "")
+    return re.sub(r"\.\{1,[0-9]+\}", "'X'", pattern).replace("\\", "")
 
 
 def error_cases() -> Iterator[ErrorCase]:

@@ -20,6 +20,7 @@ from freehold.admission.subject import Policy, Subject, needs_admission, only_pa
 from freehold.admission.validate import AnySubject, admit
 from freehold.api.model import format_validation_error
 from freehold.base.identifiers import InvalidName
+from freehold.base.text_cache import clear_text_caches
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import DECLARED_KINDS, DeclaredKind
 from freehold.claims.acquire import Acquired, ClaimConflict, HolderUnknown, TransferPending
@@ -122,6 +123,7 @@ class AdmissionValidator:
             # Log our own bugs, but do not let them block every user.
             _log.exception("admission review failed")
             result = _not_checked(Cause.INTERNAL_ERROR, requester, f"internal error: {error!r}")
+        clear_text_caches()
         if result.outcome is not Outcome.ALLOWED and only_pauses(new, request.old):
             result = ALLOWED.with_warnings(result.message, *result.warnings)
         _record_decision(request, requester, result, time.monotonic() - started)
@@ -146,7 +148,7 @@ class AdmissionValidator:
 
     async def _admit(self, subject: AnySubject, *, dry_run: bool) -> AdmissionResult:
         result = ALLOWED
-        for finding in await admit(subject, self._store, dry_run=dry_run):
+        for finding in await admit(subject, self._store, dry_run=dry_run, defer_large=True):
             if (claim := finding.claim) and not dry_run:
                 CLAIMS.labels(claim.mode.value if isinstance(claim, Acquired) else _CLAIM_LABELS[type(claim)]).inc()
             if finding.blocks:

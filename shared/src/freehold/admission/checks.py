@@ -84,7 +84,7 @@ def spec_errors(kind: DeclaredKind, spec: Any) -> tuple[str, ...]:
 
 def spec_valid(subject: Subject[Any, Any]) -> Iterator[Finding]:
     """Deny a spec that breaks the rules of its kind or sets unsupported fields."""
-    if errors := spec_errors(subject.kind, subject.spec):
+    if errors := subject.errors(spec_errors):
         yield error(Cause.INVALID, *errors, tolerable=True)
 
 
@@ -98,10 +98,12 @@ def references_enabled(subject: SnowflakeSubject) -> Iterator[Finding]:
 
 def _comparable(new: SnowflakeSubject, old: SnowflakeSubject) -> bool:
     """Return True if both specs are valid. An invalid spec may be impossible to compare."""
-    return not any(
-        validation.validate_spec(each.kind, each.spec) or any(render_errors(each.kind, each.spec))
-        for each in (old, new)
-    )
+    return not any(_is_invalid(each) or each.errors(render_errors) for each in (old, new))
+
+
+def _is_invalid(subject: SnowflakeSubject) -> bool:
+    """Return True if a spec has errors other than unsupported fields, which do not affect a comparison."""
+    return len(subject.errors(spec_errors)) > len(list(unsupported_fields(subject.spec)))
 
 
 def signature_unchanged(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
@@ -125,7 +127,7 @@ def recreation_confirmed(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterat
 def fields_renderable(subject: SnowflakeSubject) -> Iterator[Finding]:
     """Deny values that cannot be written in SQL. An observe-only resource writes none."""
     if not subject.spec.management_policies.observe_only:
-        for message in render_errors(subject.kind, subject.spec):
+        for message in subject.errors(render_errors):
             yield error(Cause.INVALID, message, tolerable=True)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from freehold.admission.checks import spec_errors
 from freehold.admission.result import Cause, Finding, error, warning
 from freehold.admission.subject import CustomSubject
 from freehold.api.resource import Domain
@@ -19,7 +20,7 @@ def scripts_allowed(subject: CustomSubject) -> Iterator[Finding]:
     """Deny SQL that the installation does not allow."""
     kind, spec = subject.kind, subject.spec
     # The policy can only be checked on a valid spec, and an update may keep the errors of an invalid one.
-    if not kind.validate(spec) and (denials := kind.denials(spec, subject.policy.scripts)):
+    if not subject.errors(spec_errors) and (denials := kind.denials(spec, subject.policy.scripts)):
         yield error(Cause.INVALID, *denials, tolerable=True)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Any, Generic, Self, TypeVar
@@ -77,6 +78,7 @@ class Subject(Generic[K, S]):
     creating: bool = False
     parents: dict[Key, Object | None] = field(default_factory=dict)
     _resolution: Resolution | None = field(default=None, init=False)
+    _results: dict[object, tuple[str, ...]] = field(default_factory=dict, init=False)
 
     def replacing(self, stored: Object | None) -> Self:
         """Return the subject of a request that replaces `stored`, or that creates the resource if it is None."""
@@ -98,6 +100,12 @@ class Subject(Generic[K, S]):
     def holder(self) -> Holder:
         """The resource as a claim holder."""
         return Holder.of(self.kind.resource.path, self.resource)
+
+    def errors(self, validate: Callable[[K, S], Iterable[str]]) -> tuple[str, ...]:
+        """Return the messages of a pure function of the kind and spec. It runs once for all checks."""
+        if validate not in self._results:
+            self._results[validate] = tuple(validate(self.kind, self.spec))
+        return self._results[validate]
 
     async def read(self, path: ResourceType, reference: ResourceRef) -> Object | None:
         """Return a referenced resource, or None if it does not exist."""

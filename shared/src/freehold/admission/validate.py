@@ -13,10 +13,10 @@ from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Generic, TypeVar
 
-from freehold.admission import checks, claim, identity
+from freehold.admission import checks, claim, identity, large_specs
 from freehold.admission import checks_custom as custom
 from freehold.admission import checks_postgres as postgres
-from freehold.admission.result import Finding
+from freehold.admission.result import Finding, warning
 from freehold.admission.subject import Subject
 from freehold.claims.store import ClaimStore
 from freehold.custom_kind import CustomKind
@@ -40,6 +40,8 @@ class Check(Generic[R]):
         update: The check runs only if there is an old version, which `run` takes as its second argument.
         advisory: The check yields only warnings, so the reconcilers skip it.
         if_exists: A finding applies only once the resource owns an object. Only a finding causes a read of the claim.
+        costly: The check parses the values of the spec. The webhook skips it for a large spec, so the reconcilers must
+            enforce the same rule, and no later check may rely on it.
     """
 
     run: Callable[..., R]
@@ -47,6 +49,7 @@ class Check(Generic[R]):
     update: bool = False
     advisory: bool = False
     if_exists: bool = False
+    costly: bool = False
 
     @property
     def name(self) -> str:
@@ -56,16 +59,16 @@ class Check(Generic[R]):
 SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
     Check(checks.kind_enabled),
     Check(checks.annotations_effective, advisory=True),
-    Check(checks.spec_valid),
-    Check(custom.scripts_allowed, CustomKind),
+    Check(checks.spec_valid, costly=True),
+    Check(custom.scripts_allowed, CustomKind, costly=True),
     Check(custom.login_allowed, ProviderConfigSpec),
     Check(checks.references_enabled, Kind),
-    Check(checks.signature_unchanged, Kind, update=True, if_exists=True),
-    Check(checks.recreation_confirmed, Kind, update=True, if_exists=True),
+    Check(checks.signature_unchanged, Kind, update=True, if_exists=True, costly=True),
+    Check(checks.recreation_confirmed, Kind, update=True, if_exists=True, costly=True),
     Check(custom.update_allowed, CustomKind, update=True),
-    Check(checks.fields_renderable, Kind),
-    Check(checks.changes_effective, Kind, update=True, advisory=True, if_exists=True),
-    Check(checks.spec_warnings, advisory=True),
+    Check(checks.fields_renderable, Kind, costly=True),
+    Check(checks.changes_effective, Kind, update=True, advisory=True, if_exists=True, costly=True),
+    Check(checks.spec_warnings, advisory=True, costly=True),
     Check(custom.provider_warnings, ProviderConfigSpec, advisory=True),
 )
 """Checks that read nothing."""
@@ -95,9 +98,16 @@ CLAIM_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
 """Checks that read and write claims. They also take a `claim.Claims`."""
 
 
-async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool) -> list[Finding]:
-    """Run all checks, acquiring the claims last. Only the last finding can block. A dry run writes nothing."""
-    findings = list(_check_spec(SPEC_CHECKS, subject, advisory=True))
+async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_large: bool = False) -> list[Finding]:
+    """Run all checks, acquiring the claims last. Only the last finding can block. A dry run writes nothing.
+
+    With `defer_large`, a warning replaces the costly checks of a large spec.
+    """
+    if defer_large and _is_deferrable(subject):
+        cheap = (each for each in SPEC_CHECKS if not each.costly)
+        findings = [warning(large_specs.DEFERRED), *_check_spec(cheap, subject, advisory=True)]
+    else:
+        findings = list(_check_spec(SPEC_CHECKS, subject, advisory=True))
     blocker = _blocker(findings)
     failed = {each.check for each in findings}
     needs_object = any(each.if_exists and each.name in failed for each in SPEC_CHECKS)
@@ -112,6 +122,11 @@ async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool) -> lis
     if not _blocker(findings):
         findings += await _check_async(CLAIM_CHECKS, subject, claim.Claims(store, dry_run), advisory=True)
     return findings
+
+
+def _is_deferrable(subject: AnySubject) -> bool:
+    versions = (subject, subject.old) if subject.old else (subject,)
+    return isinstance(subject.spec, SnowflakeSpec) and any(large_specs.is_large(each.resource) for each in versions)
 
 
 def spec_error(subject: AnySubject) -> Finding | None:

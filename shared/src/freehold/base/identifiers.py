@@ -8,7 +8,10 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Hashable, Iterable, Iterator
+from typing import TypeVar
+
+H = TypeVar("H", bound=Hashable)
 
 MAX_LENGTH = 255
 """Maximum length of a name in Snowflake, in code points, excluding quotes."""
@@ -58,14 +61,14 @@ def split(text: str) -> tuple[str, ...]:
 
     Use it for SQL text, Snowflake's output and command-line arguments. Use `split_exact` for a field of a spec.
     """
-    if parts := _match_parts(text, _SQL_PART, str.upper):
+    if parts := _match_parts(text, _SQL_PART.match, str.upper):
         return parts
     raise InvalidName(f"invalid identifier {text!r}")
 
 
 def split_exact(text: str) -> tuple[str, ...]:
     """Split a dotted name from a spec into exact names, or raise InvalidName. Every part keeps its case."""
-    if parts := _match_parts(text, _EXACT_PART, str):
+    if parts := _match_parts(text, _EXACT_PART.match, str):
         return parts
     raise InvalidName(
         f"invalid identifier {text!r}; separate the parts with dots, and double-quote a part that contains a dot, a "
@@ -73,10 +76,12 @@ def split_exact(text: str) -> tuple[str, ...]:
     )
 
 
-def _match_parts(text: str, part: re.Pattern[str], unquoted: Callable[[str], str]) -> tuple[str, ...] | None:
+def _match_parts(
+    text: str, match_part: Callable[[str, int], re.Match[str] | None], unquoted: Callable[[str], str]
+) -> tuple[str, ...] | None:
     parts: list[str] = []
     position = 0
-    while match := part.match(text, position):
+    while match := match_part(text, position):
         quoted, bare = match.groups()
         parts.append(validate_name(quoted.replace('""', '"') if quoted is not None else unquoted(bare)))
         position = match.end()
@@ -141,6 +146,12 @@ def printed_forms(*parts: str) -> tuple[str, ...]:
 def needs_quotes(name: str) -> bool:
     """Return True if an exact name must be quoted in SQL. Unquoted identifiers are converted to uppercase."""
     return not (_UNQUOTED.fullmatch(name) and name == name.upper())
+
+
+def repeated(items: Iterable[H]) -> Iterator[tuple[int, H]]:
+    """Yield (index, item) for each item that equals an earlier one."""
+    first: dict[H, int] = {}
+    return ((index, each) for index, each in enumerate(items) if first.setdefault(each, index) != index)
 
 
 def duplicate_names(names: Iterable[str]) -> list[str]:

@@ -16,11 +16,15 @@ from dataclasses import fields, is_dataclass
 _MASK = "***"
 _QUOTE_START = re.compile(r"['\"`](?=\S)")
 """A quote character directly followed by text, which may be the start of a quotation."""
-_STRING = re.compile(r"(?P<quote>['\"`])(?P<text>.+?)(?P=quote)", re.DOTALL)
+_STRING = re.compile(r"'.[^']*'|\".[^\"]*\"|`.[^`]*`", re.DOTALL)
 _WORD = re.compile(r"[^\s'\"]+")
 _PEM_LINE_LENGTH = 64
 _MIN_FRAGMENT_LENGTH = 4
 """Shortest fragment of a secret that is considered revealing."""
+MAX_MESSAGE_LENGTH = 16_384
+"""Length of the longest message that should be redacted. Each of its words is searched for in all secrets."""
+_MAX_QUOTATIONS = 100
+"""Number of quotations that are searched for in the code. The rest of a message with more is masked."""
 _SINGLE_WORD = re.compile(r"\w*")
 """A line that is a single word, such as BEGIN or else. It could also be an ordinary word of the message."""
 
@@ -55,11 +59,15 @@ def redact_quoted_sources(message: str, sources: Collection[str]) -> str:
     This covers fragments of the code that follow a quote character, whole lines of the code, and its string literals.
     """
     lines = {line.strip() for text in sources for line in text.splitlines()}
-    strings = {match["text"] for text in sources for match in _STRING.finditer(text)}
+    strings = {match[0][1:-1] for text in sources for match in _STRING.finditer(text)}
     fragments = {each for each in lines if not _SINGLE_WORD.fullmatch(each)} | strings
     pieces, position = list[str](), 0
-    for quote in _QUOTE_START.finditer(message):
+    for number, quote in enumerate(_QUOTE_START.finditer(message) if sources else ()):
         begin = quote.end()
+        if number >= _MAX_QUOTATIONS and begin > position:
+            pieces += (message[position:begin], _MASK)
+            position = len(message)
+            break
         end = begin + _quoted_length(message[begin:], sources) if begin > position else begin
         if end - begin >= _MIN_FRAGMENT_LENGTH:
             pieces += (message[position:begin], _MASK)
@@ -73,7 +81,7 @@ def _quoted_length(quoted: str, sources: Collection[str]) -> int:
     """Return the length of the longest prefix of `quoted` that occurs in a source, cut at a word boundary."""
     length = bisect_left(range(1, len(quoted) + 1), True, key=lambda n: all(quoted[:n] not in each for each in sources))
     rest = re.match(r"\w*", quoted[length:])
-    return len(re.sub(r"\w*\Z", "", quoted[:length])) if rest and rest[0] else length
+    return len(re.sub(r"\b\w+\Z", "", quoted[:length])) if rest and rest[0] else length
 
 
 def redact_secret_fragments(message: str, secrets: Collection[str]) -> str:

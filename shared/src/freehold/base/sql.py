@@ -38,6 +38,8 @@ class Sql:
 
     def redact(self, message: str) -> str:
         """Remove this statement's secrets from a server message, which may quote them in full or truncated."""
+        if (self.secrets or self.sensitive_sources) and len(message) > redaction.MAX_MESSAGE_LENGTH:
+            return f"the message has {len(message):,} characters and may quote a secret; see the query history"
         message = redaction.redact_secret_fragments(
             message, {form for value in self.secrets for form in (value, _escape(value))}
         )

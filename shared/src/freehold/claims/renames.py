@@ -16,7 +16,7 @@ from freehold.base.identifiers import qualified, split
 from freehold.base.identity import Binding, Identity, Name, containers_of, namespace_class_of, parse_binding
 from freehold.claims.model import ClaimSpec, CreateAttempt, OwnershipProof
 
-_ON_ALL = re.compile(r" ON ALL (.+)S IN ")
+_ON_ALL = re.compile(r" ON ALL (.{1,255})S IN ")
 
 R = TypeVar("R", OwnershipProof, CreateAttempt)
 

@@ -127,7 +127,7 @@ def resource_names(instances: Sequence[TerraformInstance]) -> list[str]:
 
 
 def _slug(instance: TerraformInstance) -> str:
-    short = re.sub(rf"\b(module|{re.escape(instance.type)})\.", "", instance.address)
+    short = re.sub(r"\b(\w+)\.", lambda step: "" if step[1] in ("module", instance.type) else step[0], instance.address)
     return re.sub(r"[^a-z0-9]+", "-", short.lower())[:200].strip("-")
 
 

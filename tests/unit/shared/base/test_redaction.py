@@ -8,7 +8,7 @@ import pytest
 from pydantic import ValidationError
 
 from freehold.api.model import Model
-from freehold.base import redaction
+from freehold.base import redaction, sql
 from freehold.kube.objects import Object
 from freehold.snowflake.client.credentials import ClientCredentials, Credential, KeyPair, OAuthToken, Password
 from freehold.snowflake.client.settings import ConnectionSettings, Proxy
@@ -45,6 +45,17 @@ def test_only_complete_secret_is_redacted() -> None:
 
 def test_secret_that_contains_another_is_redacted_completely() -> None:
     assert redaction.redact_secrets("x abcdef y abc", {"abc", "abcdef"}) == "x *** y ***"
+
+
+def test_message_with_many_quotations_is_masked_after_the_first_ones() -> None:
+    redacted = redaction.redact_quoted_sources("'a " * 200 + "'canary", ["x = canary"])
+    assert redacted == "'a " * 100 + "'***"
+
+
+def test_very_long_message_about_a_statement_with_secrets_is_omitted() -> None:
+    message = "canary " * 3000
+    assert sql.source_literal("canary").redact(message).startswith("the message has 21,000 characters")
+    assert sql.keywords("SELECT 1").redact(message) == message
 
 
 SOURCE = """\

@@ -8,6 +8,7 @@ from typing import TypeVar
 
 from pydantic import ValidationError
 
+from freehold.admission.large_specs import without_blocking
 from freehold.admission.result import Cause, Finding
 from freehold.admission.subject import Subject
 from freehold.admission.validate import reference_error, spec_error
@@ -77,9 +78,10 @@ class ReconcileContext:
         except ValidationError as error:
             raise ReconcileError(Reason.VALIDATION_FAILED, f"invalid spec: {format_validation_error(error)}") from error
 
-    def check_spec(self, spec: Model) -> None:
+    async def check_spec(self, spec: Model) -> None:
         """Raise `ReconcileError` if a spec check of admission fails."""
-        _raise_for(spec_error(Subject(self.custom_kind, self.resource, spec, policy=self.deps.policy)))
+        subject = Subject(self.custom_kind, self.resource, spec, policy=self.deps.policy)
+        _raise_for(await without_blocking(self.resource, lambda: spec_error(subject)))
 
     async def check_references(self, spec: Model) -> None:
         """Raise `ReconcileError` if a reference check of admission fails, such as an allow-list."""

@@ -63,7 +63,7 @@ class FieldExportReconciler(CustomReconciler):
             message = "FieldExports are disabled. Ask your Freehold administrator to set fieldExports.enabled."
             raise ReconcileError(Reason.NOT_SUPPORTED, message)
         spec = ctx.parse_spec(FieldExportSpec)
-        ctx.check_spec(spec)
+        await ctx.check_spec(spec)
         # Acquire the claim first. A key has one writer, and other resources must not read the value.
         await ctx.acquire_claims(FIELD_EXPORT.claims(spec, ctx.resource.key, KUBERNETES_ACCOUNT_KEY), "Kubernetes")
         source, to, value_hash = await self._get_ready_source(ctx, spec), spec.to, None

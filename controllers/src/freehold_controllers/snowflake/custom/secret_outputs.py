@@ -69,7 +69,7 @@ async def find_owned_secret(deps: Dependencies, dependent: Key, source: Object, 
     Raises:
         ReconcileError: The resource does not provably own the object, or may no longer use its ProviderConfig.
     """
-    managed = ManagedResource.parse(source, KINDS[source.kind])
+    managed = await ManagedResource.load(source, KINDS[source.kind])
     kind, spec = managed.kind, managed.spec
     if source.deleting or spec.paused or spec.management_policies.observe_only:
         state = "being deleted" if source.deleting else "paused" if spec.paused else "observe-only"

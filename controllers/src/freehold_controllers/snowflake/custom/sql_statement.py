@@ -186,7 +186,7 @@ class SQLStatementReconciler(CustomReconciler):
     async def reconcile(self, ctx: ReconcileContext) -> Result:
         self._check_enabled()
         spec = ctx.parse_spec(SQLStatementSpec)
-        ctx.check_spec(spec)
+        await ctx.check_spec(spec)
         if spec.paused:
             raise ReconcileError(Reason.RECONCILE_PAUSED, "reconciliation is paused because spec.paused is true")
         login = await self._login(ctx, spec)
@@ -221,7 +221,7 @@ class SQLStatementReconciler(CustomReconciler):
             return
         # The SQL policy also applies to a resource that is being deleted.
         self._check_enabled()
-        ctx.check_spec(spec)
+        await ctx.check_spec(spec)
         if spec.paused:
             message = "spec.revert cannot run while spec.paused is true. Set it to false."
             raise ReconcileError(Reason.DELETE_BLOCKED, message)

@@ -8,6 +8,7 @@ from typing import Any, Self
 
 from pydantic import ValidationError
 
+from freehold.admission.large_specs import without_blocking
 from freehold.admission.subject import Policy, Subject
 from freehold.admission.validate import spec_error
 from freehold.api.annotations import FORCE_NEW_ANNOTATION, RECONCILE_NOW, is_abandoned, is_force_destroy
@@ -73,6 +74,11 @@ class ManagedResource:
         if isinstance(spec, kind.spec) and (finding := spec_error(Subject(kind, resource, spec))):
             raise ReconcileError(Reason(finding.cause), finding.message)
         return cls(resource, kind, spec)
+
+    @classmethod
+    async def load(cls, resource: Object, kind: Kind) -> Self:
+        """Like `parse`, but a large spec does not block the event loop."""
+        return await without_blocking(resource, lambda: cls.parse(resource, kind))
 
     @property
     def key(self) -> Key:

@@ -262,7 +262,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
 
     # 1. Validate, so that an invalid or paused resource causes no queries. Steps 1 to 3 only read, so a crash leaves
     # nothing behind.
-    managed = ManagedResource.parse(writer.resource, kind)
+    managed = await ManagedResource.load(writer.resource, kind)
     raise_if_blocked(check_paused(managed.spec))
 
     # 2. Connect before resolving names, because an identity includes the verified account.

@@ -171,7 +171,7 @@ class NodeRequirement(Model):
     """Values to compare with."""
 
 
-NodeRequirements = Annotated[list[NodeRequirement], Field(max_length=50)]
+NodeRequirements = Annotated[list[NodeRequirement], Field(max_length=20)]
 
 
 class NodeSelectorTerm(Model):
@@ -186,7 +186,7 @@ class NodeSelectorTerm(Model):
 class RequiredNodes(Model):
     """Nodes on which the instances must be scheduled."""
 
-    node_selector_terms: Annotated[list[NodeSelectorTerm], Field(min_length=1, max_length=50)]
+    node_selector_terms: Annotated[list[NodeSelectorTerm], Field(min_length=1, max_length=20)]
     """Node selector terms. A node must match at least one."""
 
 
@@ -205,7 +205,7 @@ class NodeAffinity(Model):
     required_during_scheduling_ignored_during_execution: RequiredNodes | None = None
     """Nodes on which the instances must be scheduled."""
     preferred_during_scheduling_ignored_during_execution: (
-        Annotated[list[PreferredNodes], Field(max_length=50)] | None
+        Annotated[list[PreferredNodes], Field(max_length=20)] | None
     ) = None
     """Nodes that the scheduler prefers."""
 

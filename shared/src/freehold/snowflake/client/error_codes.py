@@ -439,7 +439,7 @@ TERMINAL_ERRORS = (
     by_message("is not clustered", "the table has no clustering key"),
     by_message("SQL does not support type", "the language does not support the data type"),
     by_message("Unsupported vector element type", "the vector element type is not supported"),
-    by_message(r"Integration .* is not a .* integration", "the integration has the wrong type"),
+    by_message(r"Integration .{1,512} is not a .{1,64} integration", "the integration has the wrong type"),
 )
 
 
@@ -546,10 +546,10 @@ MISSING_ERRORS = (
         "the bucket's notifications cannot be bound",
         "Set up the notification queue first.",
     ),
-    by_message(r"Any policy of kind .* is not attached", "no such policy is attached"),
-    by_message(r"Programmatic access token .* not found", "the token does not exist"),
+    by_message(r"Any policy of kind .{1,64} is not attached", "no such policy is attached"),
+    by_message(r"Programmatic access token .{1,512} not found", "the token does not exist"),
     by_message(
-        r"Integration .* associated with the stage",
+        r"Integration .{1,512} associated with the stage",
         "the stage's integration no longer exists",
         "Run ALTER STAGE ... SET STORAGE_INTEGRATION = ...",
     ),

@@ -67,11 +67,11 @@ def suggest_remedy(number: int | None, message: str = "") -> str:
     return known[1].remedy if known else ""
 
 
-_FAILURE_ID = re.compile(r"\s*\[([0-9a-f-]{36})\]")
+_FAILURE_ID = re.compile(r"(?<!\s)\s*\[([0-9a-f-]{36})\]")
 
-_INCIDENT_ID = re.compile(r"[\s;,]*\bincident \d+")
+_INCIDENT_ID = re.compile(r"(?<![\s;,])[\s;,]*\bincident \d+")
 
-_REVOKE_ADVICE = re.compile(r"\s+It must be revoked first\..*", re.DOTALL)
+_REVOKE_ADVICE = re.compile(r"(?<!\s)\s+It must be revoked first\..*", re.DOTALL)
 """The end of error 003036. It advises revoking the grants, which would take access away from other roles."""
 
 

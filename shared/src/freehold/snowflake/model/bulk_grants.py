@@ -20,7 +20,7 @@ from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import SecurableScope, SecurableType, type_for_plural
 
-_IN_CONTAINER = re.compile(rf"(?!{bindings.INHERITED} )(.+) ON (ALL|FUTURE) (.+) IN (?:DATABASE|SCHEMA)")
+_IN_CONTAINER = re.compile(rf"(?!{bindings.INHERITED} )(.+) ON (ALL|FUTURE) (.{{1,255}}) IN (?:DATABASE|SCHEMA)")
 _ROUTINE_TYPES = frozenset({"FUNCTION", "PROCEDURE"})
 _SUBTYPE_COLUMNS: Mapping[str, str] = {
     "is_data_metric": "DATA METRIC FUNCTION",

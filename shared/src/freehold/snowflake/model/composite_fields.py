@@ -13,9 +13,9 @@ must match exactly.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from typing import Any, ClassVar
+from typing import Annotated, Any, ClassVar
 
-from pydantic import Field
+from pydantic import Field, StringConstraints
 
 from freehold.api.model import Model
 from freehold.api.resource import Rule
@@ -195,8 +195,12 @@ PARAMETER_NAMES = NamesByKey(
 """Declaration of a map of session parameters, some of which name objects."""
 
 
+ParameterValue = Annotated[str, StringConstraints(max_length=4096)]
+"""Value of a parameter. The longest is QUERY_TAG, with up to 2,000 characters."""
+
+
 def parameters(codecs: Mapping[str, Codec], *, level: str, separator: str = " ") -> Any:
-    """Declare a `dict[str, str]` field of the parameters in `codecs`, which are set on the object itself.
+    """Declare a `dict[str, ParameterValue]` field of the parameters in `codecs`, which are set on the object itself.
 
     Each parameter is compared separately with SHOW PARAMETERS, whose `level` column must equal `level`. An inherited
     value counts as unset. A parameter that is removed from the map is UNSET. `separator` applies to CREATE.
@@ -246,8 +250,8 @@ class SqlFragment(Codec):
         return fragment if self._quotable else sql.mark_sensitive(fragment, visible=not self._secret)
 
     def canonical(self, value: Any) -> str:
-        text = lexer.strip_semicolon(str(value))
-        return CanonicalSql.of(" ".join(lexer.canonical_tokens(text)), text)
+        text, tokens = lexer.strip_semicolon(str(value)), lexer.canonical_tokens(str(value))
+        return CanonicalSql.of(" ".join(tokens if text == str(value) else tokens[:-1]), text)
 
     def read(self, raw: object) -> Any:
         return None if raw is None else self.canonical(str(raw)) if str(raw).strip() else UNKNOWN

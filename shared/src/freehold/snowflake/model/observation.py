@@ -225,7 +225,7 @@ def owner_only_property(name: str, *, missing: object = UNKNOWN) -> FieldReader:
 
 
 _ARGUMENT_MODIFIERS = re.compile(r"(?:(?:IN|INPUT|OUT|OUTPUT|DEFAULT) )+")
-_NAMED_ARGUMENT = re.compile(r'(?:"(?:[^"]|"")+"|\S+) +(.+)')
+_NAMED_ARGUMENT = re.compile(r'(?:"(?:[^"]|"")+"|\S+) ++(.+)')
 
 
 def parse_argument_types(row: Row) -> tuple[str, ...] | None:

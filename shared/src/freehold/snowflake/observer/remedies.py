@@ -20,9 +20,9 @@ from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.role_script import build_account_grant
 
-_REFUSED_OBJECT = re.compile(r"to operate on (?P<noun>\w+) '(?P<name>.*?)'")
-_HIDDEN_OBJECT = re.compile(r"(?P<noun>\w+) '(?P<name>.*?)' does not exist or not authorized")
-_HIDDEN_WAREHOUSE = re.compile(r"Nonexistent (?P<noun>warehouse) (?P<name>.*?) was specified")
+_REFUSED_OBJECT = re.compile(r"to operate on (?P<noun>\w+) '(?P<name>.{0,1024}?)'")
+_HIDDEN_OBJECT = re.compile(r"\b(?P<noun>\w+) '(?P<name>.{0,1024}?)' does not exist or not authorized")
+_HIDDEN_WAREHOUSE = re.compile(r"Nonexistent (?P<noun>warehouse) (?P<name>.{0,1024}?) was specified")
 _RUN_PRIVILEGE = re.compile(r"EXECUTE (?:MANAGED )?(?:TASK|ALERT)\b")
 _POLICY_TYPE = re.compile(r"\b(?:MASKING|ROW ACCESS|AGGREGATION|PROJECTION|JOIN) POLICY\b")
 

@@ -87,23 +87,27 @@ class DeletionSettings(Model):
     """
 
 
+LabelKey = Annotated[Text, StringConstraints(max_length=317)]
+LabelValue = Annotated[Text, StringConstraints(max_length=63)]
+
+
 class LabelSelectorRequirement(Model):
     """A label selector requirement."""
 
-    key: Text
+    key: LabelKey
     """Label key that the requirement applies to."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist"]
     """Relationship of the key to the values."""
-    values: list[Text] | None = None
+    values: Annotated[list[LabelValue], Field(max_length=1000)] | None = None
     """Values for the In and NotIn operators."""
 
 
 class LabelSelector(Model):
     """A Kubernetes label selector."""
 
-    match_labels: dict[Text, Text] | None = None
+    match_labels: Annotated[dict[Text, LabelValue], Field(max_length=50)] | None = None
     """Labels that must match exactly."""
-    match_expressions: list[LabelSelectorRequirement] | None = None
+    match_expressions: Annotated[list[LabelSelectorRequirement], Field(max_length=50)] | None = None
     """Label requirements. All of them must be met."""
 
 

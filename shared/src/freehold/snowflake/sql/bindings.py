@@ -33,6 +33,8 @@ _PRIVILEGE_SYNONYMS: Mapping[str, str] = {"ALL": "ALL PRIVILEGES", "CREATE DATA 
 _CONNECTORS = frozenset({"ON", "TO", "IN", "OF"})
 """Keywords that join the parts of a binding and must not appear inside a part."""
 
+_FUTURE_IN_DATABASE = re.compile(r" ON FUTURE (.{1,255}) IN DATABASE$")
+
 
 def object_part(object_type: str, *parts: str, arguments: tuple[str, ...] | None = None) -> BindingPart:
     """Build the part for one object: `TABLE "DB"."S"."T"`. Type synonyms are normalized. Raises InvalidName."""
@@ -53,7 +55,7 @@ def future_in(plural: str, container: BindingPart) -> BindingPart:
 def parse_database_future_grant(binding: Binding) -> tuple[str, str] | None:
     """Return (plural type, database name) for a database-level future grant, or None for other bindings."""
     match binding.elements:
-        case (str(keywords), Name((database,)), *_) if matched := re.search(r" ON FUTURE (.+) IN DATABASE$", keywords):
+        case (str(keywords), Name((database,)), *_) if matched := _FUTURE_IN_DATABASE.search(keywords):
             return matched[1], database
     return None
 

@@ -7,10 +7,13 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-_TOKEN = re.compile(r"""\s*(?:(?P<word>[A-Za-z_][A-Za-z0-9_$]*|"(?:[^"]|"")+"|'[^']*'|[0-9]+)|(?P<sign>[(),]))""")
+from freehold.base.text_cache import text_cache
+
+_TOKEN = re.compile(r"""([A-Za-z_][A-Za-z0-9_$]*|[(),]|[0-9]+|(?:"[^"]*")+|'[^']*')|\S""")
+"""Matches a token in group 1, or an invalid character."""
 _WORD = re.compile(r"[A-Z_][A-Z0-9_$]*")
 _KEY = re.compile(r'[A-Za-z_"]')
 
@@ -126,6 +129,10 @@ _DEFAULT_LENGTHS = {"VARCHAR": (_VARCHAR.defaults, (134_217_728,)), "BINARY": (_
 _VECTOR_ELEMENTS = {"INT": "INT", "INTEGER": "INT", "FLOAT": "FLOAT", "FLOAT4": "FLOAT", "FLOAT8": "FLOAT"}
 _MAX_VECTOR_DIMENSION = 4096
 _MAX_TYPE_NAME_WORDS = max(len(spelling.split()) for spelling in _FAMILIES)
+_FIRST_WORDS = frozenset(spelling.split()[0] for spelling in _FAMILIES if " " in spelling)
+"""The first words of the type names that have several."""
+_MAX_SIGNATURE_LENGTH = 16_384
+"""Limit of the argument types together, in characters. Snowflake's limit for the whole signature is lower."""
 _MAX_DEPTH = 50
 """Maximum nesting depth of structured types. It is far above any realistic declaration."""
 
@@ -135,6 +142,7 @@ _REJECTED_TYPES = {
 }
 
 
+@text_cache
 def parse(text: str) -> DataType:
     """Parse a user-provided data type, or raise InvalidDataType.
 
@@ -178,13 +186,15 @@ def is_widening(observed: DataType, desired: DataType) -> bool:
 
 def signature(types: Sequence[str]) -> tuple[str, ...]:
     """Return the normalized argument types that distinguish overloads. Raises InvalidDataType."""
+    if (length := sum(map(len, types))) > _MAX_SIGNATURE_LENGTH:
+        raise InvalidDataType(f"the argument types total {length} characters; the limit is {_MAX_SIGNATURE_LENGTH}")
     return tuple(parse(each).signature for each in types)
 
 
 def parse_without_collation(text: str) -> DataType:
     """Like `parse`, but reject a collation at any depth."""
     data_type = parse(text)
-    if _has_collation(data_type):
+    if "'" in text and _has_collation(data_type):
         raise InvalidDataType(f"COLLATE is not allowed here; remove it from {text!r}")
     return data_type
 
@@ -198,7 +208,10 @@ class _Parser:
 
     def __init__(self, text: str) -> None:
         self._text = text
-        self._tokens = list(_tokenize(text))
+        self._tokens = _tokenize(text)
+        # The empty string at the end saves a check of the position.
+        self._uppercase = [*map(str.upper, self._tokens), ""]
+        self._by_name: dict[str, DataType] = {}
         self._position = self._depth = 0
 
     def parse(self) -> DataType:
@@ -208,6 +221,16 @@ class _Parser:
         return data_type
 
     def _type(self) -> DataType:
+        name = self._peek()
+        if not name or self._uppercase[self._position + 1] not in (",", ")"):
+            return self._any_type()
+        # A structured type repeats a few names many times.
+        if known := self._by_name.get(name):
+            self._position += 1
+            return known
+        return self._by_name.setdefault(name, self._any_type())
+
+    def _any_type(self) -> DataType:
         if self._peek() == "VECTOR":
             return self._vector()
         if self._peek() in ("OBJECT", "ARRAY", "MAP"):
@@ -233,10 +256,11 @@ class _Parser:
 
     def _keyword(self) -> str:
         """Consume the longest type name that the next tokens form."""
-        rest = [token.upper() for token in self._tokens[self._position : self._position + _MAX_TYPE_NAME_WORDS]]
-        longest = max((n for n in range(1, len(rest) + 1) if " ".join(rest[:n]) in _FAMILIES), default=1)
-        if not rest or not _WORD.fullmatch(rest[0]):
+        rest = self._uppercase[self._position : self._position + _MAX_TYPE_NAME_WORDS]
+        if not _WORD.fullmatch(rest[0]):
             raise self._syntax_error()
+        lengths = range(2, len(rest) + 1) if rest[0] in _FIRST_WORDS else ()
+        longest = max((n for n in lengths if " ".join(rest[:n]) in _FAMILIES), default=1)
         self._position += longest
         return " ".join(rest[:longest])
 
@@ -312,7 +336,7 @@ class _Parser:
         return DataType("VECTOR", (dimension,), (TypeElement(DataType(element)),), explicit=True)
 
     def _peek(self) -> str:
-        return self._tokens[self._position].upper() if self._position < len(self._tokens) else ""
+        return self._uppercase[self._position]
 
     def _take(self) -> str:
         if self._position == len(self._tokens):
@@ -321,7 +345,7 @@ class _Parser:
         return self._tokens[self._position - 1]
 
     def _accept(self, token: str) -> bool:
-        matched = self._peek() == token
+        matched = self._uppercase[self._position] == token
         self._position += matched
         return matched
 
@@ -335,14 +359,11 @@ class _Parser:
         return InvalidDataType(f"invalid data type {self._text!r}{hint}")
 
 
-def _tokenize(text: str) -> Iterator[str]:
-    position, end = 0, len(text.rstrip())
-    while position < end:
-        match = _TOKEN.match(text, position)
-        if match is None:
-            raise InvalidDataType(f"invalid data type {text!r}")
-        yield match["word"] or match["sign"]
-        position = match.end()
+def _tokenize(text: str) -> list[str]:
+    tokens = _TOKEN.findall(text)
+    if "" in tokens or '""' in tokens:
+        raise InvalidDataType(f"invalid data type {text!r}")
+    return tokens
 
 
 _LOCALE = re.compile(r"[a-z]{2,3}(?:_[a-z0-9]+)*|utf8|bin")

@@ -10,33 +10,47 @@ Sources: "String & binary data types" and "Identifier requirements" in the Snowf
 from __future__ import annotations
 
 import re
+from array import array
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import pairwise
-from typing import Literal
 
 from freehold.base import sql
 from freehold.base.identifiers import needs_quotes, unquote
 from freehold.base.sql import Sql
+from freehold.base.text_cache import text_cache
 
 _LEXEMES = re.compile(
     r"""
       (?P<space>[ \t\r\n]+)
     | (?P<block>/\*.*?\*/)
     | (?P<comment>(?:--|//)[^\n]*)
-    | (?P<string>'(?:[^'\\]|\\.|'')*+' | (?>\$\$.*?\$\$)(?![\w$]))
-    | (?P<name>"(?:[^"]|"")*+")
+    | (?P<string>'(?:[^'\\]++|\\.|'')*+' | (?>\$\$.*?\$\$)(?![\w$]))
+    | (?P<name>"(?:[^"]++|"")*+")
     | (?P<open>'|"|\$\$|/\*)
     | (?P<word>[\w$]+)
-    | (?P<sign>.)
+    | (?P<sign>\S)
+    | (?P<unsupported>.)
     """,
     re.VERBOSE | re.DOTALL,
 )
+_LOCATION = re.compile(
+    r"""
+    @ (?: (?<=[@.%]) (?:"[^"]*")++ | [\w.%] | \$(?!\$) )*+
+    (?: (?![(),;]) (?: [^\s'"$/-] | \$(?!\$) | /(?![/*]) | -(?!-) )*+ (?P<ambiguous>\S)? )?
+    """,
+    re.VERBOSE,
+)
+"""An unquoted location, such as `@DB.SCHEMA.STAGE/path`, up to a quote or comment marker inside it.
+
+Snowflake may read such a marker as part of the location, and run the text that this lexer would skip.
+"""
 _OPENER_DESCRIPTIONS = {"'": "string", '"': "quoted identifier", "$$": "$$ string", "/*": "comment"}
 _AMBIGUOUS_LINE_BREAK = re.compile("\r(?!\n|$)|[\v\f\x85\u2028\u2029]")
 """Characters that only some parsers treat as line breaks."""
 
 _BRACKET_PAIRS = {")": "(", "]": "[", "}": "{"}
+_OPENING_BRACKETS = frozenset(_BRACKET_PAIRS.values())
 _QUERY_KEYWORDS = frozenset({"SELECT", "WITH"})
 _BLOCK_KEYWORDS = frozenset({"BEGIN", "DECLARE"})
 _TRANSACTION_MARKERS = frozenset({"", ";", "TRANSACTION", "WORK", "NAME"})
@@ -45,6 +59,7 @@ _CONTROL_KEYWORDS = frozenset({"IF", "FOR", "WHILE", "LOOP", "REPEAT"})
 """Tokens after END that indicate a control structure instead of BEGIN or CASE."""
 _BLOCK_PREDECESSORS = frozenset({"", ";", "BEGIN", "THEN", "ELSE", "DO", "LOOP", "REPEAT"})
 """Tokens that can precede a nested block."""
+_BLOCK_BOUNDARIES = frozenset({"DECLARE", "BEGIN", "CASE", "END"})
 _RESERVED_VERBS = frozenset({"ALTER", "CREATE", "DELETE", "DROP", "GRANT", "REVOKE", "UPDATE"})
 _UNRESERVED_VERBS = frozenset(
     {"BEGIN", "CALL", "COPY", "DECLARE", "EXECUTE", "INSERT", "MERGE", "TRUNCATE", "UNDROP", "USE"}
@@ -62,41 +77,69 @@ class InvalidBody(ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class Token:
-    """A token other than whitespace or a comment.
+class Tokens:
+    """The tokens of a text, without whitespace and comments.
+
+    They are stored by attribute, because an object for each token would take 200 times the memory of the text.
 
     Attributes:
-        kind: One of string, name, word or sign.
-        text: The source text from offset `start` to `end`. Words are converted to uppercase.
-        line: Line on which the token starts, counted from 1.
-        depth: Number of enclosing brackets. The outermost brackets themselves have depth 0.
+        texts: The source text of each token. Words are converted to uppercase.
+        starts: Offset of each token in `source`. `ends` has the offset after it.
+        depths: Number of brackets that enclose each token. The outermost brackets themselves have depth 0.
     """
 
-    kind: str
-    text: str
-    line: int
-    depth: int
-    start: int
-    end: int
+    source: str = field(repr=False)
+    texts: tuple[str, ...] = field(repr=False)
+    starts: Sequence[int]
+    ends: Sequence[int]
+    depths: Sequence[int]
 
-    @property
-    def display_text(self) -> str:
-        """The token for messages. A string's content is omitted because it may be a credential."""
-        return "a string" if self.kind == "string" else self.text
+    def line(self, index: int) -> int:
+        """Return the line on which a token starts, counted from 1. It reads all text before the token."""
+        return _line_at(self.source, self.starts[index])
 
-    @property
-    def ends_operand(self) -> bool:
-        """True if an operand can end with this token."""
-        return (
-            self.text in _BRACKET_PAIRS
-            if self.kind == "sign"
-            else self.kind != "word" or self.text not in _CONTINUATION_KEYWORDS
-        )
+    def find(self, *texts: str) -> Iterator[int]:
+        """Yield the index of each token that is one of `texts`."""
+        wanted = frozenset(texts)
+        if not wanted.isdisjoint(self.texts):
+            yield from (index for index, each in enumerate(self.texts) if each in wanted)
 
-    @property
-    def is_name(self) -> bool:
-        """True for a quoted identifier, or a word that is not an infix operator."""
-        return self.kind == "name" or (self.kind == "word" and self.text not in _INFIX_KEYWORDS)
+    def find_outside_brackets(self, *texts: str) -> Iterator[int]:
+        """Like `find`, but skip the tokens that brackets enclose."""
+        return (index for index in self.find(*texts) if not self.depths[index])
+
+    def at(self, index: int) -> str:
+        """Return the text of a token, or "" before the first token and after the last one."""
+        return self.texts[index] if 0 <= index < len(self.texts) else ""
+
+    def as_written(self) -> Iterator[str]:
+        """Yield the text of each token in its original case."""
+        return (self.source[start:end] for start, end in zip(self.starts, self.ends, strict=True))
+
+
+def is_word(token: str) -> bool:
+    """Return True for a keyword, an unquoted identifier or a number."""
+    return (token[0].isalnum() or token[0] in "_$") and not token.startswith("$$")
+
+
+def _is_name(token: str) -> bool:
+    """Return True for a quoted identifier, or a word that is not an infix operator."""
+    return token.startswith('"') or (is_word(token) and token not in _INFIX_KEYWORDS)
+
+
+def _is_string(token: str) -> bool:
+    return token.startswith(("'", "$$"))
+
+
+def _ends_operand(token: str) -> bool:
+    if is_word(token):
+        return token not in _CONTINUATION_KEYWORDS
+    return token in _BRACKET_PAIRS or token.startswith('"') or _is_string(token)
+
+
+def _display(token: str) -> str:
+    """Return a token for messages. A string's content is omitted because it may be a credential."""
+    return "a string" if _is_string(token) else token
 
 
 def check_expression(text: str, *, clauses: Collection[str] = ()) -> None:
@@ -106,21 +149,21 @@ def check_expression(text: str, *, clauses: Collection[str] = ()) -> None:
     """
     tokens = tokenize(text)
     _check_single(tokens, "expression")
-    first, last = tokens[0], tokens[-1]
-    if first.text in _QUERY_KEYWORDS:
-        raise InvalidBody(f"must be an expression, but {first.text} starts a query; enclose it in parentheses")
-    if first.text in _RESERVED_VERBS or (first.text in _UNRESERVED_VERBS and len(tokens) > 1 and tokens[1].is_name):
-        raise InvalidBody(f"must be an expression, but {first.text} starts a statement")
-    if comma := next((each for each in tokens if each.text == "," and not each.depth), None):
-        raise InvalidBody(f"must be a single expression, but has a comma on line {comma.line}")
-    if not last.ends_operand:
-        raise InvalidBody(f"incomplete expression ends with {last.text}")
-    if len(list(_find_keyword(tokens, "CASE"))) > len(list(_find_keyword(tokens, "END"))):
+    first, second, last = tokens.texts[0], tokens.at(1), tokens.texts[-1]
+    if first in _QUERY_KEYWORDS:
+        raise InvalidBody(f"must be an expression, but {first} starts a query; enclose it in parentheses")
+    if first in _RESERVED_VERBS or (first in _UNRESERVED_VERBS and second and _is_name(second)):
+        raise InvalidBody(f"must be an expression, but {first} starts a statement")
+    for comma in tokens.find_outside_brackets(","):
+        raise InvalidBody(f"must be a single expression, but has a comma on line {tokens.line(comma)}")
+    if not _ends_operand(last):
+        raise InvalidBody(f"incomplete expression ends with {last}")
+    if "CASE" in tokens.texts and _count_keyword(tokens, "CASE") > _count_keyword(tokens, "END"):
         raise InvalidBody("CASE without END")
-    for before, keyword, after in zip(tokens, tokens[1:], tokens[2:], strict=False):
-        if keyword.text in clauses and not keyword.depth and before.ends_operand and after.text == "=":
+    for index in tokens.find_outside_brackets(*clauses) if clauses else ():
+        if index and tokens.at(index + 1) == "=" and _ends_operand(tokens.texts[index - 1]):
             raise InvalidBody(
-                f"{keyword.text} = on line {keyword.line} is not part of the expression; use its own field"
+                f"{tokens.texts[index]} = on line {tokens.line(index)} is not part of the expression; use its own field"
             )
 
 
@@ -128,26 +171,25 @@ def check_query(text: str) -> None:
     """Raise InvalidBody unless a view query is exactly one complete query. A trailing semicolon is allowed."""
     tokens = _without_trailing_semicolon(tokenize(text))
     _check_single(tokens, "query")
-    first = next((each for each in tokens if each.text != "("), tokens[0])
-    if first.text not in _QUERY_KEYWORDS:
-        raise InvalidBody(f"a query must start with SELECT or WITH, not {first.display_text}")
+    first = next((each for each in tokens.texts if each != "("), tokens.texts[0])
+    if first not in _QUERY_KEYWORDS:
+        raise InvalidBody(f"a query must start with SELECT or WITH, not {_display(first)}")
 
 
 def check_statement(text: str) -> None:
     """Raise InvalidBody unless the SQL is exactly one statement or scripting block. A trailing semicolon is allowed."""
     tokens = _without_trailing_semicolon(tokenize(text))
-    if tokens[0].text not in _BLOCK_KEYWORDS or len(tokens) == 1:
+    if tokens.texts[0] not in _BLOCK_KEYWORDS or len(tokens.texts) == 1:
         _check_single(tokens, "statement or BEGIN ... END block")
         return
     check_no_pipe_operator(tokens)
-    if any(each.text == ";" for each in tokens) and tokens[-1].text != "END":
-        raise InvalidBody(
-            f"a block must end with END, but ends with {tokens[-1].display_text} on line {tokens[-1].line}"
-        )
+    if ";" in tokens.texts and (last := tokens.texts[-1]) != "END":
+        raise InvalidBody(f"a block must end with END, but ends with {_display(last)} on line {tokens.line(-1)}")
     _, *others = split_tokens(tokens)
     if others:
         raise InvalidBody(
-            f"a second statement starts on line {others[0][0].line}; enclose all statements in one BEGIN ... END block"
+            f"a second statement starts on line {tokens.line(others[0].start)}; "
+            "enclose all statements in one BEGIN ... END block"
         )
 
 
@@ -174,7 +216,13 @@ def canonical_tokens(text: str) -> tuple[str, ...]:
         tokens = tokenize(text)
     except InvalidBody:
         return (text,)
-    return tuple(_normalize_identifier(each.text) if each.kind == "name" else each.text for each in tokens)
+    return normalize_tokens(tokens.texts) if '"' in text else tokens.texts
+
+
+def normalize_tokens(texts: Sequence[str]) -> tuple[str, ...]:
+    """Return the texts of tokens without the quotes that an identifier does not need."""
+    names = {each: _normalize_identifier(each) for each in set(texts) if each.startswith('"')}
+    return tuple(names.get(each, each) for each in texts)
 
 
 def one_line(text: str) -> str:
@@ -183,8 +231,8 @@ def one_line(text: str) -> str:
         tokens = tokenize(text)
     except InvalidBody:
         return text
-    gaps = ("", *(" " if before.end < after.start else "" for before, after in pairwise(tokens)))
-    return "".join(gap + text[each.start : each.end] for gap, each in zip(gaps, tokens, strict=True))
+    gaps = ("", *(" " if end < start else "" for end, start in zip(tokens.ends, tokens.starts[1:], strict=False)))
+    return "".join(gap + each for gap, each in zip(gaps, tokens.as_written(), strict=True))
 
 
 def strip_semicolon(text: str) -> str:
@@ -193,7 +241,7 @@ def strip_semicolon(text: str) -> str:
         tokens = tokenize(text)
     except InvalidBody:
         return text
-    return text if _without_trailing_semicolon(tokens) is tokens else text[: tokens[-1].start]
+    return text[: tokens.starts[-1]] if _has_trailing_semicolon(tokens) else text
 
 
 def extract_body(ddl: str) -> str | None:
@@ -202,8 +250,7 @@ def extract_body(ddl: str) -> str | None:
         tokens = tokenize(ddl)
     except InvalidBody:
         return None
-    end = next((each.end for each in tokens if each.kind == "word" and each.text == "AS" and not each.depth), None)
-    return None if end is None else ddl[end:].strip()
+    return next((ddl[tokens.ends[index] :].strip() for index in tokens.find_outside_brackets("AS")), None)
 
 
 def _normalize_identifier(quoted: str) -> str:
@@ -211,11 +258,12 @@ def _normalize_identifier(quoted: str) -> str:
     return quoted if needs_quotes(name) else name
 
 
-def tokenize(text: str) -> Sequence[Token]:
+@text_cache
+def tokenize(text: str) -> Tokens:
     """Return the tokens of the SQL. Raises InvalidBody if there are none or a quote or bracket is unbalanced."""
     _check_characters(text)
-    tokens = tuple(_scan(text))
-    if not tokens:
+    tokens = _scan(text)
+    if not tokens.texts:
         raise InvalidBody("must not be empty or contain only comments")
     return tokens
 
@@ -229,108 +277,120 @@ def _check_characters(text: str) -> None:
         raise InvalidBody("must be valid Unicode, but contains an unpaired surrogate") from error
 
 
-@dataclass(slots=True)
-class _LocationTracker:
-    """Follows unquoted locations, such as `@DB.SCHEMA.STAGE/path` and `s3://bucket`.
-
-    Snowflake may read a quote or comment marker as part of a location, and run the text that this lexer would skip.
-    """
-
-    part: Literal["outside", "stage", "path"] = "outside"
-    previous: str = ""
-
-    def is_ambiguous(self, kind: str, value: str) -> bool:
-        """Advance by one lexeme. Return True if it starts a quote or comment inside a location."""
-        previous, self.previous = self.previous, value
-        if self.part == "outside":
-            self.part = "stage" if value == "@" else "outside"
-            return previous == ":" and value.startswith("//")
-        if kind == "space" or (self.part == "stage" and value in ("(", ")", ",", ";")):
-            self.part = "outside"
-        elif kind == "sign":
-            self.part = self.part if value in (".", "%") else "path"
-        elif kind != "word":
-            return not (kind == "name" and self.part == "stage" and previous in ("@", ".", "%"))
-        return False
-
-
-def _scan(text: str) -> Iterator[Token]:
-    line, open_brackets, location = 1, list[Token](), _LocationTracker()
+def _scan(text: str) -> Tokens:
+    texts, starts, ends, depths, open_brackets = list[str](), array("I"), array("I"), array("I"), array("I")
+    words, end, location_end = dict[str, str](), 0, 0
+    # Every character starts a lexeme, and the first unterminated one ends the scan.
     for lexeme in _LEXEMES.finditer(text):
-        kind, value = str(lexeme.lastgroup), lexeme[0]
-        if location.is_ambiguous(kind, value):
-            raise InvalidBody(
-                f"the stage path or URL on line {line} contains a quote or comment marker; put it in single quotes"
-            )
-        if kind == "sign" and value.isspace():
-            raise InvalidBody(f"unsupported whitespace U+{ord(value):04X} on line {line}; use a space, tab or LF")
-        if kind == "open":
-            raise InvalidBody(f"{_OPENER_DESCRIPTIONS[value]} on line {line} is unterminated or ends ambiguously")
-        if kind == "comment" and _AMBIGUOUS_LINE_BREAK.search(value):
-            raise InvalidBody(f"comment on line {line} contains an ambiguous line break; use LF")
-        if kind == "word" and "$$" in value:
-            raise InvalidBody(f"$$ next to a word on line {line} is ambiguous; separate them with a space")
-        if kind not in ("space", "block", "comment"):
-            if value in _BRACKET_PAIRS and (not open_brackets or open_brackets.pop().text != _BRACKET_PAIRS[value]):
-                raise InvalidBody(f"unmatched {value} on line {line}")
-            token = Token(
-                kind, value.upper() if kind == "word" else value, line, len(open_brackets), lexeme.start(), lexeme.end()
-            )
-            if value in _BRACKET_PAIRS.values():
-                open_brackets.append(token)
-            yield token
-        line += value.count("\n")
+        kind, value, start, end = lexeme.lastgroup, lexeme[0], end, lexeme.end()
+        if kind == "sign":
+            if value in _BRACKET_PAIRS and (not open_brackets or text[open_brackets.pop()] != _BRACKET_PAIRS[value]):
+                raise InvalidBody(f"unmatched {value} on line {_line_at(text, start)}")
+            if value == "@" and start >= location_end:
+                location_end = _end_of_location(text, start)
+        elif kind == "word" and "$$" not in value:
+            # Equal words share one string.
+            value = words.get(value) or words.setdefault(value, value.upper())
+        elif kind in ("space", "block"):
+            continue
+        elif kind not in ("string", "name"):
+            _check_comment(kind, value, text, start)
+            continue
+        texts.append(value)
+        starts.append(start)
+        ends.append(end)
+        depths.append(len(open_brackets))
+        if value in _OPENING_BRACKETS:
+            open_brackets.append(start)
     if open_brackets:
-        raise InvalidBody(f"unclosed {open_brackets[-1].text} on line {open_brackets[-1].line}")
+        raise InvalidBody(f"unclosed {text[open_brackets[-1]]} on line {_line_at(text, open_brackets[-1])}")
+    return Tokens(text, tuple(texts), starts, ends, depths)
 
 
-def _without_trailing_semicolon(tokens: Sequence[Token]) -> Sequence[Token]:
-    return tokens[:-1] if tokens[-1].text == ";" and len(tokens) > 1 else tokens
+def _check_comment(kind: str | None, value: str, text: str, start: int) -> None:
+    """Raise InvalidBody unless a lexeme that cannot be a token is an unambiguous line comment."""
+    if kind == "comment":
+        if start and text.startswith("://", start - 1):
+            raise _ambiguous_location(text, start)
+        if _AMBIGUOUS_LINE_BREAK.search(value):
+            raise InvalidBody(f"comment on line {_line_at(text, start)} contains an ambiguous line break; use LF")
+        return
+    line = _line_at(text, start)
+    if kind == "open":
+        raise InvalidBody(f"{_OPENER_DESCRIPTIONS[value]} on line {line} is unterminated or ends ambiguously")
+    if kind == "word":
+        raise InvalidBody(f"$$ next to a word on line {line} is ambiguous; separate them with a space")
+    raise InvalidBody(f"unsupported whitespace U+{ord(value):04X} on line {line}; use a space, tab or LF")
 
 
-def _check_single(tokens: Sequence[Token], description: str) -> None:
+def _end_of_location(text: str, start: int) -> int:
+    """Return the offset after the location that starts with an @. Raise InvalidBody if it is ambiguous."""
+    location = _LOCATION.match(text, start)
+    if location is None or location["ambiguous"]:
+        raise _ambiguous_location(text, location.end() - 1 if location else start)
+    return location.end()
+
+
+def _ambiguous_location(text: str, offset: int) -> InvalidBody:
+    return InvalidBody(
+        f"the stage path or URL on line {_line_at(text, offset)} contains a quote or comment marker; "
+        "put it in single quotes"
+    )
+
+
+def _line_at(text: str, offset: int) -> int:
+    return text.count("\n", 0, offset) + 1
+
+
+def _has_trailing_semicolon(tokens: Tokens) -> bool:
+    return tokens.texts[-1] == ";" and len(tokens.texts) > 1
+
+
+def _without_trailing_semicolon(tokens: Tokens) -> Tokens:
+    if not _has_trailing_semicolon(tokens):
+        return tokens
+    return Tokens(tokens.source, tokens.texts[:-1], tokens.starts[:-1], tokens.ends[:-1], tokens.depths[:-1])
+
+
+def _check_single(tokens: Tokens, description: str) -> None:
     check_no_pipe_operator(tokens)
-    for token in tokens:
-        if token.text == ";":
-            raise InvalidBody(f"unexpected semicolon on line {token.line}; must be a single {description}")
+    if ";" in tokens.texts:
+        line = tokens.line(tokens.texts.index(";"))
+        raise InvalidBody(f"unexpected semicolon on line {line}; must be a single {description}")
 
 
-def check_no_pipe_operator(tokens: Sequence[Token]) -> None:
+def check_no_pipe_operator(tokens: Tokens) -> None:
     """Raise InvalidBody for `->>`, which chains statements ("Flow operators" in the Snowflake SQL reference).
 
     The statement after it could run by itself, with Freehold's role, instead of becoming part of the definition.
     """
-    for first, second, third in zip(tokens, tokens[1:], tokens[2:], strict=False):
-        if (first.text, second.text, third.text) == ("-", ">", ">"):
-            raise InvalidBody(
-                f"->> on line {first.line} starts a second statement; remove it or move it to a procedure"
-            )
+    # No token contains NUL.
+    joined = "\0".join(("", *tokens.texts, ""))
+    if (offset := joined.find("\0-\0>\0>\0")) >= 0:
+        line = tokens.line(joined.count("\0", 0, offset))
+        raise InvalidBody(f"->> on line {line} starts a second statement; remove it or move it to a procedure")
 
 
-def _find_keyword(tokens: Sequence[Token], word: str) -> Iterator[Token]:
-    """Yield the occurrences of a keyword. After a dot or colon the word is an identifier and is skipped."""
-    for before, token in zip((None, *tokens), tokens, strict=False):
-        if token.kind == "word" and token.text == word and (before is None or before.text not in (".", ":")):
-            yield token
+def _count_keyword(tokens: Tokens, word: str) -> int:
+    """Count the occurrences of a keyword. After a dot or colon the word is an identifier and is skipped."""
+    return sum(1 for before, each in pairwise(("", *tokens.texts)) if each == word and before not in (".", ":"))
 
 
-def split_tokens(tokens: Sequence[Token]) -> Iterator[Sequence[Token]]:
-    """Yield the tokens of each statement. A semicolon inside a Snowflake Scripting block does not end it."""
-    current: list[Token] = []
-    block = _BlockTracker()
-    for index, token in enumerate(tokens):
-        following = tokens[index + 1].text if index + 1 < len(tokens) else ""
-        if token.text == ";" and token.kind == "sign" and not block.is_open:
-            if current:
-                yield current
-            current, block = [], _BlockTracker()
-            continue
-        block.feed(current, token, following)
-        current.append(token)
+def split_tokens(tokens: Tokens) -> Iterator[slice]:
+    """Yield the token indexes of each statement. A semicolon inside a Snowflake Scripting block does not end it."""
+    start, block = 0, _BlockTracker()
+    for index in tokens.find(";", *_BLOCK_BOUNDARIES):
+        if (text := tokens.texts[index]) != ";":
+            last = tokens.texts[index - 1] if index > start else ""
+            block.feed(tokens.texts[start], last, text, tokens.at(index + 1))
+        elif not block.is_open:
+            if index > start:
+                yield slice(start, index)
+            start = index + 1
     if block.is_open:
         raise InvalidBody("BEGIN or DECLARE block without END")
-    if current:
-        yield current
+    if start < len(tokens.texts):
+        yield slice(start, len(tokens.texts))
 
 
 @dataclass(slots=True)
@@ -344,23 +404,22 @@ class _BlockTracker:
     def is_open(self) -> bool:
         return self.declaring or self.depth > 0
 
-    def feed(self, before: Sequence[Token], token: Token, following: str) -> None:
-        """Update the state for `token`, given the statement's earlier tokens and the text of the next one."""
-        last = before[-1].text if before else ""
+    def feed(self, first: str, last: str, text: str, following: str) -> None:
+        """Update the state for `text`, given the statement's first token and the tokens before and after it."""
         # After a dot or colon, a word is an identifier.
-        if token.kind != "word" or last in (".", ":"):
+        if last in (".", ":"):
             return
-        if token.text == "DECLARE" and (last in _BLOCK_PREDECESSORS or (last == "AS" and not self.is_open)):
+        if text == "DECLARE" and (last in _BLOCK_PREDECESSORS or (last == "AS" and not self.is_open)):
             self.declaring = True
-        elif token.text == "BEGIN" and self._starts_block(before, last, following):
+        elif text == "BEGIN" and self._starts_block(first, last, following):
             self.depth, self.declaring = self.depth + 1, False
-        elif self.depth and token.text == "CASE" and last != "END":
+        elif self.depth and text == "CASE" and last != "END":
             self.depth += 1
-        elif self.depth and token.text == "END" and following not in _CONTROL_KEYWORDS:
+        elif self.depth and text == "END" and following not in _CONTROL_KEYWORDS:
             self.depth -= 1
 
-    def _starts_block(self, before: Sequence[Token], last: str, following: str) -> bool:
+    def _starts_block(self, first: str, last: str, following: str) -> bool:
         if self.is_open:
             return last in _BLOCK_PREDECESSORS and following not in _TRANSACTION_MARKERS
-        begins_body = last == "AS" and before[0].text in ("CREATE", "ALTER")
-        return (not before or begins_body) and following not in _TRANSACTION_MARKERS
+        begins_body = last == "AS" and first in ("CREATE", "ALTER")
+        return (not last or begins_body) and following not in _TRANSACTION_MARKERS

@@ -7,14 +7,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, split, unquote
+from freehold.base.identifiers import MAX_LENGTH, InvalidName, repeated, split, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.sql import datatypes
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
 
 _TABLE = re.compile(r"\s*TABLE\s*\((.*)\)\s*", re.IGNORECASE | re.DOTALL)
 _COLUMN = re.compile(r'\s*("(?:[^"]|"")+"|[A-Za-z_][\w$]*)\s+(.*)', re.DOTALL)
-_LIST_TOKEN = re.compile(r'"(?:[^"]|"")*"|[(),]|[^"(),]+|"')
+_LIST_TOKEN = re.compile(r'"[^"]*"|[(),]|[^"(),]+|"')
+_MAX_QUOTED_LENGTH = 2 * MAX_LENGTH + 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,8 +45,7 @@ def parse(text: str) -> ReturnType:
     if table is None:
         return ReturnType(datatypes.parse_without_collation(text))
     columns = tuple(_parse_column(each) for each in _split_list(table[1]))
-    names = [name for name, _ in columns]
-    if duplicate := next((name for index, name in enumerate(names) if name in names[:index]), None):
+    for _, duplicate in repeated(name for name, _ in columns):
         raise InvalidDataType(f"duplicate column {duplicate!r} in {text!r}")
     return ReturnType(None, columns)
 
@@ -73,7 +73,7 @@ def parse_observed(text: str) -> ReturnType | None:
 
 def _parse_observed_column(text: str) -> tuple[str, DataType] | None:
     """Split a column at the longest suffix that is a known type, because the name may contain unquoted spaces."""
-    for index in (each.start() for each in re.finditer(" ", text)):
+    for index in (each.start() for each in re.finditer(" ", text[: _MAX_QUOTED_LENGTH + 1])):
         data_type = datatypes.parse_observed(text[index:])
         if data_type.known:
             return unquote(text[:index]), data_type
@@ -96,13 +96,11 @@ def matches(desired: ReturnType, observed: ReturnType) -> bool:
 
 def _split_list(text: str) -> Iterator[str]:
     """Split at commas that are outside quotes and parentheses."""
-    item, depth, has_comma = "", 0, False
-    for part in _LIST_TOKEN.findall(text):
-        depth += (part == "(") - (part == ")")
-        if part == "," and not depth:
-            yield item
-            item, has_comma = "", True
-        else:
-            item += part
-    if has_comma or item.strip():
-        yield item
+    start, depth = 0, 0
+    for part in _LIST_TOKEN.finditer(text):
+        depth += (part[0] == "(") - (part[0] == ")")
+        if part[0] == "," and not depth:
+            yield text[start : part.start()]
+            start = part.end()
+    if start or text.strip():
+        yield text[start:]

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import pairwise
 from typing import Self
 
 from freehold.base.identity import digest
 from freehold.base.sql import Sql
 from freehold.snowflake.sql import lexer
-from freehold.snowflake.sql.lexer import InvalidBody, Token
+from freehold.snowflake.sql.lexer import InvalidBody, Tokens
 
 MAX_STATEMENTS = 100
 """Maximum number of statements in a script. Progress is recorded for each statement."""
@@ -106,21 +107,27 @@ class ScriptStatement:
 
 def split_statements(text: str) -> tuple[ScriptStatement, ...]:
     """Split a script into its statements. Raises InvalidBody if a boundary is ambiguous or is `->>`."""
+    tokens, spans = _split(text)
+    return tuple(_build_statement(tokens, each) for each in spans)
+
+
+def _split(text: str) -> tuple[Tokens, Sequence[slice]]:
     tokens = lexer.tokenize(text)
     lexer.check_no_pipe_operator(tokens)
-    return tuple(_build_statement(text, each) for each in lexer.split_tokens(tokens))
+    return tokens, tuple(lexer.split_tokens(tokens))
 
 
 def script_errors(text: str, *, allow_destructive: bool) -> Iterator[str]:
     """Yield the script's validation errors. `allow_destructive` permits statements that may destroy data."""
     try:
-        statements = split_statements(text)
+        tokens, spans = _split(text)
     except InvalidBody as error:
         yield str(error)
         return
-    if len(statements) > MAX_STATEMENTS:
-        yield f"has {len(statements)} statements, but the limit is {MAX_STATEMENTS}; split it into several resources"
-    for number, statement in enumerate(statements, 1):
+    if len(spans) > MAX_STATEMENTS:
+        yield f"has {len(spans)} statements, but the limit is {MAX_STATEMENTS}; split it into several resources"
+    for number, span in enumerate(spans[:MAX_STATEMENTS], 1):
+        statement = _build_statement(tokens, span)
         for prefix, reason in _REJECTED_PREFIXES.items():
             if statement.words[: len(prefix)] == prefix and not _is_block(statement):
                 yield f"statement {number} ({' '.join(prefix)}) is not allowed: {reason}"
@@ -134,13 +141,13 @@ def script_errors(text: str, *, allow_destructive: bool) -> Iterator[str]:
 def read_only_errors(text: str) -> Iterator[str]:
     """Yield validation errors unless the SQL is exactly one read-only statement."""
     try:
-        statements = split_statements(text)
+        tokens, spans = _split(text)
     except InvalidBody as error:
         yield str(error)
         return
-    if len(statements) != 1:
-        yield f"must be a single statement, but has {len(statements)}"
-    elif not statements[0].words or statements[0].words[0] not in _READ_ONLY_VERBS:
+    if len(spans) != 1:
+        yield f"must be a single statement, but has {len(spans)}"
+    elif _READ_ONLY_VERBS.isdisjoint(_words(tokens.texts[spans[0]])[:1]):
         yield f"must be read-only and start with one of {', '.join(sorted(_READ_ONLY_VERBS))}"
 
 
@@ -155,20 +162,18 @@ def _find_destructive_keywords(statement: ScriptStatement) -> str:
 
 
 def _contains_sequence(words: Sequence[str], sequence: Sequence[str]) -> bool:
-    return any(tuple(words[index : index + len(sequence)]) == tuple(sequence) for index in range(len(words)))
+    return f" {' '.join(sequence)} " in f" {' '.join(words)} "
 
 
 def _is_block(statement: ScriptStatement) -> bool:
     return statement.words[0] == "BEGIN" and statement.words[-1] == "END"
 
 
-def _build_statement(text: str, tokens: Sequence[Token]) -> ScriptStatement:
-    source = text[tokens[0].start : tokens[-1].end]
-    words = tuple(
-        token.text for before, token in _with_previous(tokens) if token.kind == "word" and before not in (".", ":")
-    )
-    return ScriptStatement(source, words, digest("\0".join(lexer.canonical_tokens(source))))
+def _build_statement(tokens: Tokens, span: slice) -> ScriptStatement:
+    texts, source = tokens.texts[span], tokens.source[tokens.starts[span.start] : tokens.ends[span.stop - 1]]
+    return ScriptStatement(source, _words(texts), digest("\0".join(lexer.normalize_tokens(texts))))
 
 
-def _with_previous(tokens: Sequence[Token]) -> Iterator[tuple[str, Token]]:
-    return zip(("", *(each.text for each in tokens)), tokens, strict=False)
+def _words(texts: Sequence[str]) -> tuple[str, ...]:
+    words = set(filter(lexer.is_word, set(texts)))
+    return tuple(each for before, each in pairwise(("", *texts)) if each in words and before not in (".", ":"))

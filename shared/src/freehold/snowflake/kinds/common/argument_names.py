@@ -1,4 +1,4 @@
-"""The case of the argument names of policies and routines.
+"""The argument names of policies and routines: their case, and their form in the output of DESCRIBE.
 
 A name follows the rules of SQL: it is converted to uppercase unless it needs quotes or is written in double quotes. It
 also keeps its case if the body refers to it in that case-sensitive spelling, so that every body finds its arguments.
@@ -6,32 +6,66 @@ also keeps its case if the body refers to it in that case-sensitive spelling, so
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import re
+from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Any
 
 from freehold.base.identifiers import needs_quotes, quote, unquote
 from freehold.snowflake.sql import lexer
 
-UsesExactly = Callable[[str, str], bool]
-"""Returns True if a body refers to a name in its case-sensitive spelling: (body, name) -> bool."""
+ExactNames = Callable[[str], Collection[str]]
+"""Returns the names that a body refers to in their case-sensitive spelling."""
+
+_TYPE_DELIMITER = re.compile(r'"[^"]*"|[(),]')
 
 
-def is_quoted_in(body: str, name: str) -> bool:
-    """Return True if a SQL body contains the name as a quoted identifier, other than in a string or a comment."""
-    if quote(name) not in body:
-        return False
+def quoted_names(body: str) -> Collection[str]:
+    """Return the quoted identifiers of a SQL body. If it is not valid SQL, return all text between double quotes."""
+    if '"' not in body:
+        return ()
     try:
-        return any(each.text == quote(name) for each in lexer.tokenize(body))
+        return {unquote(each) for each in set(lexer.tokenize(body).texts) if each.startswith('"')}
     except lexer.InvalidBody:
-        return True
+        return set(body.split('"')[1:-1])
 
 
-def with_exact_names(arguments: Sequence[Any] | None, body: str, uses_exactly: UsesExactly = is_quoted_in) -> Any:
+def with_exact_names(arguments: Sequence[Any] | None, body: str, exact_names: ExactNames = quoted_names) -> Any:
     """Return the arguments with the names that they have in Snowflake, or None if `arguments` is None."""
+    used = exact_names(body) if any(each.name != each.name.upper() for each in arguments or ()) else ()
 
     def exact(name: str) -> str:
         if len(name) > len('""') and quote(unquote(name)) == name:
             return unquote(name)
-        return name if not name.isascii() or needs_quotes(name.upper()) or uses_exactly(body, name) else name.upper()
+        return name if not name.isascii() or name in used or needs_quotes(name.upper()) else name.upper()
 
     return arguments and [each.model_copy(update={"name": exact(each.name)}) for each in arguments]
+
+
+def described_types(signature: str, names: Iterable[str]) -> list[str] | None:
+    """Return the types in a signature such as `(A NUMBER(9, 2), B DATE)`, or None if it has other argument names.
+
+    Snowflake may print a name with any punctuation and without quotes, so only the expected name shows where it ends.
+    """
+    signature = signature.strip()
+    if not (signature.startswith("(") and signature.endswith(")")):
+        return None
+    # With a separator before each argument, the first one needs no special case.
+    text, position, types = f", {signature[1:-1].lstrip()}", 0, list[str]()
+    for name in names:
+        printed = next((each for each in (f", {quote(name)} ", f", {name} ") if text.startswith(each, position)), None)
+        if printed is None:
+            return None
+        start = position + len(printed)
+        position = _end_of_type(text, start)
+        types.append(text[start:position].strip())
+    return types if position == len(text) else None
+
+
+def _end_of_type(text: str, start: int) -> int:
+    """Return the offset of the next comma outside quotes and parentheses, or the length of the text."""
+    depth = 0
+    for delimiter in _TYPE_DELIMITER.finditer(text, start):
+        depth += (delimiter[0] == "(") - (delimiter[0] == ")")
+        if delimiter[0] == "," and not depth:
+            return delimiter.start()
+    return len(text)

@@ -137,7 +137,7 @@ class MaskingPolicyUse(Model):
     """Fully qualified name of the policy, as DATABASE.SCHEMA.NAME. Case-sensitive."""
     policy_ref: Reference | None = ref("MaskingPolicy", resolves_to="policy", qualified=True)
     """Reference to a MaskingPolicy resource. Alternative to policy."""
-    using: list[PartName] | None = Field(default=None, min_length=1, max_length=100)
+    using: list[PartName] | None = Field(default=None, min_length=1, max_length=50)
     """Columns passed to the policy. The first must be the masked column. Defaults to the masked column only."""
 
 
@@ -204,7 +204,7 @@ def is_same_policy(desired: AttachedPolicy, observed: AttachedPolicy | None) -> 
     return observed is not None and desired.parts == observed.parts and observed.columns in (None, desired.columns)
 
 
-_COLUMN = re.compile(r'"((?:[^"]|"")*)"')
+_COLUMN = re.compile(r'"((?:[^"]|"")*)"?')
 
 
 def find_policy(rows: Iterable[Row], sql_type: str, column: str | None = None) -> AttachedPolicy | None:
@@ -216,9 +216,9 @@ def find_policy(rows: Iterable[Row], sql_type: str, column: str | None = None) -
     return next(policies_of_type(direct, sql_type), None)
 
 
-def is_argument(rows: Iterable[Row], column: str) -> bool:
-    """Return whether POLICY_REFERENCES rows pass a column to a policy that is not attached to that column."""
-    return any(row["ref_column_name"] != column and column in (_argument_columns(row) or ()) for row in rows)
+def policy_arguments(rows: Iterable[Row]) -> set[str]:
+    """Return the columns that POLICY_REFERENCES rows pass to a policy that is not attached to that column."""
+    return {column for row in rows for column in _argument_columns(row) or () if column != row["ref_column_name"]}
 
 
 def _argument_columns(row: Row) -> tuple[str, ...] | None:

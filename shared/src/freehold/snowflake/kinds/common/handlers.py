@@ -17,6 +17,7 @@ from freehold.base.identifiers import (
     InvalidName,
     qualified,
     qualified_as_needed,
+    repeated,
     split,
     split_exact,
     split_in_schema,
@@ -189,7 +190,5 @@ def secret_warnings(spec: HasSecrets) -> tuple[str, ...]:
 
 def secret_errors(uses: Sequence[SecretUse]) -> Iterator[str]:
     """Yield a validation error for each duplicate variable name."""
-    names = [each.variable_name for each in uses]
-    for index, name in enumerate(names):
-        if name in names[:index]:
-            yield f"spec.secrets[{index}].variableName: duplicate variable name {name}"
+    for index, name in repeated(each.variable_name for each in uses):
+        yield f"spec.secrets[{index}].variableName: duplicate variable name {name}"

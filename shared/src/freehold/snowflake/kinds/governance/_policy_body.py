@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -12,9 +11,9 @@ from freehold.api.common import ArgumentName
 from freehold.api.model import Model
 from freehold.api.text import Text
 from freehold.base import sql
-from freehold.base.identifiers import needs_quotes, quote
+from freehold.base.identifiers import needs_quotes, repeated
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common.argument_names import is_quoted_in, with_exact_names
+from freehold.snowflake.kinds.common.argument_names import described_types, quoted_names, with_exact_names
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.codecs import Codec, DataTypeCodec
 from freehold.snowflake.model.fields import checked, clause
@@ -49,11 +48,10 @@ class Signature:
 
     def matches_described(self, text: str) -> bool:
         """Return whether DESCRIBE output matches. Names may be quoted. Length, precision and scale are ignored."""
-        pattern = ", ".join(f"(?:{re.escape(quote(name))}|{re.escape(name)}) +(.+?)" for name, _ in self.arguments)
-        match = re.fullmatch(rf"\s*\(\s*{pattern}\s*\)\s*", text)
-        return match is not None and all(
+        types = described_types(text, (name for name, _ in self.arguments))
+        return types is not None and all(
             type_.signature == datatypes.parse_observed(printed).signature
-            for (_, type_), printed in zip(self.arguments, match.groups(), strict=True)
+            for (_, type_), printed in zip(self.arguments, types, strict=True)
         )
 
 
@@ -146,17 +144,14 @@ class HasSignature(Protocol):
 def signature_errors(spec: HasSignature) -> tuple[str, ...]:
     """Return a validation error for each duplicate argument name."""
     names = [each.name for each in _arguments(spec)]
-    return tuple(
-        f"spec.signature[{index}].name: duplicate argument name {name}"
-        for index, name in enumerate(names)
-        if name in names[:index]
-    )
+    return tuple(f"spec.signature[{index}].name: duplicate argument name {name}" for index, name in repeated(names))
 
 
 def signature_warnings(spec: HasSignature) -> tuple[str, ...]:
     """Return a warning for each argument name that must be double-quoted, but is not in the body."""
+    quoted = quoted_names(spec.body)
     return tuple(
         f"spec.signature[{index}].name: {each.name!r} is case-sensitive; double-quote it in the body"
         for index, each in enumerate(_arguments(spec))
-        if needs_quotes(each.name) and not is_quoted_in(spec.body, each.name)
+        if needs_quotes(each.name) and each.name not in quoted
     )

@@ -87,9 +87,10 @@ def _diff_allowed_values(spec: Any, observed: tuple[str, ...] | None, _tracked: 
         sorted(desired) == sorted(observed) if spec.on_conflict != _SEQUENCE else desired == list(observed)
     ):
         return
-    kept = [each for each in observed or () if each in desired]
-    added = [each for each in desired if each not in kept]
-    removed = [each for each in observed or () if each not in desired]
+    wanted, existing = set(desired), set(observed or ())
+    kept = [each for each in observed or () if each in wanted]
+    added = [each for each in desired if each not in existing]
+    removed = [each for each in observed or () if each not in wanted]
     if spec.on_conflict == _SEQUENCE and [*kept, *added] != desired:
         actions = [_allowed_values_action("SET", desired)]
     else:

@@ -80,7 +80,9 @@ class GrantPrivilegesToShareSpec(PrivilegesSpec):
     """Tag to share, as DATABASE.SCHEMA.TAG. Supports READ."""
     on_tag_ref: Reference | None = ref("Tag", resolves_to="on_tag", parent=True, qualified=True)
     """Reference to a Tag resource. Alternative to onTag."""
-    on_function: Annotated[str, Names("FUNCTION", "grantOn", split_exact_signature)] | None = identifying()
+    on_function: Annotated[str, Names("FUNCTION", "grantOn", split_exact_signature)] | None = identifying(
+        max_length=16_384
+    )
     """Secure function to share, with its argument types, as DATABASE.SCHEMA.FUNCTION(NUMBER). Supports USAGE."""
     on_all_tables_in_schema: Annotated[str, Names("SCHEMA", "grantOn", split_exact)] | None = qualified_name()
     """Shares all tables in this schema, given as DATABASE.SCHEMA. New tables are shared at the next

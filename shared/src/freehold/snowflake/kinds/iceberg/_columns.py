@@ -31,7 +31,7 @@ _REPORTED_AS = {
 }
 """Type names without arguments that have another meaning in an Iceberg table."""
 
-_BARE_TYPE_NAME = re.compile(r'"(?:[^"]|"")*"|\b(\w+)(?=\s*(?:$|[,)]|NOT\s+NULL))', re.IGNORECASE)
+_BARE_TYPE_NAME = re.compile(r'"[^"]*"|\b(\w+)(?=\s*(?:$|[,)]|NOT\s+NULL))', re.IGNORECASE)
 """Matches a type name without arguments in group 1, and skips the quoted keys of an OBJECT."""
 
 

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from itertools import pairwise
 from typing import Any
 
 from freehold.snowflake.model.codecs import CanonicalSql
 from freehold.snowflake.model.composite_fields import SqlFragment
 from freehold.snowflake.sql import lexer
-from freehold.snowflake.sql.lexer import InvalidBody, Token
+from freehold.snowflake.sql.lexer import InvalidBody, Tokens
 
 _PART = r'(?:[A-Za-z_][\w$]*+|"(?:[^"]|"")++")'
 _QUALIFIED_NAME = re.compile(rf"{_PART}\.{_PART}\.{_PART}(?!\.)")
@@ -24,7 +22,7 @@ class CopyStatementCodec(SqlFragment):
     def canonical(self, value: Any) -> str:
         text = lexer.strip_semicolon(str(value).replace("\r\n", "\n"))
         try:
-            return CanonicalSql.of(" ".join(text[token.start : token.end] for token in lexer.tokenize(text)), text)
+            return CanonicalSql.of(" ".join(lexer.tokenize(text).as_written()), text)
         except InvalidBody:
             return text.strip()
 
@@ -37,43 +35,51 @@ def check_copy_statement(text: str) -> None:
     """
     lexer.check_statement(text)
     tokens = lexer.tokenize(text)
-    if [token.text for token in tokens[:2]] != ["COPY", "INTO"]:
+    if tokens.texts[:2] != ("COPY", "INTO"):
         raise InvalidBody("must start with COPY INTO")
-    if len(tokens) < 3 or not _QUALIFIED_NAME.match(text, tokens[2].start):
+    if not tokens.at(2) or not _QUALIFIED_NAME.match(text, tokens.starts[2]):
         raise InvalidBody("COPY INTO must be followed by a fully qualified table name, such as DB.SCHEMA.TABLE")
     _check_source(tokens)
     _check_no_credentials(tokens)
-    for index, token in enumerate(tokens):
-        if token.text == "@" or (tokens[index - 1].text == "FROM" and token.text.startswith("'@")):
-            _check_stage(text, token)
-        if token.text == "FORMAT_NAME" and index + 2 < len(tokens) and tokens[index + 1].text == "=":
-            name = tokens[index + 2]
-            if not _is_qualified(_QUALIFIED_NAME, text, name):
-                raise InvalidBody(f"FORMAT_NAME in line {token.line} must be fully qualified, such as DB.SCHEMA.FORMAT")
+    for index in tokens.find("@", "FROM", "FORMAT_NAME"):
+        keyword, following = tokens.texts[index], tokens.at(index + 1)
+        if keyword == "@":
+            _check_stage(tokens, index)
+        elif keyword == "FROM" and following.startswith("'@"):
+            _check_stage(tokens, index + 1)
+        elif (keyword, following) == ("FORMAT_NAME", "=") and tokens.at(index + 2):
+            _check_format_name(tokens, index)
 
 
-def _check_source(tokens: Sequence[Token]) -> None:
-    source = next((after.text for token, after in pairwise(tokens) if token.text == "FROM" and not token.depth), "")
+def _check_source(tokens: Tokens) -> None:
+    source = next((tokens.at(index + 1) for index in tokens.find_outside_brackets("FROM")), "")
     if source not in ("@", "(", "TABLE") and not source.startswith("'@"):
         raise InvalidBody("must load FROM a stage, such as @DB.SCHEMA.STAGE, or from a query in parentheses")
 
 
-def _check_no_credentials(tokens: Sequence[Token]) -> None:
+def _check_no_credentials(tokens: Tokens) -> None:
     """Reject secrets, because SHOW PIPES returns the statement and the status repeats it."""
-    for before, option, equals in zip(tokens, tokens[1:], tokens[2:], strict=False):
-        is_option = before.text not in (".", ":", "/") and equals.text == "="
-        if is_option and option.text in ("CREDENTIALS", "MASTER_KEY"):
+    for index in tokens.find("CREDENTIALS", "MASTER_KEY"):
+        if tokens.at(index - 1) not in (".", ":", "/") and tokens.at(index + 1) == "=":
             raise InvalidBody(
-                f"{option.text} in line {option.line} would be visible in the pipe's definition; "
+                f"{tokens.texts[index]} in line {tokens.line(index)} would be visible in the pipe's definition; "
                 "configure credentials and encryption on the stage instead"
             )
 
 
-def _check_stage(text: str, token: Token) -> None:
-    if not _is_qualified(_QUALIFIED_STAGE, text, token):
-        raise InvalidBody(f"the stage in line {token.line} must be fully qualified, such as @DB.SCHEMA.STAGE")
+def _check_stage(tokens: Tokens, index: int) -> None:
+    if not _QUALIFIED_STAGE.match(*_name_position(tokens, index)):
+        raise InvalidBody(f"the stage in line {tokens.line(index)} must be fully qualified, such as @DB.SCHEMA.STAGE")
 
 
-def _is_qualified(pattern: re.Pattern[str], text: str, token: Token) -> bool:
-    """Return True if `pattern` matches at the token. In a string, the match cannot extend beyond it."""
-    return bool(pattern.match(token.text, 1) if token.text.startswith("'") else pattern.match(text, token.start))
+def _check_format_name(tokens: Tokens, keyword: int) -> None:
+    if not _QUALIFIED_NAME.match(*_name_position(tokens, keyword + 2)):
+        raise InvalidBody(
+            f"FORMAT_NAME in line {tokens.line(keyword)} must be fully qualified, such as DB.SCHEMA.FORMAT"
+        )
+
+
+def _name_position(tokens: Tokens, index: int) -> tuple[str, int]:
+    """Return the text and offset of the name at a token. In a string, the name cannot extend beyond it."""
+    token = tokens.texts[index]
+    return (token, 1) if token.startswith("'") else (tokens.source, tokens.starts[index])

@@ -41,7 +41,7 @@ class TimeTravelPoint(Model):
 
     mode: Literal["AT", "BEFORE"] = "AT"
     """AT excludes changes made at the given point from the stream. BEFORE includes them."""
-    timestamp: AwareDatetime | None = None
+    timestamp: Annotated[AwareDatetime, Field(json_schema_extra={"maxLength": 64})] | None = None
     """Timestamp with a time zone."""
     offset: int | None = Field(default=None, le=0, ge=-31_536_000)
     """Offset from the current time, in seconds. Must be 0 or negative."""

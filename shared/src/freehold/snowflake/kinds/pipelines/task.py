@@ -32,6 +32,7 @@ from freehold.snowflake.model.codecs import Choice, Codec, Identifier, ScheduleC
 from freehold.snowflake.model.composite_fields import (
     PARAMETER_NAMES,
     SESSION_PARAMETERS,
+    ParameterValue,
     known_parameters_rule,
     parameters,
 )
@@ -127,7 +128,7 @@ class TaskSpec(InSchemaSpec):
         "OVERLAP_POLICY", show="overlap_policy", codec=Choice(quoted=False), reset=_RESET_OVERLAP_POLICY
     )
     """Controls whether runs of the task graph can overlap. Root tasks only."""
-    session_parameters: Annotated[dict[str, str], PARAMETER_NAMES] | None = parameters(
+    session_parameters: Annotated[dict[str, ParameterValue], PARAMETER_NAMES] | None = parameters(
         _TASK_SESSION_PARAMETERS, level="TASK", separator=", "
     )
     """Session parameters for runs of the task, by uppercase name."""

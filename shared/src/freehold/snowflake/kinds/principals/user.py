@@ -42,6 +42,7 @@ from freehold.snowflake.model.composite_fields import (
     CHOICE,
     PARAMETER_NAMES,
     SESSION_PARAMETERS,
+    ParameterValue,
     known_parameters_rule,
     parameters,
 )
@@ -242,7 +243,7 @@ class UserSpec(RenamableSpec):
     """Network policy of the user. Overrides the account's network policy."""
     network_policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="network_policy")
     """Reference to a NetworkPolicy resource. Alternative to networkPolicy."""
-    parameters: Annotated[dict[str, str], PARAMETER_NAMES] | None = parameters(USER_PARAMETERS, level=TYPE)
+    parameters: Annotated[dict[str, ParameterValue], PARAMETER_NAMES] | None = parameters(USER_PARAMETERS, level=TYPE)
     """Parameters of the user by name, such as STATEMENT_TIMEOUT_IN_SECONDS: "600". Unlisted parameters are not managed.
     """
 

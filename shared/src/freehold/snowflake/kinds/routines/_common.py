@@ -8,8 +8,7 @@ the calling convention requires recreation (see "CREATE FUNCTION" and "CREATE PR
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Generic, Literal, TypeVar, Unpack
@@ -19,9 +18,9 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule
 from freehold.api.text import SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import quote
+from freehold.base.identifiers import repeated
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common.argument_names import is_quoted_in, with_exact_names
+from freehold.snowflake.kinds.common.argument_names import described_types, quoted_names, with_exact_names
 from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, LogLevel
 from freehold.snowflake.model.capabilities import (
     DESCRIBE,
@@ -108,11 +107,9 @@ class ArgumentsCodec(Codec):
             each is not None for *_, each in desired
         ):
             return False
-        # Names can contain any punctuation, so match the whole signature instead of splitting it.
-        pattern = ", ".join(f"(?:{re.escape(name)}|{re.escape(quote(name))}) +(.+?)" for name, *_ in desired)
-        match = re.fullmatch(rf"\(\s*{pattern}\s*\)", observed.signature)
-        return match is not None and [type_ for _, type_, _ in desired] == [
-            datatypes.parse_observed(each).signature for each in match.groups()
+        types = described_types(observed.signature, (name for name, *_ in desired))
+        return types is not None and [type_ for _, type_, _ in desired] == [
+            datatypes.parse_observed(each).signature for each in types
         ]
 
 
@@ -275,7 +272,7 @@ class RoutineSpec(RenamableSpec, InSchemaSpec):
     """Fields common to functions and procedures."""
 
     arguments: list[RoutineArgument] | None = arguments_field(
-        lambda spec: with_exact_names(spec.arguments, spec.body or "", spec.uses_exactly)
+        lambda spec: with_exact_names(spec.arguments, spec.body or "", spec.exact_names)
     )
     """Arguments, in order. Defaults to none. The argument types identify the overload, so different types require a
     separate resource.
@@ -302,9 +299,9 @@ class RoutineSpec(RenamableSpec, InSchemaSpec):
     """Allows the routine to write to the console."""
 
     @staticmethod
-    def uses_exactly(body: str, name: str) -> bool:
-        """Return True if the body refers to an argument in the case-sensitive spelling `name`."""
-        return is_quoted_in(body, name)
+    def exact_names(body: str) -> Collection[str]:
+        """Return the names that the body refers to in their case-sensitive spelling."""
+        return quoted_names(body)
 
 
 class FunctionSpec(RoutineSpec):
@@ -364,10 +361,10 @@ class Signature:
     def errors(self, language: str, unsupported_types: Mapping[str, str]) -> Iterator[str]:
         """Yield the validation errors. `unsupported_types` has the type to use instead of each `DataType.base`."""
         path = f"spec.{self.arguments_field}"
-        folded = [argument.name.upper() for argument in self.arguments]
+        duplicates = dict(repeated(argument.name.upper() for argument in self.arguments))
         optional = False
         for index, argument in enumerate(self.arguments):
-            if folded[index] in folded[:index]:
+            if index in duplicates:
                 yield f"{path}[{index}].name: duplicate argument name {argument.name} (case-insensitive)"
             if optional and _default(argument) is None:
                 yield f"{path}[{index}].defaultValue: required because an earlier argument has a default"

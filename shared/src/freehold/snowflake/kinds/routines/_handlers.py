@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from typing import Annotated, Any
@@ -15,7 +15,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Rule, at_most_one, exactly_one, only_when, with_cel_rules
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.base.identifiers import repeated, split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.kinds.common.references import StageReference
@@ -56,7 +56,7 @@ def _optional_row(name: str) -> FieldReader:
 
 Package = Annotated[Text, Field(min_length=1, max_length=256, pattern=r"^[^\s'\"]+$")]
 
-_REQUIREMENT = re.compile(r"([A-Za-z0-9._-]+)(.*)")
+_REQUIREMENT = re.compile(r"([A-Za-z0-9._-]++)(.*)")
 _COORDINATE = re.compile(r"([^:]+:[^:]+):([^:]+)")
 
 
@@ -166,7 +166,8 @@ def _file_name_errors(spec: HandlerSpec) -> Iterator[str]:
     """Yield an error for each file that has the name of another one, even if it is on another stage."""
     imports = spec.imports or []
     # A location that is listed twice is sent once.
-    paths = {f"imports[{index}]": each for index, each in enumerate(imports) if each not in imports[:index]}
+    duplicates = dict(repeated(imports))
+    paths = {f"imports[{index}]": each for index, each in enumerate(imports) if index not in duplicates}
     paths |= {f"stagedImports[{index}]": each.path for index, each in enumerate(spec.staged_imports or ())}
     if isinstance(spec, _JvmSpec) and spec.target_path:
         paths["targetPath"] = spec.target_path
@@ -261,9 +262,9 @@ class HandlerSpec(RoutineSpec):
     """Source code. If unset, the handler must be in one of the imports."""
 
     @staticmethod
-    def uses_exactly(body: str, name: str) -> bool:  # noqa: ARG004
-        """Return False, because a handler receives its arguments by position."""
-        return False
+    def exact_names(body: str) -> Collection[str]:  # noqa: ARG004
+        """Return no names, because a handler receives its arguments by position."""
+        return ()
 
 
 class PythonSpec(HandlerSpec):
@@ -276,7 +277,7 @@ class PythonSpec(HandlerSpec):
     A procedure needs one of the two.
     """
     artifact_repository: Annotated[str, Names("ARTIFACT REPOSITORY", "use", split_exact)] | None = clause(
-        "ARTIFACT_REPOSITORY", codec=QualifiedName(), check=split_in_schema
+        "ARTIFACT_REPOSITORY", codec=QualifiedName(), check=split_in_schema, max_length=1024
     )
     """Fully qualified name of the repository that provides the packages. Drift is not detected."""
 

@@ -18,7 +18,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, at_most_one, exactly_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.base.identifiers import repeated, split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.argument_names import with_exact_names
 from freehold.snowflake.kinds.routines import _common
@@ -178,10 +178,8 @@ def _validate(spec: ExternalFunctionSpec) -> Iterator[str]:
     signature = _common.Signature(spec.name, spec.args or (), spec.return_type, "args", "returnType")
     yield from signature.errors("an external function", {"GEOGRAPHY": "VARCHAR or OBJECT"})
     yield from signature.scalar_errors("an external function")
-    names = [each.name.lower() for each in spec.headers or ()]
-    for index, name in enumerate(names):
-        if name in names[:index]:
-            yield f"spec.headers[{index}].name: duplicate header name {name} (case-insensitive)"
+    for index, name in repeated(each.name.lower() for each in spec.headers or ()):
+        yield f"spec.headers[{index}].name: duplicate header name {name} (case-insensitive)"
     if (size := sum(len(f"{each.name}{each.value}".encode()) for each in spec.headers or ())) > _MAX_HEADER_BYTES:
         yield f"spec.headers: the names and values total {size} bytes; the limit is {_MAX_HEADER_BYTES}"
 

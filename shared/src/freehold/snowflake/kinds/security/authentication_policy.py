@@ -38,15 +38,17 @@ _UI_ONLY = "REQUIRED_SNOWFLAKE_UI_PASSWORD_ONLY"
 
 # --- Codecs ---
 
-_ENTRY = re.compile(r"(\w+)=(\[.*?\](?=, \w+=|$)|\{[^{}]*\}|[^,]*)(?:, |$)")
+_ENTRY = re.compile(r"(\w+)=(\[.*?(?:\](?=, \w+=|\Z)|\Z)|\{[^{}]*\}|[^,]*)(?:, |\Z)", re.DOTALL)
 
 
 def _parse_group(raw: object) -> dict[str, str]:
     """Split `{A=1, B=[X, Y], C={D=2}}` into its entries. Raises ValueError."""
-    text = str(raw)
-    if not (text.startswith("{") and text.endswith("}")) or _ENTRY.sub("", text[1:-1]):
+    text, position, entries = str(raw), 1, dict[str, str]()
+    while entry := _ENTRY.match(text, position, len(text) - 1):
+        entries[entry[1]], position = entry[2], entry.end()
+    if not text.startswith("{") or text[position:] != "}":
         raise ValueError("the value is not a group of properties")
-    return dict(_ENTRY.findall(text[1:-1]))
+    return entries
 
 
 class _GroupCodec(Codec):

@@ -27,7 +27,7 @@ _LABEL = re.compile(r"(?!-)[a-z0-9_-]{1,63}", re.IGNORECASE)
 _PORTS = re.compile(r"([0-9]{1,5})(?:-([0-9]{1,5}))?")
 _MAX_PORT = 65_535
 _ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - not a bind address
-_COMMA_OUTSIDE_BRACES = re.compile(r",(?![^{]*\})")
+_LIST_ITEM = re.compile(r"(?:\{[^{}]*\}|[^,])+")
 
 
 # --- Values ---
@@ -116,7 +116,7 @@ class _ValuesCodec(StringSet):
     """Codec for a set of network identifiers. Google Cloud identifiers can contain commas inside braces."""
 
     def read(self, raw: object) -> tuple[str, ...]:
-        return self.canonical([each.strip() for each in _COMMA_OUTSIDE_BRACES.split(str(raw or "")) if each.strip()])
+        return self.canonical([each.strip() for each in _LIST_ITEM.findall(str(raw or "")) if each.strip()])
 
 
 def _observe_values(observation: Observation) -> object:

@@ -19,7 +19,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names, SqlText
 from freehold.base import sql
-from freehold.base.identifiers import duplicate_names, split_exact, split_in_schema
+from freehold.base.identifiers import duplicate_names, repeated, split_exact, split_in_schema
 from freehold.base.identity import digest
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables.table_columns import expression_hash
@@ -166,13 +166,12 @@ def canonical_constraint(constraint: Constraint) -> CanonicalConstraint:
 
 def duplicate_errors(constraints: Sequence[Constraint]) -> Iterator[str]:
     """Yield an error for each constraint that repeats the name or the key of an earlier one."""
+    same_name = dict(repeated(each.name for each in constraints))
+    same_key = dict(repeated(each.model_dump_json(exclude={"name"}) for each in constraints))
     for index, each in enumerate(constraints):
-        earlier = constraints[:index]
-        if each.name and any(other.name == each.name for other in earlier):
+        if each.name and index in same_name:
             yield f"spec.constraints[{index}].name: duplicate name {each.name}"
-        elif each.columns and each.model_copy(update={"name": None}) in (
-            other.model_copy(update={"name": None}) for other in earlier
-        ):
+        elif each.columns and index in same_key:
             yield f"spec.constraints[{index}]: duplicate {each.type} on {', '.join(each.columns)}; remove it"
 
 

@@ -112,20 +112,20 @@ def diff_view_columns(
         yield ItemDiff("", ", ".join(declared), ", ".join(names), Change.CREATE_OR_ALTER, actions)
     # If the spec declares no columns, reset the attributes that were applied earlier.
     compared = observed_columns if not declared else [each for each in observed_columns if each.name in declared]
+    removed_names = set(names).difference(declared or names)
     for column in compared:
         pair = ColumnPair(declared.get(column.name, ViewColumn(name=column.name)), column, tracked)
         yield from (diff_comment or _diff_comment)(pair)
         for item in column_policy_diff(pair):
-            if _drops_argument(item, column.masking, declared, names):
+            if _drops_argument(item, column.masking, removed_names):
                 yield replace(item, actions=tuple(replace(each, phase=Phase.FIRST) for each in item.actions))
             else:
                 yield item
 
 
-def _drops_argument(item: ItemDiff, masking: object, declared: Collection[str], existing: Collection[str]) -> bool:
+def _drops_argument(item: ItemDiff, masking: object, removed: set[str]) -> bool:
     """Return whether a masking policy must change before CREATE OR ALTER, which removes one of its USING columns."""
     using = masking.columns or () if isinstance(masking, AttachedPolicy) else ()
-    removed = set(existing).difference(declared or existing)
     return item.path.endswith(".maskingPolicy") and not removed.isdisjoint(using)
 
 

@@ -8,7 +8,7 @@ Source: "ALTER TABLE" and "ALTER TABLE ... ALTER COLUMN" in the Snowflake SQL re
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
@@ -184,10 +184,10 @@ def diff_columns(
     spec: HasTableColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
 ) -> Iterator[ItemDiff]:
     """Yield the differences in a table's columns in an order that can be applied. For `tracked`, see `ColumnPair`."""
-    replaced = {each.name: column for each in observed_columns if (column := _replacement(spec, each, tracked))}
+    replaced = dict(_replacements(spec, observed_columns, tracked))
     observed_columns = [each for each in observed_columns if each.name not in replaced]
     if _constraints.replaces_primary_key(spec.constraints or (), tracked):
-        primary = _constraints.primary_key_columns(spec.constraints or ())
+        primary = set(_constraints.primary_key_columns(spec.constraints or ()))
         observed_columns = [replace(each, key=each.key and each.name in primary) for each in observed_columns]
     names = {each.name for each in observed_columns}
     renamed = {old: each for each in spec.columns if (old := renamed_from(each, names)) is not None}
@@ -249,17 +249,28 @@ def _drop_actions(column: ObservedColumn, tracked: Collection[str]) -> tuple[Alt
     return (*unmask, AlterAction(DROP, clause, separate_statement=alone, phase=phase, removes_columns=True))
 
 
-def _replacement(spec: HasTableColumns, observed: ObservedColumn, tracked: Collection[str]) -> TableColumn | None:
-    """Return the declaration of a virtual column whose expression was changed or removed in the spec, or None."""
-    if observed.expression is None:
-        return None
-    column = next((each for each in spec.columns if observed.name in (each.name, each.previous_name)), None)
-    if column is None:
-        return None
-    prefix = tracked_item_name("columns", observed.name, "expression.")
-    desired = column.expression and table_columns.expression_hash(column.expression)
-    changed = any(name.startswith(prefix) and name.removeprefix(prefix) != desired for name in tracked)
-    return column if changed and desired != table_columns.expression_hash(observed.expression) else None
+def applied_parts(tracked: Collection[str]) -> defaultdict[str, set[str]]:
+    """Return the tracked parts of each attribute, such as the hashes of the expressions of a column."""
+    parts = defaultdict[str, set[str]](set)
+    for attribute, _, part in (each.rpartition(".") for each in tracked):
+        parts[attribute].add(part)
+    return parts
+
+
+def _replacements(
+    spec: HasTableColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
+) -> Iterator[tuple[str, TableColumn]]:
+    """Yield (observed name, declaration) for each virtual column whose expression was changed or removed."""
+    if not (virtual := [(each.name, each.expression) for each in observed_columns if each.expression is not None]):
+        return
+    declared = {name: each for each in reversed(spec.columns) for name in (each.name, each.previous_name)}
+    applied_hashes = applied_parts(tracked)
+    for name, expression in virtual:
+        if column := declared.get(name):
+            desired = column.expression and table_columns.expression_hash(column.expression)
+            changed = applied_hashes[tracked_item_name("columns", name, "expression")] - {desired}
+            if changed and desired != table_columns.expression_hash(expression):
+                yield name, column
 
 
 def _replace_diff(column: TableColumn, old: str) -> ItemDiff:
@@ -313,7 +324,8 @@ def _add_diff(column: TableColumn) -> ItemDiff:
 def _diff_order(spec: HasTableColumns, live: Collection[str]) -> Iterator[ItemDiff]:
     """Report a column order that differs from the table's. This is only useful while the manifest is being changed."""
     declared = [each.name for each in spec.columns]
-    actual = [name for name in live if name in declared] + [name for name in declared if name not in live]
+    names = set(declared)
+    actual = [name for name in live if name in names] + [name for name in declared if name not in live]
     if declared != actual:
         message = f"cannot be reordered; the order in the table is {', '.join(actual)}"
         yield ItemDiff("", tuple(declared), tuple(actual), Change.REPORT_ONLY, message=message)

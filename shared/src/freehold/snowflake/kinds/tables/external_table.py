@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import operator
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
@@ -115,10 +115,11 @@ class _ColumnsCodec(Codec):
 def _diff_columns(spec: Any, observed: Sequence[ObservedColumn], tracked: Collection[str]) -> Iterator[ItemDiff]:
     """Compare columns by name. They hold no data, so a changed column is dropped and added again."""
     live = {each.name: each for each in observed if each.name != _VALUE}
+    parts, partition_by = column_diff.applied_parts(tracked), set(spec.partition_by or ())
     for declared in spec.columns or ():
         current = live.pop(declared.name, None) or live.pop(declared.previous_name, None)
-        is_partition = declared.name in (spec.partition_by or ())
-        if item := _diff_column(declared, current, tracked):
+        is_partition = declared.name in partition_by
+        if item := _diff_column(declared, current, parts):
             # ADD COLUMN cannot declare a partition column or NOT NULL.
             fixed = (is_partition or declared.not_null) and item.actions[-1].verb == column_diff.ADD
             yield replace(item, change=Change.RECREATE) if fixed else column_diff.altered_as("TABLE", item)
@@ -130,12 +131,13 @@ def _diff_columns(spec: Any, observed: Sequence[ObservedColumn], tracked: Collec
             yield column_diff.altered_as("TABLE", item)
 
 
-def _diff_column(declared: ExternalColumn, current: ObservedColumn | None, tracked: Collection[str]) -> ItemDiff | None:
+def _diff_column(
+    declared: ExternalColumn, current: ObservedColumn | None, parts: Mapping[str, set[str]]
+) -> ItemDiff | None:
     path, add = f"[{declared.name}]", AlterAction(column_diff.ADD, _definition(declared))
     if current is None:
         return ItemDiff(path, declared.type, None, actions=(add,), message="is missing")
-    prefix = tracked_item_name("columns", current.name, "as.")
-    applied = {name.removeprefix(prefix) for name in tracked if name.startswith(prefix)}
+    applied = parts.get(tracked_item_name("columns", current.name, "as"), set())
     if (
         applied - {table_columns.expression_hash(declared.expression)}
         or not datatypes.matches(datatypes.parse(declared.type), current.type)
@@ -208,7 +210,7 @@ def _observe_location(observation: Observation) -> object:
 
 def _check_file_format(text: str) -> None:
     lexer.check_no_pipe_operator(scanned := lexer.tokenize(text))
-    tokens = [each.text for each in scanned]
+    tokens = list(scanned.texts)
     if tokens[:2] not in (["TYPE", "="], ["FORMAT_NAME", "="]) or not tokens[2:] or ";" in tokens:
         raise ValueError("must be TYPE = <type> with its options, or FORMAT_NAME = '<name>'")
     if _format_type(text) == "XML":

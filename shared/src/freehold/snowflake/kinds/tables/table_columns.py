@@ -7,6 +7,7 @@ are literals or sequences.
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -238,10 +239,19 @@ def observe_columns(observation: Observation) -> object:
     details = observation.details or {}
     rows = details.get(DETAIL)
     policies = details.get(column_policies.DETAIL)
-    return UNKNOWN if rows is None else tuple(_parse_column(RequiredCells(row), policies) for row in rows)
+    if rows is None:
+        return UNKNOWN
+    by_column = defaultdict[object, list[Row]](list)
+    for policy in policies or ():
+        by_column[policy["ref_column_name"]].append(policy)
+    arguments = column_policies.policy_arguments(policies or ())
+    return tuple(
+        _parse_column(row, None if policies is None else by_column[str(row["name"])], arguments)
+        for row in map(RequiredCells, rows)
+    )
 
 
-def _parse_column(row: Row, policy_rows: Sequence[Row] | None) -> ObservedColumn:
+def _parse_column(row: Row, policy_rows: Sequence[Row] | None, policy_arguments: set[str]) -> ObservedColumn:
     name = str(row["name"])
     masking = UNKNOWN if policy_rows is None else column_policies.find_policy(policy_rows, MASKING, name)
     if isinstance(masking, AttachedPolicy) and masking.columns:
@@ -258,7 +268,7 @@ def _parse_column(row: Row, policy_rows: Sequence[Row] | None) -> ObservedColumn
         unreported=frozenset({"default", "expression"}.difference(row)),
         masking=masking,
         masked=bool(row.get("policy name")),
-        policy_argument=column_policies.is_argument(policy_rows or (), name),
+        policy_argument=name in policy_arguments,
         projection=UNKNOWN if policy_rows is None else column_policies.find_policy(policy_rows, PROJECTION, name),
     )
 

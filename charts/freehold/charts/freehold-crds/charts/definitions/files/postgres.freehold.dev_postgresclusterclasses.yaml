@@ -537,7 +537,7 @@ spec:
                                         - key
                                         - operator
                                         type: object
-                                      maxItems: 50
+                                      maxItems: 20
                                       type: array
                                       description: Requirements on node labels.
                                     matchFields:
@@ -570,11 +570,11 @@ spec:
                                         - key
                                         - operator
                                         type: object
-                                      maxItems: 50
+                                      maxItems: 20
                                       type: array
                                       description: Requirements on node fields.
                                   type: object
-                                maxItems: 50
+                                maxItems: 20
                                 minItems: 1
                                 type: array
                             required:
@@ -623,7 +623,7 @@ spec:
                                         - key
                                         - operator
                                         type: object
-                                      maxItems: 50
+                                      maxItems: 20
                                       type: array
                                       description: Requirements on node labels.
                                     matchFields:
@@ -656,7 +656,7 @@ spec:
                                         - key
                                         - operator
                                         type: object
-                                      maxItems: 50
+                                      maxItems: 20
                                       type: array
                                       description: Requirements on node fields.
                                   type: object
@@ -664,7 +664,7 @@ spec:
                               - weight
                               - preference
                               type: object
-                            maxItems: 50
+                            maxItems: 20
                             type: array
                             description: Nodes that the scheduler prefers.
                         type: object

@@ -478,6 +478,7 @@ spec:
                 type: string
                 description: Source code. If unset, the handler must be in one of the imports.
               artifactRepository:
+                maxLength: 1024
                 type: string
                 description: Fully qualified name of the repository that provides the packages. Drift is not detected.
               isAggregate:

@@ -297,6 +297,7 @@ spec:
                 - name
                 type: object
               onFunction:
+                maxLength: 16384
                 type: string
                 description: Secure function to share, with its argument types, as DATABASE.SCHEMA.FUNCTION(NUMBER). Supports
                   USAGE. Once the object exists, an edit must resolve to the same object.

@@ -254,7 +254,7 @@ spec:
                             minLength: 1
                             pattern: ^[^\x00]+$
                             type: string
-                          maxItems: 100
+                          maxItems: 50
                           minItems: 1
                           type: array
                           description: Columns passed to the policy. The first must be the masked column. Defaults to the

@@ -246,9 +246,11 @@ spec:
                     description: ARNs of AWS roles, or email addresses of GCP service accounts, that the pod's identity assumes
                       in this order. The last one logs in. Each must be in the installation's workloadIdentity.allowedImpersonation.
                   tokenFilePath:
+                    maxLength: 1024
                     type: string
                     description: 'Not supported: the chart sets the token path; remove this field.'
                   audience:
+                    maxLength: 1024
                     type: string
                     description: 'Not supported: use the chart value workloadIdentity.audience instead.'
                 type: object
@@ -272,9 +274,11 @@ spec:
                 description: Selects additional namespaces that may use this ProviderConfig.
                 properties:
                   matchLabels:
+                    maxProperties: 50
                     type: object
                     description: Labels that must match exactly.
                     additionalProperties:
+                      maxLength: 63
                       type: string
                   matchExpressions:
                     items:
@@ -282,6 +286,7 @@ spec:
                       properties:
                         key:
                           description: Label key that the requirement applies to.
+                          maxLength: 317
                           type: string
                         operator:
                           description: Relationship of the key to the values.
@@ -293,13 +298,16 @@ spec:
                           type: string
                         values:
                           items:
+                            maxLength: 63
                             type: string
+                          maxItems: 1000
                           type: array
                           description: Values for the In and NotIn operators.
                       required:
                       - key
                       - operator
                       type: object
+                    maxItems: 50
                     type: array
                     description: Label requirements. All of them must be met.
                 type: object

@@ -234,6 +234,7 @@ spec:
                     default: AT
                   timestamp:
                     format: date-time
+                    maxLength: 64
                     type: string
                     description: Timestamp with a time zone.
                   offset:

@@ -269,6 +269,7 @@ spec:
                 description: Session parameters for runs of the task, by uppercase name.
                 maxProperties: 52
                 additionalProperties:
+                  maxLength: 4096
                   type: string
               userTaskTimeoutMs:
                 maximum: 604800000

@@ -435,6 +435,7 @@ spec:
                   are not managed.'
                 maxProperties: 59
                 additionalProperties:
+                  maxLength: 4096
                   type: string
             required:
             - name

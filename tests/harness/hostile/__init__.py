@@ -1,0 +1,1 @@
+"""Adversarial input, and the means to show that the work on it is linear."""

@@ -1,0 +1,62 @@
+"""The webhook's handling of a request body, with an in-memory API server that has the samples of all kinds."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from freehold.admission.result import AdmissionResult
+from freehold.catalog.resolve import claim_store
+from freehold.kube.client import live_getter
+from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.review import AdmissionRequest, build_response
+from tests.harness.fakes.admission_review import review_body
+from tests.harness.fakes.memory_kube import MemoryKube
+from tests.harness.hostile.specs import ALL_KINDS
+from tests.harness.sample_manifests import load_sample
+
+_NAMESPACE = "team"
+_ACCOUNT = {"key": "REGION.LOCATOR", "name": "MYORG.MYACCOUNT", "region": "REGION", "locator": "LOCATOR"}
+
+
+def request_body(kind: str, spec: Mapping[str, Any], old: Mapping[str, Any] | None = None) -> bytes:
+    """Return the AdmissionReview of a dry run, which is an update if `old` is given."""
+    path = ALL_KINDS[kind].resource.path
+
+    def resource(spec: Mapping[str, Any]) -> dict[str, Any]:
+        metadata = {"name": "hostile", "uid": "1", **({"namespace": _NAMESPACE} if path.namespaced else {})}
+        return {"apiVersion": path.api_version, "kind": kind, "metadata": metadata, "spec": spec}
+
+    return review_body(
+        kind={"group": path.group, "version": path.version, "kind": kind},
+        operation="CREATE" if old is None else "UPDATE",
+        namespace=_NAMESPACE,
+        dryRun=True,
+        object=resource(spec),
+        oldObject=old and resource(old),
+    )
+
+
+class Webhook:
+    """A validator without a time limit, so that its result does not depend on the load of the machine."""
+
+    def __init__(self) -> None:
+        kube = MemoryKube()
+        for name, kind in ALL_KINDS.items():
+            sample, path = load_sample(name), kind.resource.path
+            status = {"account": _ACCOUNT} if name == "ProviderConfig" else {}
+            kube.put(path, sample["metadata"]["name"], _NAMESPACE * path.namespaced, spec=sample["spec"], status=status)
+        self._validator = AdmissionValidator(
+            claim_store(kube),
+            live_getter(kube),
+            allowed_hosts=[".snowflakecomputing.com"],
+            statement_policy=ScriptPolicy(enabled=True, denied=("DROP DATABASE",)),
+            timeout=3600,
+        )
+
+    async def review(self, request: AdmissionRequest) -> AdmissionResult:
+        """Decide on a request and build the response."""
+        result = await self._validator.review(request)
+        build_response(request, result, strict=False)
+        return result

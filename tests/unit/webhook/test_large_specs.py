@@ -1,0 +1,101 @@
+"""Tests of specs that are built to make the webhook or a controller hang or run out of memory."""
+
+from __future__ import annotations
+
+import threading
+import tracemalloc
+from typing import Any
+
+import pytest
+
+from freehold.admission.large_specs import DEFERRED
+from freehold.admission.result import Cause, Outcome
+from freehold.admission.validate import spec_error
+from freehold.kube.objects import Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.planner import diff
+from freehold.snowflake.sql import lexer
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.snowflake.managed import context
+from tests.unit.webhook.admission_env import AdmissionEnv
+
+IN_SCHEMA = {"databaseName": "D", "schemaName": "S", "name": "X"}
+LARGE_VIEW = {**IN_SCHEMA, "statement": "SELECT 1" + ",1" * 499_990}
+INVALID_LARGE_VIEW = {**IN_SCHEMA, "statement": f"SELECT '{'x' * 103_000}'; DROP DATABASE D"}
+
+
+async def test_javascript_with_unterminated_comments_is_read_to_its_end() -> None:
+    """A search for the end of each comment takes many minutes."""
+    spec = {**IN_SCHEMA, "returns": "FLOAT", "arguments": [{"name": "AB", "type": "FLOAT"}]}
+    spec["body"] = "/* " * 100_000 + "Ab"
+    assert (await AdmissionEnv().submit("FunctionJavascript", "a", "f", spec, dry_run=True)).warnings == (DEFERRED,)
+    kind = KINDS["FunctionJavascript"]
+    (warning,) = kind.warnings(kind.spec.model_validate(spec))
+    assert "the body uses Ab" in warning
+
+
+async def test_largest_view_is_admitted_with_little_memory() -> None:
+    env = AdmissionEnv()
+    await env.submit("View", "a", "v", {**IN_SCHEMA, "statement": "SELECT 1"}, dry_run=True)
+    tracemalloc.start()
+    try:
+        result = await env.submit("View", "a", "v", LARGE_VIEW)
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+    assert peak < 20 * 2**20
+    assert (result.outcome, result.warnings) == (Outcome.ALLOWED, (DEFERRED,))
+
+
+def test_tokens_take_a_small_multiple_of_the_memory_of_the_text() -> None:
+    text = "SELECT 1" + ",ab" * 5000
+    tracemalloc.start()
+    try:
+        lexer.check_query(text)
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+    assert peak < 40 * len(text)
+
+
+@pytest.mark.parametrize(("last", "differs"), [("Z", False), ("B", True)])
+def test_policy_with_commas_in_argument_names_is_compared(last: str, differs: bool) -> None:
+    """Each name could end at any comma, so a pattern for the whole signature takes exponential time."""
+    names = ["A, " * count + "A" for count in range(30, 1, -1)]
+    arguments = [{"name": each, "type": "VARCHAR"} for each in (*names, "Z")]
+    kind = KINDS["MaskingPolicy"]
+    spec = kind.spec.model_validate({**IN_SCHEMA, "signature": arguments, "body": "NULL"})
+    described = ", ".join(f"{each} VARCHAR" for each in (*names, last))
+    repeats = ", ".join(f"{each} VARCHAR" for each in names) if differs else ""
+    row = {"signature": f"({', '.join(filter(None, (described, *[repeats] * 60)))})", "return_type": "VARCHAR"}
+    observation = Observation({"name": "X"}, {}, dict.fromkeys(kind.query_names, ({**row, "body": "NULL"},)))
+    assert [each.name for each in diff.diff_fields(kind, spec, observation, ())] == ["signature"] * differs
+
+
+async def test_large_spec_is_still_checked_for_permission_and_ownership() -> None:
+    env = AdmissionEnv()
+    await env.create_object("View", "a", "v", INVALID_LARGE_VIEW)
+    assert (await env.submit("View", "b", "v", INVALID_LARGE_VIEW)).cause == Cause.CONFLICT
+    env.put_provider(allowedDatabases=["OTHER"])
+    assert (await env.submit("View", "a", "w", {**INVALID_LARGE_VIEW, "name": "Y"})).outcome is Outcome.DENIED
+
+
+async def test_spec_below_the_limit_is_checked_in_full() -> None:
+    spec = {**IN_SCHEMA, "statement": f"SELECT '{'x' * 102_000}'; DROP DATABASE D"}
+    assert (await AdmissionEnv().submit("View", "a", "v", spec)).cause == Cause.INVALID
+
+
+async def test_reconciler_checks_a_large_spec_outside_the_event_loop(monkeypatch: pytest.MonkeyPatch) -> None:
+    threads: list[threading.Thread] = []
+
+    def record_thread(subject: Any) -> Any:
+        threads.append(threading.current_thread())
+        return spec_error(subject)
+
+    monkeypatch.setattr(context, "spec_error", record_thread)
+    resource = Object({"kind": "View", "metadata": {"name": "v", "namespace": "a"}, "spec": INVALID_LARGE_VIEW})
+    with pytest.raises(ReconcileError, match="unexpected semicolon"):
+        await context.ManagedResource.load(resource, KINDS["View"])
+    (thread,) = threads
+    assert thread is not threading.current_thread()

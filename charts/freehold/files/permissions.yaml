@@ -30,6 +30,23 @@ admission:
     storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
     streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   scope: Namespaced
+kinds:
+  account: [APIAuthenticationIntegrationWithAuthorizationCodeGrant, APIAuthenticationIntegrationWithClientCredentials, APIAuthenticationIntegrationWithJWTBearer,
+    APIIntegration, AccountParameter, AccountRole, AccountRoleAssignment, AuthenticationPolicyAttachment, CatalogIntegration,
+    ComputePool, Database, DatabaseRole, DatabaseRoleAssignment, EmailNotificationIntegration, ExternalAccessIntegration,
+    ExternalOAuthIntegration, ExternalVolume, FailoverGroup, GrantOwnership, GrantPrivilegesToAccountRole, GrantPrivilegesToDatabaseRole,
+    GrantPrivilegesToShare, NetworkPolicy, NetworkPolicyAttachment, OAuthIntegrationForCustomClients, OAuthIntegrationForPartnerApplications,
+    PasswordPolicyAttachment, PrimaryConnection, QueueNotificationIntegration, ResourceMonitor, SAML2Integration, SCIMIntegration,
+    SecondaryConnection, SecondaryDatabase, SessionPolicyAttachment, Share, SharedDatabase, StorageIntegrationAWS, StorageIntegrationAzure,
+    StorageIntegrationGCS, User, Warehouse, WebhookNotificationIntegration]
+  postgres: [PostgresCluster, PostgresClusterClass, PostgresDatabase]
+  schema: [Alert, AuthenticationPolicy, CortexSearchService, DynamicTable, ExternalFunction, ExternalStage, ExternalTable,
+    FieldExport, FileFormat, FunctionJava, FunctionJavascript, FunctionPython, FunctionSQL, FunctionScala, GitRepository,
+    IcebergTable, ImageRepository, InternalStage, MaskingPolicy, MaskingPolicyApplication, MaterializedView, NetworkRule,
+    Notebook, PasswordPolicy, Pipe, ProcedureJava, ProcedureJavascript, ProcedurePython, ProcedureSQL, ProcedureScala, RowAccessPolicy,
+    RowAccessPolicyApplication, SQLStatement, Schema, SecretWithAuthorizationCodeGrant, SecretWithBasicAuthentication, SecretWithClientCredentials,
+    SecretWithGenericString, Sequence, Service, SessionPolicy, StreamOnDirectoryTable, StreamOnDynamicTable, StreamOnExternalTable,
+    StreamOnTable, StreamOnView, Streamlit, Table, TableConstraint, Tag, TagAssociation, Task, View]
 webhook:
 - apiGroups: [freehold.dev]
   resources: [fieldexports]

@@ -55,6 +55,15 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | replace "+" "_" }
 {{ include "freehold.users" (dict "root" . "components" (list "account" "schema" "postgres")) }}
 {{- end -}}
 
+{{/* The namespaces of all releases, as a JSON list. */}}
+{{- define "freehold.releaseNamespaces" -}}
+{{- $namespaces := list .Release.Namespace -}}
+{{- range .Values.otherReleases -}}
+{{- $namespaces = append $namespaces (splitList "/" . | first) -}}
+{{- end -}}
+{{ uniq $namespaces | toJson }}
+{{- end -}}
+
 {{/* The enabled controllers, as a JSON list. */}}
 {{- define "freehold.domains" -}}
 {{ without (include "freehold.components" . | fromJsonArray) "webhook" | toJson }}

@@ -1,5 +1,9 @@
 {{- $fullname := include "freehold.fullname" . }}
 {{- $labels := include "freehold.labels" (dict "root" .) }}
+{{- /* Each release restricts its own service accounts. Their usernames are this prefix and the component. */}}
+{{- $user := printf "system:serviceaccount:%s:%s-" .Release.Namespace $fullname }}
+{{- $controllers := printf "['%[1]saccount', '%[1]sschema', '%[1]spostgres']" $user }}
+{{- $kinds := (.Files.Get "files/permissions.yaml" | fromYaml).kinds }}
 # Claims decide what is created, altered or dropped, so users cannot write them regardless of RBAC.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -63,6 +67,31 @@ spec:
         && ['labels', 'annotations', 'finalizers', 'ownerReferences'].all(
           field, dyn(object.metadata)[?field] == dyn(oldObject.metadata)[?field])
         && authorizer.requestResource.check('delete').allowed()
+    # The kinds that the requesting controller reconciles. Empty for any other user.
+    - name: kinds
+      expression: >-
+        {{- range $domain, $names := $kinds }}
+        request.userInfo.username == '{{ $user }}{{ $domain }}' ? {{ toJson $names }} :
+        {{- end }}
+        []
+    - name: account
+      expression: request.userInfo.username == '{{ $user }}account'
+    - name: mayOwnObject
+      expression: >-
+        ['ownership', 'intent', 'progress', 'rename', 'renamedTo'].exists(field, field in dyn(oldObject.spec))
+        || oldObject.spec.?createAttempt.?pendingSince.hasValue()
+    # The account controller garbage-collects unused claims, and the Released claims of Snowflake objects that are gone.
+    - name: collected
+      expression: >-
+        variables.account && request.operation == 'DELETE' && (!variables.mayOwnObject
+          || (has(oldObject.spec.released) && oldObject.spec.holder.group == 'snowflake.freehold.dev'))
+    # The only object that two domains claim: a new Database holds its schema PUBLIC while it drops it.
+    - name: publicSchema
+      expression: >-
+        oldObject.spec.identity.namespaceClass == 'SCHEMA' && oldObject.spec.identity.fqn.endsWith('."PUBLIC"')
+        && (variables.account
+          ? request.operation == 'UPDATE' && variables.blank && !variables.released
+          : 'Schema' in variables.kinds && !variables.mayOwnObject)
   validations:
     - expression: >-
         variables.controller || variables.webhook || request.operation == 'DELETE'
@@ -89,16 +118,18 @@ spec:
         || (variables.blank && oldObject.metadata.generation == 1)
       message: the webhook can delete only an unmodified claim that records nothing but its holder
       reason: Forbidden
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: {{ $fullname }}-claims
-  labels:
-    {{- $labels | nindent 4 }}
-spec:
-  policyName: {{ $fullname }}-claims
-  validationActions: [Deny]
+    # The garbage collector would delete a claim whose owner is missing.
+    - expression: "!variables.webhook || request.operation == 'DELETE' || !has(object.metadata.ownerReferences)"
+      message: the webhook cannot set ownerReferences on a claim
+      reason: Forbidden
+    # A rename needs no exception, because each domain moves its own claims.
+    - expression: >-
+        size(variables.kinds) == 0
+        || ((request.operation == 'DELETE' || object.spec.holder.kind in variables.kinds)
+          && (request.operation == 'CREATE' || oldObject.spec.holder.kind in variables.kinds
+            || variables.collected || variables.publicSchema))
+      message: a controller can write only the claims of the kinds that it reconciles
+      reason: Forbidden
 ---
 # Identities are computed from status.account. A user who could write it could claim names in any account.
 apiVersion: admissionregistration.k8s.io/v1
@@ -130,16 +161,6 @@ spec:
       message: controllers other than the account controller can write only status.recentDrops of a ProviderConfig
       reason: Forbidden
 ---
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: {{ $fullname }}-accounts
-  labels:
-    {{- $labels | nindent 4 }}
-spec:
-  policyName: {{ $fullname }}-accounts
-  validationActions: [Deny]
----
 # A Lease with one of these names makes the controllers wait for another release. Any namespace editor can write Leases,
 # so require a permission that every release has and tenants lack.
 apiVersion: admissionregistration.k8s.io/v1
@@ -165,12 +186,189 @@ spec:
       message: this Lease name is reserved, because it would stop Freehold's controllers cluster-wide; use another name
       reason: Forbidden
 ---
+# A controller that could write the Leases of another one could stop it, or make two replicas reconcile one resource.
 apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
+kind: ValidatingAdmissionPolicy
 metadata:
-  name: {{ $fullname }}-leases
+  name: {{ $fullname }}-shards
   labels:
     {{- $labels | nindent 4 }}
 spec:
-  policyName: {{ $fullname }}-leases
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchLabels: {kubernetes.io/metadata.name: {{ .Release.Namespace | quote }}}
+    resourceRules:
+      - {apiGroups: [coordination.k8s.io], apiVersions: ["*"], resources: [leases], operations: [CREATE, UPDATE, DELETE]}
+  matchConditions:
+    - name: controller
+      expression: request.userInfo.username in {{ $controllers }}
+  variables:
+    - name: own
+      expression: "'freehold-' + request.userInfo.username.substring({{ len $user }})"
+    - name: metadata
+      expression: "request.operation == 'DELETE' ? oldObject.metadata : object.metadata"
+  validations:
+    # The two Snowflake controllers share the Leases that serve as locks.
+    - expression: >-
+        variables.metadata.?labels[?'freehold.dev/controller'].orValue(variables.own) == variables.own
+        && (variables.metadata.name.startsWith(variables.own) || (variables.own != 'freehold-postgres'
+          && !['freehold-account', 'freehold-schema', 'freehold-postgres'].exists(
+            name, variables.metadata.name.startsWith(name))))
+      message: a controller cannot write the Leases of another controller
+      reason: Forbidden
+---
+# RBAC cannot limit a patch to finalizers. The webhook does not check the requests of controllers.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $fullname }}-finalizers
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [snowflake.freehold.dev, postgres.freehold.dev], apiVersions: ["*"], resources: ["*"], operations: [UPDATE]}
+      - {apiGroups: [freehold.dev], apiVersions: ["*"], resources: [fieldexports], operations: [UPDATE]}
+      - {apiGroups: [""], apiVersions: [v1], resources: [secrets], operations: [UPDATE]}
+      - apiGroups: [rbac.authorization.k8s.io]
+        apiVersions: [v1]
+        resources: [rolebindings]
+        resourceNames: [freehold-secrets]
+        operations: [UPDATE]
+  matchConditions:
+    # The next policy covers the Secrets that the other controllers write.
+    - name: controller
+      expression: >-
+        request.resource.group == ''
+        ? request.userInfo.username == '{{ $user }}account'
+        : request.userInfo.username in {{ $controllers }}
+  validations:
+    # The generation of a custom resource changes with its spec.
+    - expression: >-
+        object.metadata.?generation == oldObject.metadata.?generation
+        && dyn(object).?data == dyn(oldObject).?data
+        && dyn(object).?immutable == dyn(oldObject).?immutable
+        && dyn(object).?subjects == dyn(oldObject).?subjects
+        && object.metadata.?labels == oldObject.metadata.?labels
+        && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+        && object.metadata.?finalizers.orValue([]).filter(name, !name.startsWith('freehold.dev/'))
+          == oldObject.metadata.?finalizers.orValue([]).filter(name, !name.startsWith('freehold.dev/'))
+        && (object.metadata.?annotations == oldObject.metadata.?annotations
+          || [object, oldObject].all(each, each.metadata.?annotations.orValue({}).all(key, key == 'freehold.dev/shard'
+            || object.metadata.?annotations[?key] == oldObject.metadata.?annotations[?key])))
+      message: a controller can change only Freehold's finalizers and the annotation freehold.dev/shard of this object
+      reason: Forbidden
+---
+# Limits the objects that controllers create: the targets of FieldExports and the children of the PostgreSQL kinds.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $fullname }}-children
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [secrets, configmaps], operations: [CREATE, UPDATE, DELETE]}
+      - {apiGroups: [postgresql.cnpg.io, barmancloud.cnpg.io], apiVersions: ["*"], resources: ["*"], operations: [CREATE, UPDATE]}
+  matchConditions:
+    # The previous policy covers the account controller's updates of Secrets.
+    - name: controller
+      expression: >-
+        request.userInfo.username in {{ $controllers }}
+        && !(request.userInfo.username == '{{ $user }}account'
+          && request.operation == 'UPDATE' && request.resource.resource == 'secrets')
+  variables:
+    - name: postgres
+      expression: request.userInfo.username == '{{ $user }}postgres'
+    - name: target
+      expression: "request.operation == 'CREATE' ? dyn(object) : dyn(oldObject)"
+    - name: manager
+      expression: variables.target.metadata.?labels[?'app.kubernetes.io/managed-by'].orValue('')
+    # The label may have been removed from a child, and the controller then restores it.
+    - name: child
+      expression: >-
+        variables.manager == 'freehold-postgres'
+        || variables.target.metadata.?ownerReferences.orValue([]).exists(owner,
+          owner.apiVersion.startsWith('postgres.freehold.dev/') || owner.apiVersion.startsWith('freehold.dev/'))
+        || variables.target.metadata.?labels[?'freehold.dev/owner-uid'].hasValue()
+        || variables.target.metadata.?annotations[?'freehold.dev/retained-from'].hasValue()
+    # freehold-secrets also grants patch. Only freehold-exports grants create.
+    - name: export
+      expression: >-
+        request.operation != 'UPDATE' ? variables.manager == 'freehold-fieldexport' :
+        dyn(object).?immutable == dyn(oldObject).?immutable
+        && dyn(object).?binaryData == dyn(oldObject).?binaryData
+        && object.metadata.?labels == oldObject.metadata.?labels
+        && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+        && object.metadata.?finalizers == oldObject.metadata.?finalizers
+        && [object, oldObject].all(each, each.metadata.?annotations.orValue({}).all(key,
+          key.startsWith('export.freehold.dev/') || key.startsWith('generated.export.freehold.dev/')
+          || object.metadata.?annotations[?key] == oldObject.metadata.?annotations[?key]))
+        && authorizer.group('').resource(request.resource.resource).namespace(request.namespace).check('create').allowed()
+  validations:
+    # Kubernetes fills such a Secret with the token of the service account that it names, or accepts it as a login.
+    - expression: >-
+        !(variables.target.?type.orValue('') in ['kubernetes.io/service-account-token', 'bootstrap.kubernetes.io/token'])
+      message: a controller cannot write a Secret that holds a Kubernetes token
+      reason: Invalid
+    - expression: >-
+        variables.postgres
+        ? request.resource.group != '' || variables.child
+        : request.userInfo.username == '{{ $user }}schema' && variables.export
+      message: a controller can write only the Secrets and ConfigMaps of PostgreSQL resources, and the keys of FieldExports
+      reason: Forbidden
+    # CloudNativePG runs pods for these objects, and a pod can use any service account of its namespace.
+    - expression: >-
+        !variables.postgres
+        || !(request.namespace.startsWith('kube-') || request.namespace in {{ include "freehold.releaseNamespaces" . }})
+      message: the postgres controller cannot write objects in the namespaces of Freehold and Kubernetes; use another namespace
+      reason: Forbidden
+---
+# In selfManaged mode the webhook updates its configuration. With other rules it would receive any object, such as Secrets.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $fullname }}-ca-bundle
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [admissionregistration.k8s.io]
+        apiVersions: [v1]
+        resources: [validatingwebhookconfigurations]
+        operations: [UPDATE]
+  matchConditions:
+    - name: webhook
+      expression: request.userInfo.username == '{{ $user }}webhook'
+  validations:
+    - expression: >-
+        object.metadata.?labels == oldObject.metadata.?labels
+        && object.metadata.?annotations == oldObject.metadata.?annotations
+        && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+        && object.metadata.?finalizers == oldObject.metadata.?finalizers
+        && size(object.?webhooks.orValue([])) == size(oldObject.?webhooks.orValue([]))
+        && object.?webhooks.orValue([]).all(after, oldObject.webhooks.exists(before,
+          after.clientConfig.?service == before.clientConfig.?service
+          && after.clientConfig.?url == before.clientConfig.?url
+          && [dyn(after), dyn(before)].all(each, each.all(field,
+            field == 'clientConfig' || dyn(after)[?field] == dyn(before)[?field]))))
+      message: the webhook can change only the caBundle of its configuration
+      reason: Forbidden
+{{- range list "claims" "accounts" "leases" "shards" "finalizers" "children" "ca-bundle" }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $fullname }}-{{ . }}
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  policyName: {{ $fullname }}-{{ . }}
   validationActions: [Deny]
+{{- end }}

@@ -6,6 +6,8 @@ import base64
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial, reduce
+from operator import getitem
 from pathlib import Path
 
 import pytest
@@ -15,6 +17,7 @@ from cryptography.x509.verification import PolicyBuilder, Store
 
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.pki import LocalCA
+from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.helm_release import READY_SECONDS, WITHOUT_CRDS, Release, service_account, webhook_process
 from tests.integration.chart.helpers.certificates import ca_bundle, secret_data
@@ -112,6 +115,31 @@ def test_self_managed_webhook_can_only_write_its_own_secret_and_configuration(
     assert not any(
         is_allowed(verb, target) for verb in denied_verbs for target in (own_secret, configuration, "secrets")
     )
+
+
+@pytest.mark.parametrize(
+    ("path", "value"),
+    [
+        (("webhooks", 0, "rules", 0, "resources"), ["secrets"]),
+        (("webhooks", 1, "clientConfig", "service", "namespace"), "other"),
+        (("webhooks", 0, "clientConfig"), {"url": "https://example.com"}),
+        (("webhooks", 0, "matchConditions"), None),
+        (("webhooks", 1, "failurePolicy"), "Fail"),
+        (("webhooks",), []),
+        (("metadata", "annotations"), {"cert-manager.io/inject-ca-from": "other/other"}),
+    ],
+)
+def test_self_managed_webhook_can_change_only_ca_bundle(
+    self_managed: Release, path: tuple[str | int, ...], value: object
+) -> None:
+    url = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/freehold"
+    api = self_managed.api(service_account("webhook"))
+    configuration = api.request("GET", url).json()
+    update = partial(api.request, "PUT", url, configuration, dryRun="All")
+    configuration["webhooks"][0]["clientConfig"]["caBundle"] = base64.b64encode(b"other").decode()
+    assert not denial_message(update)
+    reduce(getitem, path[:-1], configuration)[path[-1]] = value
+    assert "can change only the caBundle" in denial_message(update)
 
 
 def test_provided_certificate_is_mounted_and_its_ca_trusted(release: Release, tmp_path: Path) -> None:

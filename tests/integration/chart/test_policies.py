@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
+from itertools import permutations
 from typing import Any
 
 import pytest
@@ -23,6 +24,7 @@ GARBAGE_COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector
 WEBHOOK = service_account("webhook")
 ACCOUNT = service_account("account")
 SCHEMA = service_account("schema")
+POSTGRES = service_account("postgres")
 OTHER_ACCOUNT = "system:serviceaccount:other:other-freehold-account"
 
 OWNERSHIP_PROOF = {
@@ -41,8 +43,15 @@ CARRIED_OVER_FIELDS = {"retention": {"uid": "1", "deletionPolicy": "Delete"}, "s
 RELEASED_RECORD = {"namespaceUID": "1", "holderUID": "1", "time": "2026-01-01T00:00:00Z"}
 HOLDER = {"group": "snowflake.freehold.dev", "kind": "Database", "namespace": "a", "name": "raw", "uid": "1"}
 OTHER_HOLDER = HOLDER | {"namespace": "b", "since": "2026-01-01T00:00:00Z"}
+HOLDERS = {
+    ACCOUNT: HOLDER,
+    SCHEMA: HOLDER | {"kind": "Schema"},
+    POSTGRES: HOLDER | {"group": "postgres.freehold.dev", "kind": "PostgresDatabase"},
+}
+"""A holder of each controller's domain."""
 
 CLAIM_DENIAL = "only Freehold can write claims"
+DOMAIN_DENIAL = "only the claims of the kinds that it reconciles"
 CLAIM = f"{CLAIMS}/{'a' * 52}"
 PROVIDERS = "/apis/snowflake.freehold.dev/v1alpha1/namespaces/default/providerconfigs"
 PROVIDER_PATH = f"{PROVIDERS}/proven"
@@ -59,14 +68,17 @@ def claim(**parts: object) -> dict[str, Any]:
 
 
 @pytest.fixture(autouse=True, scope="module")
-def users(release: Release) -> None:
-    """Create a cluster administrator and a user who can create and edit any resource."""
+def users(release: Release) -> Iterator[None]:
+    """Create a cluster administrator, a user who can create and edit any resource, and the postgres controller."""
+    release.bind("disabled-controller", "cluster-admin", POSTGRES)
     release.bind(ADMINISTRATOR, "cluster-admin", ADMINISTRATOR)
     rule = {"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list", "watch", "create", "update", "patch"]}
     release.create(f"{RBAC}/v1", "ClusterRole", "edit-everything", rules=[rule])
     release.bind(EDITOR, "edit-everything", EDITOR)
     dry_run = partial(release.api(ADMINISTRATOR).create, claim(), dryRun="All")
     wait_until(lambda: bool(denial_message(dry_run)), READY_SECONDS, "the policies to take effect")
+    yield
+    release.api().delete(f"/apis/{RBAC}/v1/clusterrolebindings/disabled-controller")
 
 
 @pytest.fixture
@@ -82,6 +94,10 @@ def try_create(release: Release, user: str, manifest: Manifest, **query: str) ->
 
 def try_patch(release: Release, user: str, changes: Manifest, path: str = CLAIM) -> str:
     return denial_message(lambda: release.api(user).patch(path, changes))
+
+
+def try_delete(release: Release, user: str) -> str:
+    return denial_message(lambda: release.api(user).delete(CLAIM))
 
 
 def try_replace(release: Release, user: str, change: dict[str, Any], path: str = CLAIM) -> str:
@@ -202,7 +218,7 @@ def test_releases_listed_in_other_releases_share_claims(release: Release) -> Non
             15.0,
             "a claim of the other",
         )
-        assert not try_replace(release, SCHEMA, {"intent": None})
+        assert not try_replace(release, ACCOUNT, {"intent": None})
         assert CLAIM_DENIAL in try_replace(release, ADMINISTRATOR, {"ownership": None})
     finally:
         other.uninstall()
@@ -210,11 +226,68 @@ def test_releases_listed_in_other_releases_share_claims(release: Release) -> Non
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize("controller", [ACCOUNT, SCHEMA])
+@pytest.mark.parametrize("controller", HOLDERS)
 def test_controller_can_set_and_clear_protected_fields(release: Release, controller: str) -> None:
-    assert not try_create(release, controller, claim())
+    assert not try_create(release, controller, claim(holder=HOLDERS[controller]))
     assert not try_replace(release, controller, PROTECTED_FIELDS)
     assert not try_replace(release, controller, dict.fromkeys(PROTECTED_FIELDS))
+
+
+@pytest.mark.usefixtures("clean")
+@pytest.mark.parametrize(("owner", "other"), list(permutations(HOLDERS, 2)))
+def test_controller_cannot_write_claims_of_other_domain(release: Release, owner: str, other: str) -> None:
+    owned = claim(holder=HOLDERS[owner], ownership=OWNERSHIP_PROOF)
+    assert DOMAIN_DENIAL in try_create(release, other, owned)
+    assert not try_create(release, owner, owned)
+    for change in {"ownership": None}, {"holder": HOLDERS[other]}, {"holder": HOLDERS[other], "ownership": None}:
+        assert DOMAIN_DENIAL in try_replace(release, other, change)
+    assert DOMAIN_DENIAL in try_replace(release, owner, {"holder": HOLDERS[other]})
+    assert DOMAIN_DENIAL in try_delete(release, other)
+
+
+@pytest.mark.usefixtures("clean")
+@pytest.mark.parametrize(
+    ("owner", "parts", "collectable"),
+    [
+        (SCHEMA, {}, True),
+        (POSTGRES, {"createAttempt": {"attempt": 1, "outcome": "rejected"}}, True),
+        (SCHEMA, {"ownership": OWNERSHIP_PROOF, "released": RELEASED_RECORD}, True),
+        (POSTGRES, {"ownership": OWNERSHIP_PROOF, "released": RELEASED_RECORD}, False),
+        (SCHEMA, {"renamedTo": "NEW"}, False),
+        (SCHEMA, {"rename": {"oldName": "OLD", "newName": "NEW"}}, False),
+        *((SCHEMA, {part: value}, False) for part, value in PROTECTED_FIELDS.items()),
+    ],
+)
+def test_only_account_controller_collects_unused_and_released_claims(
+    release: Release, owner: str, parts: dict[str, Any], *, collectable: bool
+) -> None:
+    assert not try_create(release, owner, claim(holder=HOLDERS[owner], **parts))
+    assert DOMAIN_DENIAL in try_delete(release, POSTGRES if owner == SCHEMA else SCHEMA)
+    denial = try_delete(release, ACCOUNT)
+    assert not denial if collectable else DOMAIN_DENIAL in denial
+
+
+@pytest.mark.usefixtures("clean")
+@pytest.mark.parametrize("name", ["PUBLIC", "OTHER"])
+@pytest.mark.parametrize(
+    ("owner", "parts", "successor"), [(SCHEMA, {"ownership": OWNERSHIP_PROOF}, ACCOUNT), (ACCOUNT, {}, SCHEMA)]
+)
+def test_only_claim_on_public_schema_can_change_domain(
+    release: Release, name: str, owner: str, parts: dict[str, Any], successor: str
+) -> None:
+    identity = claim()["spec"]["identity"] | {"namespaceClass": "SCHEMA", "fqn": f'"RAW"."{name}"'}
+    assert not try_create(release, owner, claim(identity=identity, holder=HOLDERS[owner], **parts))
+    assert DOMAIN_DENIAL in try_replace(release, POSTGRES, {"holder": HOLDERS[POSTGRES], "ownership": None})
+    denial = try_replace(release, successor, {"holder": HOLDERS[successor], "ownership": None})
+    assert not denial if name == "PUBLIC" else DOMAIN_DENIAL in denial
+
+
+@pytest.mark.usefixtures("clean")
+def test_webhook_cannot_have_claim_garbage_collected(release: Release) -> None:
+    assert not try_create(release, ACCOUNT, claim(ownership=OWNERSHIP_PROOF))
+    stored = release.api().request("GET", CLAIM).json()
+    stored["metadata"]["ownerReferences"] = [{"apiVersion": "v1", "kind": "Namespace", "name": "none", "uid": "1"}]
+    assert "cannot set ownerReferences" in denial_message(lambda: release.api(WEBHOOK).request("PUT", CLAIM, stored))
 
 
 @pytest.mark.usefixtures("clean")
@@ -246,9 +319,9 @@ def test_webhook_must_clear_protected_fields_when_changing_holder(release: Relea
 @pytest.mark.parametrize("part", PROTECTED_FIELDS)
 def test_webhook_cannot_delete_claim_that_ever_had_protected_fields(release: Release, part: str) -> None:
     assert not try_create(release, ACCOUNT, claim(**{part: PROTECTED_FIELDS[part]}))
-    assert "can delete only an unmodified claim" in try_delete_as_webhook(release)
+    assert "can delete only an unmodified claim" in try_delete(release, WEBHOOK)
     assert not try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER, part: None})
-    assert "can delete only an unmodified claim" in try_delete_as_webhook(release)
+    assert "can delete only an unmodified claim" in try_delete(release, WEBHOOK)
 
 
 @pytest.mark.usefixtures("clean")
@@ -286,12 +359,7 @@ def test_webhook_can_only_reserve_a_released_claim(release: Release) -> None:
 
 def test_webhook_can_delete_unmodified_claim(release: Release) -> None:
     assert not try_create(release, WEBHOOK, claim())
-    assert not try_delete_as_webhook(release)
-
-
-def try_delete_as_webhook(release: Release) -> str:
-    """Delete the claim as the webhook, which cannot list claims. Return the denial message, if any."""
-    return denial_message(lambda: release.api(WEBHOOK).delete(CLAIM))
+    assert not try_delete(release, WEBHOOK)
 
 
 @pytest.mark.usefixtures("clean")

@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from freehold.claims.acquire import ROLLBACK_TIMEOUT_SECONDS
+from freehold.cli.doctor.admission import POLICIES
 from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS
 from tests.harness.paths import ROOT
 from tests.harness.processes.apiserver import denial_message
@@ -134,14 +135,21 @@ def test_api_server_accepts_standalone_manifests(default_release: Release) -> No
 
 def test_standalone_self_managed_manifests_grant_same_permissions_as_chart(release: Release) -> None:
     from_chart = release.manifests("certificates.mode=selfManaged")
-    ca_manifests = [each for each in from_chart if each["metadata"]["name"] == "freehold-webhook-authority"]
+    names = ("freehold-webhook-authority", "freehold-ca-bundle")
+    ca_manifests = [each for each in from_chart if each["metadata"]["name"] in names]
     manifests = standalone_manifests("self-managed.yaml")
     assert without_labels(ca_manifests) == without_labels(
-        [each for each in manifests if each["metadata"]["name"] == "freehold-webhook-authority"]
+        [each for each in manifests if each["metadata"]["name"] in names]
     )
     [bundle] = of_kind(manifests, "ClusterRole")
     [role] = (each for each in of_kind(from_chart, "ClusterRole") if each["metadata"]["name"] == "freehold-webhook")
     assert all(rule in role["rules"] for rule in bundle["rules"])
+
+
+def test_doctor_checks_every_admission_policy(release: Release) -> None:
+    manifests = release.manifests()
+    for kind in "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding":
+        assert {each["metadata"]["name"] for each in of_kind(manifests, kind)} == {f"freehold-{n}" for n in POLICIES}
 
 
 def standalone_manifests(name: str) -> list[dict[str, Any]]:

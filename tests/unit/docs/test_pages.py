@@ -121,6 +121,12 @@ def test_every_make_target_exists(page: Path) -> None:
     assert set(re.findall(r"(?:`|\$[( ])make (?:-s )?([a-z][a-z-]*)", page.read_text())) <= set(targets)
 
 
+def test_every_test_in_threat_model_exists() -> None:
+    named = set(re.findall(r"`(test_\w+)`", (ROOT / "docs/security/model.md").read_text()))
+    sources = (each.read_text() for each in ROOT.glob("tests/**/test_*.py"))
+    assert named <= {name for text in sources for name in re.findall(r"def (test_\w+)", text)}
+
+
 def test_readme_lists_every_kind() -> None:
     named = set(re.findall(r"\[(\w+)\]\(docs/reference/kinds/\w+\.md\)", (ROOT / "README.md").read_text()))
     assert named == {each.kind for each in RESOURCES} - WRITTEN_BY_FREEHOLD

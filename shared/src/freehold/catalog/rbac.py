@@ -126,8 +126,9 @@ def user_roles(declared: Sequence[DeclaredKind], provider_config: Resource) -> d
 def render_permissions(declarations: Iterable[DeclaredKind], provider_config: Resource) -> str:
     """Return the YAML file that the chart reads.
 
-    `admission` lists the resources that the webhook validates. Every other key names a process or a user-facing role
-    and lists the rules of its ClusterRole.
+    `admission` lists the resources that the webhook validates. `kinds` lists the kinds of each domain, whose claims
+    only its controller can write. Every other key names a process or a user-facing role and lists the rules of its
+    ClusterRole.
     """
     declared = sorted(declarations, key=lambda each: each.name)
     domains = sorted({Domain.ACCOUNT, *(each.domain for each in declared)}, key=lambda domain: domain.value)
@@ -145,6 +146,7 @@ def render_permissions(declarations: Iterable[DeclaredKind], provider_config: Re
             }
             for (group, scope), paths in _group_by(_resource_types(declared, provider_config), _group_and_scope)
         ],
+        "kinds": {domain.value: [each.name for each in declared if each.domain is domain] for domain in domains},
         **{role: [rule.manifest() for rule in rules] for role, rules in roles.items()},
     }
     return yaml.safe_dump(document, sort_keys=False, default_flow_style=None, width=120)

@@ -7,16 +7,18 @@ import json
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from freehold.api.resource import ResourceType
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound, NotServed
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Object
-from freehold.postgres.api.children import CNPG_CLUSTERS, OBJECT_STORES
+from freehold.postgres.api.children import CNPG_CLUSTERS, MANAGED_BY_LABELS, OBJECT_STORES
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
 
 DEADLINE = 60.0
@@ -150,12 +152,11 @@ class ClusterTenant:
         }
         self.apply(_POLICIES, self.namespace, spec=policy)
         self.apply(_BINDINGS, self.namespace, spec={"policyName": self.namespace, "validationActions": ["Deny"]})
-        probe = ("create", "configmap", "probe", "--dry-run=server", f"--as={user}", f"--namespace={self.namespace}")
-        wait_until(
-            lambda: "denied" in self.control_plane.kubectl(*probe, check=False).stderr,
-            DEADLINE,
-            "the policy to take effect",
-        )
+        # Without the label, the chart's own policy would deny the probe.
+        metadata = {"name": "probe", "namespace": self.namespace, "labels": MANAGED_BY_LABELS}
+        probe = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata}
+        create = partial(self.control_plane.api.impersonating(user).create, probe, dryRun="All")
+        wait_until(lambda: "denied" in denial_message(create), DEADLINE, "the policy to take effect")
 
     def wait_for_reason(self, name: str, type_: str, reason: str, path: ResourceType = CLUSTERS) -> str:
         """Wait until a condition has `reason` and return its message."""

@@ -21,6 +21,9 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 _RENEWAL_OVERDUE_FRACTION = 0.1
 """Renewal is overdue below this fraction of remaining lifetime. cert-manager renews at one third."""
 
+POLICIES = ("claims", "accounts", "leases", "shards", "finalizers", "children", "ca-bundle")
+"""Names of the chart's admission policies, without the release's prefix."""
+
 _POLICY_TYPES = tuple(
     ResourceType(CONFIGURATIONS.group, "v1", plural, kind, namespaced=False)
     for plural, kind in (
@@ -104,16 +107,15 @@ async def check_webhook(installation: Installation) -> Findings:
 
 
 async def check_policies(installation: Installation) -> Findings:
-    """Check that the admission policies exist that prevent others from writing claims, verified accounts and Leases."""
+    """Check that the admission policies exist that protect claims and restrict Freehold's service accounts."""
     get = live_getter(installation.kube)
-    names = [f"{installation.name}-{each}" for each in ("claims", "accounts", "leases")]
+    names = [f"{installation.name}-{each}" for each in POLICIES]
     if missing := [f"{path.kind} {name}" for name in names for path in _POLICY_TYPES if not await get(path, "", name)]:
-        risk = "ownership can be forged or the controllers stopped"
+        risk = "ownership can be forged, the controllers stopped, or a service account misused"
         yield Finding(FindingStatus.ERROR, f"missing {', '.join(missing)}; {risk}", REAPPLY_REMEDY)
     else:
-        yield Finding(
-            FindingStatus.OK, "admission policies protect claims, verified accounts and the controllers' Leases"
-        )
+        message = "admission policies protect claims, verified accounts and Leases, and restrict the service accounts"
+        yield Finding(FindingStatus.OK, message)
 
 
 async def _webhook_responds(installation: Installation) -> bool:

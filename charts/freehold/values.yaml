@@ -4,9 +4,15 @@
 # later release stay unready and report the overlap.
 watchNamespaces: []
 
-# Namespaces, in addition to the release namespace, whose Secrets the Snowflake controllers can read. They must exist.
-# The chart creates the RoleBinding `freehold-secrets` in each. Owners of other namespaces can create it themselves.
+# Namespaces whose Secrets the Snowflake controllers can read. They must exist. The chart creates the RoleBinding
+# `freehold-secrets` in each. Owners of other namespaces can create it themselves. For the release namespace, use
+# `secretNames`.
 secretNamespaces: []
+
+# Secrets in the release namespace that the Snowflake controllers can read. They cannot read the others, which include
+# the keys of the webhook and its CA.
+secretNames:
+- snowflake
 
 # Protect a ProviderConfig's Secret and the RoleBinding `freehold-secrets` with a finalizer while they are in use, so
 # that namespace deletion can complete. If false, the Snowflake controllers cannot modify these Secrets. Then delete
@@ -156,8 +162,8 @@ workloadIdentity:
 
 # FieldExports, which copy status values to ConfigMaps and Secrets.
 fieldExports:
-  # Allow the schema controller to write ConfigMaps and Secrets in the release namespace, and in any namespace where a
-  # RoleBinding `freehold-exports` grants it the ClusterRole of the same name.
+  # Allow the schema controller to write ConfigMaps and Secrets in any namespace where a RoleBinding `freehold-exports`
+  # grants it the ClusterRole of the same name.
   enabled: false
 
 # SQLStatements, which run user-written SQL with all privileges of a ProviderConfig's role.
@@ -575,8 +581,8 @@ emulator:
   providerConfig:
     # Name of the ProviderConfig. An existing ProviderConfig for another account is never changed.
     name: default
-    # Namespace of the ProviderConfig. Defaults to the release namespace. The chart creates it if it is missing and
-    # treats it as one of `secretNamespaces`.
+    # Namespace of the ProviderConfig. Defaults to the release namespace. The chart creates any other one if it is
+    # missing, and treats it as one of `secretNamespaces`.
     namespace: ''
   # Resource requests and limits of the container. The node selector, tolerations and security contexts are taken from
   # `account`.

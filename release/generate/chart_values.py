@@ -199,8 +199,8 @@ class WorkloadIdentity(Model):
 
 class FieldExports(Model):
     enabled: bool = False
-    """Allow the schema controller to write ConfigMaps and Secrets in the release namespace, and in any namespace where
-    a RoleBinding `freehold-exports` grants it the ClusterRole of the same name.
+    """Allow the schema controller to write ConfigMaps and Secrets in any namespace where a RoleBinding
+    `freehold-exports` grants it the ClusterRole of the same name.
     """
 
 
@@ -344,8 +344,8 @@ class EmulatorProviderConfig(Model):
     name: str = Field(default="default", max_length=253, pattern=f"^{_NAME}$")
     """Name of the ProviderConfig. An existing ProviderConfig for another account is never changed."""
     namespace: str = Field(default="", max_length=63, pattern=f"^({_LABEL})?$")
-    """Namespace of the ProviderConfig. Defaults to the release namespace. The chart creates it if it is missing and
-    treats it as one of `secretNamespaces`.
+    """Namespace of the ProviderConfig. Defaults to the release namespace. The chart creates any other one if it is
+    missing, and treats it as one of `secretNamespaces`.
     """
 
 
@@ -370,9 +370,13 @@ class Values(Model):
     the later release stay unready and report the overlap.
     """
     secret_namespaces: Namespaces = frozenset()
-    """Namespaces, in addition to the release namespace, whose Secrets the Snowflake controllers can read. They must
-    exist. The chart creates the RoleBinding `freehold-secrets` in each. Owners of other namespaces can create it
-    themselves.
+    """Namespaces whose Secrets the Snowflake controllers can read. They must exist. The chart creates the RoleBinding
+    `freehold-secrets` in each. Owners of other namespaces can create it themselves. For the release namespace, use
+    `secretNames`.
+    """
+    secret_names: tuple[Annotated[str, Field(max_length=253, pattern=f"^{_NAME}$")], ...] = ("snowflake",)
+    """Secrets in the release namespace that the Snowflake controllers can read. They cannot read the others, which
+    include the keys of the webhook and its CA.
     """
     protect_secrets: bool = True
     """Protect a ProviderConfig's Secret and the RoleBinding `freehold-secrets` with a finalizer while they are in use,

@@ -63,7 +63,7 @@ def installed(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     demo.run(
         f"helm install freehold charts/freehold {WAIT} --create-namespace --wait --hide-notes"
         f" --set image.registry=registry.example --set allowedHosts={{{demo.account.host}}}"
-        f" --set webhook.enabled=false --set-json 'schema={json.dumps(schema)}'"
+        f" --set webhook.enabled=false --set secretNames={{replicas}} --set-json 'schema={json.dumps(schema)}'"
     )
     demo.run(f"kubectl create secret generic replicas --namespace {SYSTEM_NAMESPACE} --from-file=private_key.pem")
     provider = yaml.safe_load((demo.folder / "providerconfig.yaml").read_text())

@@ -109,10 +109,20 @@ annotations:
 {{- end -}}
 {{- end -}}
 
-{{/* The namespaces whose Secrets the Snowflake controllers can read, as a JSON list. */}}
+{{/* The namespaces in which the Snowflake controllers can read all Secrets, as a JSON list. */}}
 {{- define "freehold.secretNamespaces" -}}
 {{- $emulator := and .Values.emulator.enabled .Values.emulator.providerConfig.namespace -}}
-{{ concat (list .Release.Namespace $emulator) (.Values.secretNamespaces | default list) | compact | uniq | toJson }}
+{{ without (prepend (.Values.secretNamespaces | default list) $emulator) .Release.Namespace | compact | uniq | toJson }}
+{{- end -}}
+
+{{/* The Secrets of the release namespace that the Snowflake controllers can read, as a JSON list. */}}
+{{- define "freehold.secretNames" -}}
+{{- $names := .Values.secretNames | default list -}}
+{{- $config := include "freehold.emulator.providerConfig" . | fromYaml -}}
+{{- if and .Values.emulator.enabled (eq $config.metadata.namespace .Release.Namespace) -}}
+{{- $names = append $names $config.spec.credentials.secretRef.name -}}
+{{- end -}}
+{{ uniq $names | toJson }}
 {{- end -}}
 
 {{/* Name of the Secret with the metrics certificate. */}}

@@ -28,6 +28,17 @@
 {{- if and .certificates.caBundle (ne .certificates.mode "provided") (not .certificates.issuerRef.name) }}
 {{- fail "certificates.caBundle requires certificates.mode=provided or certificates.issuerRef" }}
 {{- end }}
+{{- range include "freehold.releaseNamespaces" $ | fromJsonArray }}
+{{- if has . ($.Values.secretNamespaces | default list) }}
+{{- fail (printf "secretNamespaces cannot list %s, which has the keys of Freehold's webhook; list the Secrets of the release namespace in secretNames" .) }}
+{{- end }}
+{{- end }}
+{{- $fullname := include "freehold.fullname" $ }}
+{{- range list (printf "%s-root" $fullname) (printf "%s-webhook" $fullname) (include "freehold.authority" $) .certificates.secretName }}
+{{- if has . ($.Values.secretNames | default list) }}
+{{- fail (printf "secretNames cannot list %s, which has a key of the webhook; keep credentials in another Secret" .) }}
+{{- end }}
+{{- end }}
 {{- if has (int .metrics.port) (list 8080 9443) }}
 {{- fail (printf "metrics.port=%v is reserved: probes use 8080 and admission uses 9443" .metrics.port) }}
 {{- end }}

@@ -129,8 +129,8 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $fullname }}
 {{- include "freehold.controllerSubjects" (dict "root" . "domains" (include "freehold.domains" . | fromJsonArray)) }}
 {{- if or .Values.crds.enabled (not .Values.otherReleases) }}
 ---
-# A RoleBinding of this name lets Freehold read the Secrets of a namespace. The chart creates it in the release
-# namespace and in secretNamespaces. `patch` is used only for finalizers, which protect the Secret and the RoleBinding.
+# A RoleBinding of this name lets Freehold read the Secrets of a namespace. The chart creates it in
+# secretNamespaces. `patch` is used only for finalizers, which protect the Secret and the RoleBinding.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -159,11 +159,36 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: freehold-secrets}
 {{- include "freehold.controllerSubjects" (dict "root" $ "domains" $readers) }}
 {{- end }}
-{{- end }}
-{{- if .Values.fieldExports.enabled }}
-{{- if or .Values.crds.enabled (not .Values.otherReleases) }}
+{{- with include "freehold.secretNames" $ | fromJsonArray }}
 ---
-# A RoleBinding of this name lets FieldExports write to a namespace. The chart creates it only in the release namespace.
+# The release namespace also has the keys of the webhook and its CA, so its Secrets are readable only by name.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: {{ $fullname }}-credentials
+  namespace: {{ $.Release.Namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+rules:
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: {{ toJson . }}
+    verbs: [get, list, watch{{ if $.Values.protectSecrets }}, patch{{ end }}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $fullname }}-credentials
+  namespace: {{ $.Release.Namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $fullname }}-credentials}
+{{- include "freehold.controllerSubjects" (dict "root" $ "domains" $readers) }}
+{{- end }}
+{{- end }}
+{{- if and .Values.fieldExports.enabled (or .Values.crds.enabled (not .Values.otherReleases)) }}
+---
+# A RoleBinding of this name lets FieldExports write to a namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -174,18 +199,6 @@ rules:
   - apiGroups: [""]
     resources: [configmaps, secrets]
     verbs: [get, create, patch, delete]
-{{- end }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  name: freehold-exports
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- $labels | nindent 4 }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: freehold-exports}
-subjects:
-  - {kind: ServiceAccount, name: {{ $fullname }}-schema, namespace: {{ .Release.Namespace }}}
 {{- end }}
 {{- if .Values.postgres.enabled }}
 ---

@@ -1,6 +1,7 @@
 # A non-default setting for every chart value. Values that conflict with these are in test_values.py.
 watchNamespaces: [default]
-secretNamespaces: [default, freehold]
+secretNamespaces: [default]
+secretNames: [credentials]
 protectSecrets: false
 allowedHosts: [.example.com, "10.1.2.3:8443"]
 allowedPrivilegedRoles: [ORGADMIN]

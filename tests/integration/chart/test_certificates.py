@@ -20,7 +20,7 @@ from freehold_devstack.pki import LocalCA
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.helm_release import READY_SECONDS, WITHOUT_CRDS, Release, service_account, webhook_process
-from tests.integration.chart.helpers.certificates import ca_bundle, secret_data
+from tests.integration.chart.helpers.certificates import ca_bundle, controllers_that_can_read, secret_data
 
 CA_SECRET = "freehold-webhook-authority"
 SELF_MANAGED = "certificates.mode=selfManaged"
@@ -61,6 +61,12 @@ def test_root_ca_is_injected_into_ca_bundle(issued: Release) -> None:
 
 
 @pytest.mark.go
+@pytest.mark.parametrize("name", ["freehold-root", "freehold-webhook"])
+def test_controllers_cannot_read_keys_from_cert_manager(issued: Release, name: str) -> None:
+    assert not controllers_that_can_read(issued, name)
+
+
+@pytest.mark.go
 def test_upgrade_to_self_managed_removes_cert_manager_certificates(issued: Release) -> None:
     issued.install(SELF_MANAGED)
     try:
@@ -87,6 +93,11 @@ def test_self_managed_webhook_creates_trusted_certificate(self_managed: Release)
     verifier = PolicyBuilder().store(Store([root])).build_server_verifier(x509.DNSName("freehold-webhook.freehold.svc"))
     assert verifier.verify(leaf, []) == [leaf, root]
     assert ca_bundle(self_managed) == data["ca.crt"]
+
+
+def test_controllers_cannot_read_self_managed_keys(self_managed: Release) -> None:
+    assert not controllers_that_can_read(self_managed, CA_SECRET)
+    assert controllers_that_can_read(self_managed, "snowflake") == {"account", "schema"}
 
 
 def test_upgrade_keeps_self_managed_certificate(self_managed: Release) -> None:

@@ -53,6 +53,13 @@ def test_emulator_host_is_added_to_allowed_hosts(manifests: list[dict[str, Any]]
         assert allowed in containers(manifests)[component]["args"]
 
 
+def test_controllers_read_only_the_emulator_secret_in_release_namespace(release: Release) -> None:
+    rendered = release.manifests(*ENABLED)
+    [role] = (each for each in of_kind(rendered, "Role") if each["metadata"]["name"] == "freehold-credentials")
+    assert role["rules"][0]["resourceNames"] == ["snowflake", "freehold-emulator"]
+    assert "freehold-secrets" not in {each["metadata"]["name"] for each in of_kind(rendered, "RoleBinding")}
+
+
 def test_network_policies_only_allow_controllers(manifests: list[dict[str, Any]]) -> None:
     policies = {each["metadata"]["name"]: each["spec"] for each in of_kind(manifests, "NetworkPolicy")}
     controllers = [policies[f"freehold-{each}"] for each in ("account", "schema")]

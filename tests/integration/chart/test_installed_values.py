@@ -35,7 +35,7 @@ from tests.harness.processes.helm_release import (
 )
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 from tests.integration.chart.helpers.account import PASSWORD, SEED, creators
-from tests.integration.chart.helpers.certificates import ca_bundle, secret_data
+from tests.integration.chart.helpers.certificates import ca_bundle, controllers_that_can_read, secret_data
 from tests.integration.chart.helpers.manifests import containers
 from tests.integration.chart.helpers.rbac import READ, permissions
 
@@ -212,6 +212,10 @@ def test_secret_in_listed_namespace_is_read_but_not_modified(running: RunningRel
     for each in "secret/default", "rolebinding/freehold-secrets":
         assert "finalizers" not in running.release.get(each, "--namespace", TEAM)["metadata"]
     assert "SecretProtected" not in running.team.conditions("providerconfig", "default")
+
+
+def test_controllers_cannot_read_provided_key_with_all_features_enabled(running: RunningRelease) -> None:
+    assert not controllers_that_can_read(running.release, "freehold-webhook")
 
 
 def test_previously_protected_secret_is_reported_until_finalizer_is_removed(running: RunningRelease) -> None:

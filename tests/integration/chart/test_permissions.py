@@ -14,6 +14,7 @@ from freehold_devstack.base.processes import wait_until
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.helm_release import CLAIMS, GROUPS, Release, service_account
+from tests.integration.chart.helpers.manifests import of_kind
 from tests.integration.chart.helpers.rbac import (
     EDIT,
     EVENTS,
@@ -31,6 +32,7 @@ NAMESPACES = {("", "namespaces", verb) for verb in READ}
 SECRETS = {("", "secrets", verb) for verb in (*READ, "patch")} | {
     ("rbac.authorization.k8s.io", "rolebindings/freehold-secrets", verb) for verb in ("get", "patch")
 }
+CREDENTIALS = {("", "secrets/snowflake", verb) for verb in (*READ, "patch")}
 OWN_CONFIGURATION = {("admissionregistration.k8s.io", "validatingwebhookconfigurations/freehold", "get")}
 
 USER_RESOURCES = {each.path.plural for each in RESOURCES} - {"claims"}
@@ -64,7 +66,7 @@ def freehold_permissions(release: Release, user: str, namespace: str) -> set[tup
         *(
             (
                 domain.value,
-                NAMESPACES | EVENTS | LEASES | SECRETS | crd_permissions(domain) | peer_lease_permissions(domain),
+                NAMESPACES | EVENTS | LEASES | CREDENTIALS | crd_permissions(domain) | peer_lease_permissions(domain),
                 NAMESPACES | EVENTS | crd_permissions(domain) | peer_lease_permissions(domain),
             )
             for domain in (Domain.ACCOUNT, Domain.SCHEMA)
@@ -122,6 +124,11 @@ def test_process_can_only_write_claims_and_its_own_domain(release: Release, comp
     assert non_read == {*product(patched, ["patch"]), *product(["claims"], ["create", "update", "delete"])}
     for path in "/api/v1/namespaces/kube-system/secrets", "/metrics":
         assert "forbidden: User" in denial_message(partial(release.api(service_account(component)).get, path))
+
+
+def test_no_secret_of_release_namespace_is_readable_without_secret_names(release: Release) -> None:
+    roles = of_kind(release.manifests("secretNames=null"), "Role")
+    assert not [rule for each in roles for rule in each["rules"] if "secrets" in rule["resources"]]
 
 
 def test_role_binding_grants_secret_access_in_namespace(release: Release) -> None:

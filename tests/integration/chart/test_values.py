@@ -248,6 +248,9 @@ def test_notes_describe_only_enabled_components(
         ("certificates.mode=selfManaged,certificates.issuerRef.name=x", "issuerRef requires certificates.mode"),
         ("certificates.mode=selfManaged,metrics.tls.enabled=true", "requires metrics.tls.secretName"),
         ("metrics.authentication=true", "requires metrics.tls.enabled"),
+        ("secretNamespaces={freehold}", "secretNamespaces cannot list freehold"),
+        ("secretNames={freehold-root}", "secretNames cannot list freehold-root"),
+        ("certificates.mode=provided,certificates.secretName=snowflake", "secretNames cannot list snowflake"),
         ("metrics.port=8080", "metrics.port=8080 is reserved"),
     ],
 )

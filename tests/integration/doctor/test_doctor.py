@@ -64,7 +64,9 @@ def tenant(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
 def doctor_runs(tenant: Tenant, tmp_path_factory: pytest.TempPathFactory) -> DoctorRuns:
     runs, release, folder = DoctorRuns(tenant), Release(tenant.control_plane), tmp_path_factory.mktemp("doctor")
     runs.run("absent")
-    release.install("certificates.mode=selfManaged", f"allowedHosts={{{tenant.emulator.host}}}")
+    release.install(
+        "certificates.mode=selfManaged", f"allowedHosts={{{tenant.emulator.host}}}", "secretNames={default,weak,wrong}"
+    )
     release.control_plane.wait_for_crds()
     runs.run("new")
     (port,) = free_ports(1)
@@ -102,6 +104,7 @@ def _create_resources(tenant: Tenant) -> None:
 
 
 def _break_release(tenant: Tenant) -> None:
+    tenant.allow_secret_reads()
     tenant.kubectl("delete", "clusterrolebinding/freehold-schema", "validatingadmissionpolicybinding/freehold-claims")
     tenant.kubectl("label", "crd/tables.snowflake.freehold.dev", "app.kubernetes.io/version=0.0.1", "--overwrite")
     tenant.kubectl("patch", "warehouse/kept", "--type=merge", '--patch={"metadata": {"finalizers": null}}')
@@ -143,6 +146,7 @@ def test_healthy_checks_report_ok(doctor_runs: DoctorRuns, check: str) -> None:
         ("running", "resources", "kubectl -n freehold describe accountroles.snowflake.freehold.dev denied"),
         ("broken", "webhook", "error: the API server cannot reach the webhook"),
         ("broken", "rbac", "error: freehold-schema cannot create claims"),
+        ("broken", "rbac", "warning: freehold-account can read all Secrets in freehold"),
         ("broken", "crds", "error: version 0.0.1"),
         ("broken", "policies", "ValidatingAdmissionPolicyBinding freehold-claims"),
         ("broken", "claims", 'warning: owned by a deleted resource: "KEPT"'),

@@ -41,8 +41,15 @@ class CachedSecret:
 class SecretCache:
     """Watches each Secret from its first request. Methods raise `ApiError` if the API server does not respond."""
 
-    def __init__(self, manager: Manager, tracker: DependencyTracker, denied: type[Exception] = PermissionError) -> None:
+    def __init__(
+        self,
+        manager: Manager,
+        tracker: DependencyTracker,
+        denied: type[Exception] = PermissionError,
+        release_namespace: str = "",
+    ) -> None:
         """`read` raises `denied`, with a message for users, if Freehold may not read a Secret."""
+        self._release_namespace = release_namespace
         self._denied = denied
         self._manager = manager
         self._tracker = tracker
@@ -57,11 +64,14 @@ class SecretCache:
         """Return a Secret, and enqueue `dependent` when it changes."""
         reflector = await self._get_reflector(dependent, namespace, name)
         if isinstance(reflector.failure, Forbidden):
-            raise self._denied(
-                f"Freehold cannot read Secret {namespace}/{name}. Create RoleBinding {SECRETS_ROLE_BINDING} in "
-                f"namespace {namespace} to bind ClusterRole {SECRETS_ROLE_BINDING} to the controllers' service "
-                "accounts."
+            # A RoleBinding in the release namespace would expose the keys of the webhook.
+            remedy = (
+                f"Add {name} to the chart value secretNames."
+                if namespace == self._release_namespace
+                else f"Create RoleBinding {SECRETS_ROLE_BINDING} in namespace {namespace} to bind ClusterRole "
+                f"{SECRETS_ROLE_BINDING} to the controllers' service accounts."
             )
+            raise self._denied(f"Freehold cannot read Secret {namespace}/{name}. {remedy}")
         secret = reflector.store.get((namespace, name))
         if secret is None:
             return CachedSecret(None, None)

@@ -261,7 +261,7 @@ async def serve(
             on_lost=reset_unacknowledged_connections,
         )
         configs = manager.reflectors[PROVIDER_CONFIG.kind].store
-        secrets = SecretCache(manager, tracker, denied=SecretNotFound)
+        secrets = SecretCache(manager, tracker, denied=SecretNotFound, release_namespace=settings.namespace)
         deps = Dependencies(
             kube=kube,
             namespace=settings.namespace,

@@ -180,7 +180,8 @@ class Reason(StrEnum):
     policies."""
     SECRET_NOT_FOUND = "SecretNotFound"  # noqa: S105  # not a secret
     """The Secret or its key is missing, or Freehold may not read it. Remedy: Create the Secret and the RoleBinding
-    `freehold-secrets` in that namespace."""
+    `freehold-secrets` in that namespace. In the release namespace, list the Secret in the chart value `secretNames`
+    instead."""
     WORKLOAD_IDENTITY_NOT_ALLOWED = "WorkloadIdentityNotAllowed"
     """Workload identity is disabled, or the namespace or impersonation is not allowed. Remedy: Allow it under the
     chart value `workloadIdentity`."""

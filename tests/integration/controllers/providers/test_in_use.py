@@ -124,11 +124,11 @@ def test_unprotectable_secret_is_used_and_reported(tenant: Tenant, name: str) ->
 
 def test_role_binding_of_chart_gets_no_finalizer(tenant: Tenant) -> None:
     release_tenant = Tenant(tenant.control_plane, tenant.emulator, "freehold")
-    release_tenant.apply_secret("home", PASSWORD)
-    release_tenant.apply_provider("ANNA", "home")
-    release_tenant.wait_ready("providerconfig", "home")
-    assert finalizers(release_tenant, "secret", "home") == [IN_USE]
-    assert finalizers(release_tenant, "rolebinding", "freehold-secrets") == []
-    release_tenant.delete("providerconfig", "home")
-    release_tenant.wait_deleted("providerconfig", "home")
-    assert finalizers(release_tenant, "secret", "home") == []
+    release_tenant.apply_secret("snowflake", PASSWORD)
+    release_tenant.apply_provider("ANNA", "snowflake")
+    release_tenant.wait_ready("providerconfig", "snowflake")
+    assert finalizers(release_tenant, "secret", "snowflake") == [IN_USE]
+    assert finalizers(release_tenant, "rolebinding", "freehold-credentials") == []
+    release_tenant.delete("providerconfig", "snowflake")
+    release_tenant.wait_deleted("providerconfig", "snowflake")
+    assert finalizers(release_tenant, "secret", "snowflake") == []

@@ -113,10 +113,11 @@ async def test_secret_is_watched_by_name_while_referenced(
         await running
 
 
-async def test_forbidden_secret_raises_the_configured_error() -> None:
+@pytest.mark.parametrize(("release_namespace", "remedy"), [("other", "Create RoleBinding"), ("n", "secretNames")])
+async def test_forbidden_secret_raises_the_configured_error(release_namespace: str, remedy: str) -> None:
     manager = SingleWatchManager(MemoryKube())
-    secrets = SecretCache(manager, DependencyTracker(), denied=LookupError)
+    secrets = SecretCache(manager, DependencyTracker(), denied=LookupError, release_namespace=release_namespace)
     reading = asyncio.create_task(secrets.read(USER, "n", "password"))
     (await manager.started.get())._record_failure(Forbidden(403, "", "no"))
-    with pytest.raises(LookupError, match="n/password"):
+    with pytest.raises(LookupError, match=f"n/password.*{remedy}"):
         await reading

@@ -274,10 +274,13 @@ class _ExportTarget:
         return f"f:{self._to.key}" in entry.get("fieldsV1", {}).get("f:data", {})
 
     def _forbidden_error(self, error: Forbidden) -> ReconcileError:
-        message = (
-            f"Freehold cannot write {self} ({error.reason}). Create RoleBinding {EXPORTS_ROLE_BINDING} in namespace "
-            f"{self._namespace} to bind ClusterRole {EXPORTS_ROLE_BINDING} to the schema controller's service account."
+        remedy = (
+            "Use another namespace than Freehold's own, where the permission would expose the keys of the webhook."
+            if self._namespace == self._deps.namespace
+            else f"Create RoleBinding {EXPORTS_ROLE_BINDING} in namespace {self._namespace} to bind ClusterRole "
+            f"{EXPORTS_ROLE_BINDING} to the schema controller's service account."
         )
+        message = f"Freehold cannot write {self} ({error.reason}). {remedy}"
         # RoleBindings are not watched, so retry.
         return ReconcileError(Reason.TERMINAL_ERROR, message, retryable=True, delay_first_retry=True)
 

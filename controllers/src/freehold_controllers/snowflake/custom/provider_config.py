@@ -77,7 +77,7 @@ class CredentialProtector:
     def __init__(self, kube: KubeClient, manager: str, installation_namespace: str) -> None:
         """Protect RoleBindings in all namespaces except `installation_namespace`.
 
-        That RoleBinding is uninstalled with the chart, when no controller is left to remove a finalizer.
+        There the chart grants the permission, and is uninstalled when no controller is left to remove a finalizer.
         """
         self._kube = kube
         self._manager = manager

@@ -22,7 +22,7 @@ from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.kube import probes
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.conditions import is_established, serves_version
-from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, LEASES, Object
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, LEASES, SECRETS, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
 DEPLOYMENTS = ResourceType("apps", "v1", "deployments", "Deployment")
@@ -152,7 +152,10 @@ async def check_crds(installation: Installation) -> Findings:
 
 
 async def check_rbac(installation: Installation) -> Findings:
-    """Check that each service account has the RBAC permissions that the enabled kinds require."""
+    """Check that each service account has the RBAC permissions that the enabled kinds require.
+
+    Warn if one can read all Secrets of the release namespace.
+    """
     semaphore = asyncio.Semaphore(_MAX_CONCURRENT_REVIEWS)
 
     async def missing_permission(subject: probes.AccessSubject, request: Mapping[str, str]) -> str:
@@ -170,6 +173,11 @@ async def check_rbac(installation: Installation) -> Findings:
             yield Finding(FindingStatus.ERROR, f"{name} cannot {format_names(sorted(missing))}", REAPPLY_REMEDY)
         else:
             yield Finding(FindingStatus.OK, f"{name} has all {len(results)} checked permissions")
+        secrets = {"verb": "get", "resource": SECRETS.plural, "namespace": installation.namespace}
+        if await probes.is_authorized(installation.kube, subject, **secrets):
+            message = f"{name} can read all Secrets in {installation.namespace}, including the keys of the webhook"
+            remedy = "remove the binding that allows it, and list credentials in the chart value secretNames"
+            yield Finding(FindingStatus.WARNING, message, remedy)
 
 
 def _crd_problem(path: ResourceType, crd: Object | None, expected_version: str) -> str | None:

@@ -488,7 +488,7 @@ schema:
     queueAgeSeconds: 30
 
 # The controller for PostgreSQL kinds. It runs clusters with CloudNativePG 1.28 to 1.30, which you install before or
-# after Freehold. It reads and writes Secrets and ConfigMaps in the watched namespaces.
+# after Freehold. Requires `postgres.namespaces`, `watchNamespaces` or `postgres.allNamespaces`.
 postgres:
   # Deploy this component.
   enabled: false
@@ -571,6 +571,12 @@ postgres:
     # Target average of `freehold_workqueue_oldest_item_age_seconds`. Requires an adapter that serves it as a custom pod
     # metric.
     queueAgeSeconds: 30
+  # Namespaces of the PostgresClusters and PostgresDatabases. They must exist. The controller can read all their
+  # Secrets, and ignores other namespaces. Defaults to `watchNamespaces` without the release namespace.
+  namespaces: []
+  # Bind the controller cluster-wide instead. It can then read every Secret, including the keys of the webhook, and run
+  # pods in most namespaces. A compromised controller can take over the cluster.
+  allNamespaces: false
 
 # An in-cluster Snowflake emulator for trying Freehold without an account. Not for production.
 emulator:

@@ -148,6 +148,17 @@ Port = Annotated[int, Field(ge=1, le=65535)]
 KindName = Annotated[str, Field(json_schema_extra={"enum": [*sorted(OPTIONAL_KINDS)]})]
 
 
+class PostgresController(Controller):
+    namespaces: Namespaces = frozenset()
+    """Namespaces of the PostgresClusters and PostgresDatabases. They must exist. The controller can read all their
+    Secrets, and ignores other namespaces. Defaults to `watchNamespaces` without the release namespace.
+    """
+    all_namespaces: bool = False
+    """Bind the controller cluster-wide instead. It can then read every Secret, including the keys of the webhook, and
+    run pods in most namespaces. A compromised controller can take over the cluster.
+    """
+
+
 class Digests(Model):
     webhook: Digest = ""
     """Digest of the webhook image, as `sha256:...`."""
@@ -464,9 +475,9 @@ class Values(Model):
     """
     schema_: Controller = Field(default=Controller(), alias="schema")
     """The controller for schemas and schema-level objects. Requires the account controller."""
-    postgres: Controller = Controller(enabled=False, resources=resources("100m", "192Mi", "512Mi"))
+    postgres: PostgresController = PostgresController(enabled=False, resources=resources("100m", "192Mi", "512Mi"))
     """The controller for PostgreSQL kinds. It runs clusters with CloudNativePG 1.28 to 1.30, which you install before
-    or after Freehold. It reads and writes Secrets and ConfigMaps in the watched namespaces.
+    or after Freehold. Requires `postgres.namespaces`, `watchNamespaces` or `postgres.allNamespaces`.
     """
     emulator: Emulator = Emulator()
     """An in-cluster Snowflake emulator for trying Freehold without an account. Not for production."""

@@ -55,7 +55,7 @@ RESOURCES = f"{' '.join(f'{kind.lower()}/lasting' for kind in SPECS)} --namespac
 
 CHANGED_VALUES = {
     "conflictDetail": "none",
-    "postgres": {"enabled": True},
+    "postgres": {"enabled": True, "namespaces": [TEAM]},
     "workloadIdentity": {"enabled": True},
     "metrics": {"tls": {"enabled": True}, "authentication": True},
     "schema": {

@@ -29,7 +29,7 @@
 - --namespace={{ $release.Namespace }}
 - --identity=$(POD_NAME)
 - --workers={{ $values.workers }}
-  {{- with $values.watchNamespaces }}
+  {{- with eq $component "postgres" | ternary (include "freehold.postgresNamespaces" .root | fromJsonArray) $values.watchNamespaces }}
 - --watch-namespaces={{ join "," . }}
   {{- end }}
 {{- end }}

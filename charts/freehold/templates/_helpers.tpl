@@ -64,6 +64,12 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | replace "+" "_" }
 {{ uniq $namespaces | toJson }}
 {{- end -}}
 
+{{/* The namespaces in which the postgres controller is bound, as a JSON list. Empty with postgres.allNamespaces. */}}
+{{- define "freehold.postgresNamespaces" -}}
+{{- $watched := without (.Values.watchNamespaces | default list) .Release.Namespace -}}
+{{ .Values.postgres.namespaces | default $watched | toJson }}
+{{- end -}}
+
 {{/* The enabled controllers, as a JSON list. */}}
 {{- define "freehold.domains" -}}
 {{ without (include "freehold.components" . | fromJsonArray) "webhook" | toJson }}

@@ -48,4 +48,21 @@
 {{- if and .metrics.authentication (not .metrics.tls.enabled) }}
 {{- fail "metrics.authentication requires metrics.tls.enabled: tokens would be sent unencrypted" }}
 {{- end }}
+{{- if .postgres.enabled }}
+{{- $bound := include "freehold.postgresNamespaces" $ | fromJsonArray }}
+{{- if and .postgres.allNamespaces (or .postgres.namespaces .watchNamespaces) }}
+{{- fail "postgres.allNamespaces cannot be combined with postgres.namespaces or watchNamespaces" }}
+{{- end }}
+{{- if not (or $bound .postgres.allNamespaces) }}
+{{- fail "postgres.enabled requires postgres.namespaces, the namespaces of PostgresClusters and PostgresDatabases, for example --set 'postgres.namespaces={data,shop}'" }}
+{{- end }}
+{{- range $bound }}
+{{- if or (hasPrefix "kube-" .) (has . (include "freehold.releaseNamespaces" $ | fromJsonArray)) }}
+{{- fail (printf "postgres.namespaces, which defaults to watchNamespaces, cannot list %s: the postgres controller could read the Secrets of Freehold or Kubernetes" .) }}
+{{- end }}
+{{- if and $.Values.watchNamespaces (not (has . $.Values.watchNamespaces)) }}
+{{- fail (printf "postgres.namespaces lists %s, which is not watched: add it to watchNamespaces" .) }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- end }}

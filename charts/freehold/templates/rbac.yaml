@@ -203,7 +203,7 @@ rules:
 {{- if .Values.postgres.enabled }}
 ---
 # Child objects of the PostgreSQL kinds: CloudNativePG and Barman Cloud objects, password Secrets and endpoint
-# ConfigMaps. Bound in watchNamespaces, or cluster-wide if that is empty.
+# ConfigMaps. Bound in each of postgres.namespaces, or cluster-wide with postgres.allNamespaces.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -219,7 +219,7 @@ rules:
   - apiGroups: [""]
     resources: [secrets, configmaps]
     verbs: [get, list, watch, create, patch, delete]
-{{- range $namespace := .Values.watchNamespaces | default (list "") }}
+{{- range $namespace := .Values.postgres.allNamespaces | ternary (list "") (include "freehold.postgresNamespaces" . | fromJsonArray) }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: {{ $namespace | empty | ternary "ClusterRoleBinding" "RoleBinding" }}

@@ -63,6 +63,7 @@ def _render(control_plane: ControlPlane, *templates: str) -> list[dict[str, Any]
     rendered = control_plane.helm(
         *("template", "freehold", str(CHART), f"--namespace={NAMESPACE}"),
         *("--set", f"{REGISTRY},certificates.mode=selfManaged,fieldExports.enabled=true,postgres.enabled=true"),
+        *("--set", "postgres.allNamespaces=true"),  # each test creates its own namespace
         *(f"--show-only={'charts/crds/' if name == 'crds' else ''}templates/{name}.yaml" for name in templates),
     )
     return parse_manifests(rendered.stdout)

@@ -85,7 +85,9 @@ account: &controller
       behavior: {scaleUp: {stabilizationWindowSeconds: 0}}
     queueAgeSeconds: 10
 schema: *controller
-postgres: *controller
+postgres:
+  <<: *controller
+  namespaces: [default]
 webhook:
   <<: *controller
   autoscaling: {<<: *autoscaling, cpu: 300m}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 
 import pytest
 
@@ -10,9 +11,11 @@ from freehold.api.resource import Domain
 from freehold.postgres.api.cluster import CLUSTER
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.postgres.api.database import DATABASE
+from freehold_devstack.base.processes import wait_until
+from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
-from tests.harness.processes.helm_release import GROUPS, Release, service_account
-from tests.integration.chart.helpers.manifests import containers, of_kind
+from tests.harness.processes.helm_release import GROUPS, READY_SECONDS, Release, service_account
+from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind
 from tests.integration.chart.helpers.rbac import (
     EDIT,
     EVENTS,
@@ -24,7 +27,6 @@ from tests.integration.chart.helpers.rbac import (
     permissions,
 )
 
-POSTGRES_ENABLED = "postgres.enabled=true"
 CHILD_PERMISSIONS = {
     (group, resource, verb)
     for group, resource in (
@@ -47,7 +49,7 @@ DISCOVERY = {
 
 @pytest.fixture(scope="module")
 def enabled(release: Release) -> Iterator[Release]:
-    """Upgrade the release with `postgres.enabled=true`."""
+    """Upgrade the release with the postgres controller, bound in the namespace `default`."""
     release.install(POSTGRES_ENABLED)
     yield release
     release.install()
@@ -55,7 +57,8 @@ def enabled(release: Release) -> Iterator[Release]:
 
 def test_postgres_controller_has_exact_permissions(enabled: Release) -> None:
     expected = {
-        NAMESPACE: EVENTS | LEASES | CHILD_PERMISSIONS | DISCOVERY,
+        NAMESPACE: EVENTS | LEASES | DISCOVERY,
+        "kube-system": EVENTS | DISCOVERY,
         "default": EVENTS | CHILD_PERMISSIONS | DISCOVERY,
     }
     for namespace, expected_permissions in expected.items():
@@ -74,8 +77,25 @@ def test_postgres_controller_has_exact_permissions(enabled: Release) -> None:
         }
 
 
-def test_namespaced_release_only_accesses_secrets_in_watched_namespaces(release: Release) -> None:
-    manifests = release.manifests(POSTGRES_ENABLED, "watchNamespaces={team-a,team-b}")
+def test_postgres_controller_cannot_read_secrets_of_other_namespaces(enabled: Release) -> None:
+    api = enabled.api(service_account("postgres"))
+    wait_until(
+        lambda: not denial_message(partial(api.get, "/api/v1/namespaces/default/secrets")), READY_SECONDS, "RBAC"
+    )
+    for path in "secrets", "namespaces/kube-system/secrets", f"namespaces/{NAMESPACE}/secrets/freehold-webhook":
+        assert "is forbidden: User" in denial_message(partial(api.get, f"/api/v1/{path}"))
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        "postgres.namespaces={team-a,team-b}",
+        "postgres.namespaces={team-a,team-b},watchNamespaces={team-a,team-b,team-c}",
+        f"watchNamespaces={{team-a,team-b,{NAMESPACE}}}",
+    ],
+)
+def test_postgres_controller_is_bound_in_the_namespaces_that_it_watches(release: Release, values: str) -> None:
+    manifests = release.manifests("postgres.enabled=true", values)
     bound = [
         each for each in manifests if each["metadata"]["name"] == "freehold-postgres-children" and "roleRef" in each
     ]
@@ -91,7 +111,7 @@ def test_postgres_controller_gets_no_snowflake_settings(release: Release) -> Non
     assert container["command"] == ["freehold-postgres"]
     assert {each.partition("=")[0] for each in container["args"]} == {
         *("--health-port", "--namespace", "--identity", "--conflict-detail", "--log-level", "--log-format"),
-        *("--metrics-port", "--workers"),
+        *("--metrics-port", "--workers", "--watch-namespaces"),
     }
     assert {each["name"] for each in container["env"]} == {"HOME", "POD_NAME"}
     assert {each["name"] for each in container["volumeMounts"]} == {"tmp"}

@@ -16,7 +16,7 @@ from tests.harness.paths import ROOT
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import CHART, NAMESPACE, parse_manifests
 from tests.harness.processes.helm_release import WITH_CRDS, WITHOUT_CRDS, Release, builtin_manifests
-from tests.integration.chart.helpers.manifests import containers, of_kind
+from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind
 
 
 def test_helm_lint_passes(release: Release) -> None:
@@ -215,7 +215,7 @@ def test_monitoring_scrapes_every_pod_and_includes_alerts(release: Release) -> N
     manifests = release.manifests(
         "monitoring.serviceMonitor.enabled=true",
         "monitoring.prometheusRule.enabled=true",
-        "postgres.enabled=true",
+        POSTGRES_ENABLED,
         *labels,
     )
     [monitor], [rule] = of_kind(manifests, "ServiceMonitor"), of_kind(manifests, "PrometheusRule")
@@ -261,7 +261,7 @@ def test_workload_identity_namespaces_reach_every_process_and_default_to_release
 
 def test_cloud_identity_reaches_only_the_snowflake_controllers(release: Release) -> None:
     impersonation = "workloadIdentity.allowedImpersonation={a,b}"
-    manifests = release.manifests("workloadIdentity.cloudProvider=Azure", impersonation, "postgres.enabled=true")
+    manifests = release.manifests("workloadIdentity.cloudProvider=Azure", impersonation, POSTGRES_ENABLED)
     for deployment in of_kind(manifests, "Deployment"):
         pod = deployment["spec"]["template"]
         [container] = pod["spec"]["containers"]
@@ -293,7 +293,7 @@ def test_snowflake_token_is_projected_into_controllers_only_when_enabled(release
 
 
 def test_pods_meet_restricted_security_standard(release: Release) -> None:
-    manifests = release.manifests("workloadIdentity.enabled=true", "postgres.enabled=true", "metrics.tls.enabled=true")
+    manifests = release.manifests("workloadIdentity.enabled=true", POSTGRES_ENABLED, "metrics.tls.enabled=true")
     for deployment in of_kind(manifests, "Deployment"):
         spec = deployment["spec"]["template"]["spec"] | {"serviceAccountName": "freehold-account"}
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pod", "namespace": NAMESPACE}, "spec": spec}

@@ -29,6 +29,7 @@ OTHER_VALUE_SETS = {
     "postgres": (
         *("webhook.enabled=false", "account.enabled=false", "schema.enabled=false", "postgres.enabled=true"),
         *("metrics.tls.enabled=true", "certificates.rootDuration=9000h", "postgres.podDisruptionBudget.enabled=false"),
+        "postgres.allNamespaces=true",
     ),
     "planning": (
         *("mode=ReadOnly", "certificates.mode=provided", "certificates.secretName=mine"),
@@ -251,6 +252,11 @@ def test_notes_describe_only_enabled_components(
         ("secretNamespaces={freehold}", "secretNamespaces cannot list freehold"),
         ("secretNames={freehold-root}", "secretNames cannot list freehold-root"),
         ("certificates.mode=provided,certificates.secretName=snowflake", "secretNames cannot list snowflake"),
+        ("postgres.enabled=true", "postgres.enabled requires postgres.namespaces"),
+        ("postgres.enabled=true,watchNamespaces={freehold}", "postgres.enabled requires postgres.namespaces"),
+        ("postgres.enabled=true,postgres.namespaces={freehold}", "cannot list freehold"),
+        ("postgres.enabled=true,postgres.namespaces={a},watchNamespaces={b}", "lists a, which is not watched"),
+        ("postgres.enabled=true,postgres.allNamespaces=true,watchNamespaces={b}", "cannot be combined"),
         ("metrics.port=8080", "metrics.port=8080 is reserved"),
     ],
 )

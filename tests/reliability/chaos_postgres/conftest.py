@@ -22,8 +22,7 @@ def demo() -> Iterator[PostgresDemo]:
 @pytest.fixture(scope="session")
 def team(demo: PostgresDemo) -> PostgresTenant:
     """A tenant with the cluster `main` and the database `shop`, whose table `items` has one row."""
-    team = PostgresTenant(demo, "team")
-    team.kubectl("create", "namespace", team.namespace)
+    team = PostgresTenant(demo, "data")
     cluster, database = team.apply_cluster("main"), team.apply_database("shop", "main")
     team.wait_for_reason(cluster, "ProvisionerNotInstalled")
     demo.run_step(steps.install_cloudnativepg)

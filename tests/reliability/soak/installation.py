@@ -24,7 +24,7 @@ from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import Tenant
 from tests.reliability.soak.containers import ContainerMonitor
 from tests.reliability.soak.population import NAMESPACES
-from tests.reliability.soak.servers import OPERATOR, PODS, install_cloudnativepg
+from tests.reliability.soak.servers import GUEST_NAMESPACE, OPERATOR, PODS, SERVER_NAMESPACE, install_cloudnativepg
 
 DOMAINS = ("account", "schema", "postgres")
 COMPONENTS = ("webhook", *DOMAINS)
@@ -138,12 +138,15 @@ def _install(cluster: Cluster, emulator: EmulatorProcess, size: SoakSize) -> Non
     install_cloudnativepg(cluster)
     resync = f"--resync-interval={size.resync}"
     snowflake = {"replicas": size.replicas, "extraArgs": [resync, f"--statement-timeout={_STATEMENT_SECONDS}"]}
+    bound = [SERVER_NAMESPACE, GUEST_NAMESPACE]
+    for namespace in bound:
+        cluster.kubectl("create", "namespace", namespace)
     values = {
         "image": {"registry": "registry.example"},
         "allowedHosts": [emulator.host],
         "account": snowflake,
         "schema": snowflake,
-        "postgres": {"enabled": True, "replicas": size.replicas, "extraArgs": [resync]},
+        "postgres": {"enabled": True, "namespaces": bound, "replicas": size.replicas, "extraArgs": [resync]},
     }
     file = cluster.state.directory / "logs/values.json"
     file.write_text(json.dumps(values))

@@ -16,11 +16,11 @@ from freehold.api.resource import ResourceType
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, NotFound
-from freehold.kube.objects import CONFIG_MAPS, NAMESPACES, SECRETS
+from freehold.kube.objects import CONFIG_MAPS, SECRETS
 from freehold.postgres.api.children import CNPG_CLUSTERS
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from tests.reliability.soak import invariants
-from tests.reliability.soak.servers import CLASS, SERVER_NAMESPACE, SoakServer
+from tests.reliability.soak.servers import CLASS, GUEST_NAMESPACE, SERVER_NAMESPACE, SoakServer
 from tests.reliability.soak.users import ready_condition, with_retries
 
 SERVERS = ("orders", "billing", "search")
@@ -28,8 +28,6 @@ SERVERS = ("orders", "billing", "search")
 
 APPLICATIONS = 15
 
-_GUEST_NAMESPACE = "applications"
-"""Namespace of every second application."""
 
 _ACCESS_QUERY = """
 SELECT pg_get_userbyid(datdba), has_table_privilege('public.items', 'INSERT'), (SELECT count(*) FROM public.items),
@@ -92,9 +90,7 @@ class PostgresWorkload:
         self._random = random
         self._servers = [SoakServer(kube, name) for name in SERVERS]
         self._applications = [
-            Application(
-                self._servers[each % len(SERVERS)], (SERVER_NAMESPACE, _GUEST_NAMESPACE)[each % 2], f"app{each}"
-            )
+            Application(self._servers[each % len(SERVERS)], (SERVER_NAMESPACE, GUEST_NAMESPACE)[each % 2], f"app{each}")
             for each in range(APPLICATIONS)
         ]
         self._actions: dict[str, Callable[[Application], Awaitable[object]]] = {
@@ -110,10 +106,8 @@ class PostgresWorkload:
 
     async def create_servers(self) -> None:
         """Declare the servers."""
-        for namespace in (SERVER_NAMESPACE, _GUEST_NAMESPACE):
-            await self._apply(NAMESPACES, namespace, None, {})
         await self._apply(CLUSTER_CLASSES, SERVER_NAMESPACE, None, CLASS)
-        spec = {"class": SERVER_NAMESPACE, "allowedNamespaces": [_GUEST_NAMESPACE], "clusterDeletionPolicy": "Delete"}
+        spec = {"class": SERVER_NAMESPACE, "allowedNamespaces": [GUEST_NAMESPACE], "clusterDeletionPolicy": "Delete"}
         for name in SERVERS:
             await self._apply(CLUSTERS, name, SERVER_NAMESPACE, spec)
 
@@ -185,7 +179,7 @@ class PostgresWorkload:
                 yield f"an external edit of the Cluster {server.name} was not reverted"
 
     async def _application_problems(self) -> AsyncIterator[str]:
-        locations = product((SECRETS, CONFIG_MAPS), (SERVER_NAMESPACE, _GUEST_NAMESPACE))
+        locations = product((SECRETS, CONFIG_MAPS), (SERVER_NAMESPACE, GUEST_NAMESPACE))
         existing = {app.name for path, namespace in locations for app in await self._kube.list_all(path, namespace)}
         for app in self._applications:
             own_names = {name for name in existing if app.name in name.split("-")}

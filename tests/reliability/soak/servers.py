@@ -23,6 +23,8 @@ PODS = ResourceType("", "v1", "pods", "Pod")
 
 SERVER_NAMESPACE = "servers"
 """Namespace of the servers, and the name of their class."""
+GUEST_NAMESPACE = "applications"
+"""Namespace of every second application."""
 
 _ON_FIRST_NODE = {"nodeSelector": {"kubernetes.io/hostname": "node1"}}
 _CPU_REQUEST = {"requests": {"cpu": "200m"}}

@@ -6,17 +6,17 @@ ownership are never modified.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import AsyncIterator, Callable, Iterator, Mapping
+from contextlib import asynccontextmanager, contextmanager, suppress
 from dataclasses import dataclass
 from enum import Enum, auto
 from functools import partial
 from typing import Any
 
 from freehold.api.resource import ResourceType
-from freehold.kube.client import KubeClient
+from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, Invalid, NotFound, Unavailable
-from freehold.kube.objects import Object
+from freehold.kube.objects import NAMESPACES, Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.cnpg import ownership
 from freehold.postgres.cnpg.diff import Struct, build_merge_patch
@@ -112,11 +112,26 @@ class ChildClient:
         self._manager = manager
 
     async def get(self, resource_type: ResourceType, name: str, namespace: str) -> Object | None:
-        """Return the object from an uncached read, or None if it does not exist."""
+        """Return the object from an uncached read, or None if it does not exist or is deleted with its namespace."""
+        with suppress(NotFound):
+            async with self.ignore_deleted_namespace(namespace):
+                return await self._kube.get(resource_type, name, namespace)
+        return None
+
+    @asynccontextmanager
+    async def ignore_deleted_namespace(self, namespace: str) -> AsyncIterator[None]:
+        """Suppress `Forbidden` if the namespace is being deleted or is gone.
+
+        Kubernetes deletes the controller's RoleBinding without waiting for finalizers. It also deletes all children.
+        """
         try:
-            return await self._kube.get(resource_type, name, namespace)
-        except NotFound:
-            return None
+            yield
+        except Forbidden:
+            if not namespace:
+                raise
+            current = await live_getter(self._kube)(NAMESPACES, "", namespace)
+            if current is not None and not current.deleting:
+                raise
 
     async def ensure(
         self,

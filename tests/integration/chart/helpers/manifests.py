@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+POSTGRES_ENABLED = "postgres.enabled=true,postgres.namespaces={default}"
+
 
 def of_kind(manifests: list[dict[str, Any]], kind: str) -> list[dict[str, Any]]:
     return [manifest for manifest in manifests if manifest["kind"] == kind]

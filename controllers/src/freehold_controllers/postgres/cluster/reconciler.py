@@ -17,7 +17,7 @@ from freehold.api.annotations import FINALIZER
 from freehold.api.model import format_validation_error
 from freehold.claims.model import Holder
 from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY
-from freehold.kube.errors import NotFound, NotServed
+from freehold.kube.errors import Forbidden, NotFound, NotServed
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.postgres.api import cluster, effective
 from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
@@ -121,6 +121,12 @@ class ClusterReconciler:
         except NotServed as error:
             message = f"CRD {resource_type.crd_name} is not installed; install {self._provisioner.name}"
             raise ReconcileError("ProvisionerNotInstalled", message) from error
+        except Forbidden as error:
+            message = (
+                f"Freehold has no permissions in namespace {ctx.owner.namespace}, which may have been recreated; ask "
+                "your Freehold administrator to reapply the chart"
+            )
+            raise ReconcileError("Rejected", message, retryable=True) from error
 
     async def _resolve_effective(self, ctx: ClusterReconcileContext) -> EffectiveSpec:
         try:

@@ -110,8 +110,9 @@ class CnpgDatabases:
     async def load(self, deps: PostgresDependencies) -> None:
         """Load the Databases. There are none if the CRD is not installed."""
         with suppress(NotServed):
-            databases = await deps.kube.list_all(CNPG_DATABASES, self.cluster.namespace)
-            self.live |= {each.name: each for each in databases if each.spec["cluster"]["name"] == self.cluster.name}
+            async with self.children.ignore_deleted_namespace(self.cluster.namespace):
+                listed = await deps.kube.list_all(CNPG_DATABASES, self.cluster.namespace)
+                self.live |= {each.name: each for each in listed if each.spec["cluster"]["name"] == self.cluster.name}
 
     def exists(self, names: DatabaseNames, owner: ChildOwner) -> bool:
         """Return True if the owner has a CloudNativePG Database for this database."""

@@ -30,9 +30,13 @@ def install_cloudnativepg(demo: PostgresDemo) -> None:
 
 def install(demo: PostgresDemo) -> None:
     """Install Freehold with Helm, without the Snowflake controllers"""
+    demo.screen.explain("The controller gets access only to the namespaces that use PostgreSQL:")
+    demo.run("kubectl create namespace data")
+    demo.run("kubectl create namespace shop")
     demo.run(
         f"helm install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait --hide-notes"
         " --set image.registry=registry.example --set postgres.enabled=true,account.replicas=0,schema.replicas=0"
+        " --set 'postgres.namespaces={data,shop}'"
     )
     demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
     demo.screen.explain("The platform team defines a cluster class:")
@@ -44,8 +48,6 @@ def declare(demo: PostgresDemo) -> None:
     demo.screen.explain(
         "One team runs a cluster. The shop team has databases in it, without access to the superuser's Secret:"
     )
-    demo.run("kubectl create namespace data")
-    demo.run("kubectl create namespace shop")
     demo.run("kubectl apply -f cluster.yaml -f databases.yaml")
     demo.wait_ready("shop", "postgresdatabase/app")
     demo.wait_ready("data", "postgrescluster/orders")

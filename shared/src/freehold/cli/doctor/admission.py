@@ -120,7 +120,7 @@ async def check_policies(installation: Installation) -> Findings:
 
 async def _webhook_responds(installation: Installation) -> bool:
     # Strict admission excludes the release namespace, so prefer another one.
-    namespace = min(installation.flag_values("watch-namespaces") or ["default"], key=installation.namespace.__eq__)
+    namespace = min(installation.watched_namespaces or ["default"], key=installation.namespace.__eq__)
     try:
         await installation.kube.create(PROVIDER_CONFIG.path, _PROBE_RESOURCE, namespace, dry_run=True)
     except ApiError as error:

@@ -63,17 +63,21 @@ class Installation:
         """Return the pod spec of a component."""
         return dict(self.deployments[component].spec["template"]["spec"])
 
-    def flag_values(self, name: str) -> Sequence[str]:
-        """Return the comma-separated values of a container flag. Empty if the flag is not set."""
-        arguments = (
-            each for component in self.deployments for each in self.pod_spec(component)["containers"][0].get("args", ())
-        )
+    @property
+    def watched_namespaces(self) -> Sequence[str]:
+        """The namespaces of the release, or none for all. The postgres controller may watch fewer."""
+        return self.flag_values("watch-namespaces", *(each.value for each in self.domains[:1]))
+
+    def flag_values(self, name: str, *components: str) -> Sequence[str]:
+        """Return the comma-separated values of a flag of the components, or of any. Empty if the flag is not set."""
+        containers = (self.pod_spec(each)["containers"][0] for each in components or self.deployments)
+        arguments = (each for container in containers for each in container.get("args", ()))
         flags = dict(each.partition("=")[::2] for each in arguments)
         return [each for each in flags.get(f"--{name}", "").split(",") if each]
 
     def watches_namespace(self, namespace: str) -> bool:
         """Return True if the namespace is watched. Cluster-scoped resources (empty namespace) always are."""
-        watched = self.flag_values("watch-namespaces")
+        watched = self.watched_namespaces
         return not watched or not namespace or namespace in watched
 
     async def list_resources(self, path: ResourceType) -> Sequence[Object]:
@@ -176,7 +180,7 @@ async def check_rbac(installation: Installation) -> Findings:
         secrets = {"verb": "get", "resource": SECRETS.plural, "namespace": installation.namespace}
         if await probes.is_authorized(installation.kube, subject, **secrets):
             message = f"{name} can read all Secrets in {installation.namespace}, including the keys of the webhook"
-            remedy = "remove the binding that allows it, and list credentials in the chart value secretNames"
+            remedy = "remove the binding that allows it; use the chart values secretNames and postgres.namespaces"
             yield Finding(FindingStatus.WARNING, message, remedy)
 
 
@@ -209,6 +213,6 @@ def _required_rules(installation: Installation, component: str) -> Iterator[tupl
         return
     yield from product(rbac.controller_rules(Domain(component), enabled, PROVIDER_CONFIG), [""])
     yield from product(
-        rbac.child_rules(Domain(component), enabled), installation.flag_values("watch-namespaces") or [""]
+        rbac.child_rules(Domain(component), enabled), installation.flag_values("watch-namespaces", component) or [""]
     )
     yield _LEASE_RULE, installation.namespace

@@ -75,6 +75,7 @@ nav:
       - operations/images.md
   - Security:
       - security/model.md
+      - security/threat-model.md
       - security/multi-tenancy.md
   - Migration:
       - migration/terraform.md

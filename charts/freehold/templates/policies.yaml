@@ -118,9 +118,11 @@ spec:
         || (variables.blank && oldObject.metadata.generation == 1)
       message: the webhook can delete only an unmodified claim that records nothing but its holder
       reason: Forbidden
-    # The garbage collector would delete a claim whose owner is missing.
-    - expression: "!variables.webhook || request.operation == 'DELETE' || !has(object.metadata.ownerReferences)"
-      message: the webhook cannot set ownerReferences on a claim
+    # The garbage collector would delete a claim whose owner is missing. A finalizer would keep a deleted claim.
+    - expression: >-
+        !variables.webhook || request.operation == 'DELETE'
+        || !(has(object.metadata.ownerReferences) || has(object.metadata.finalizers))
+      message: the webhook cannot set ownerReferences or finalizers on a claim
       reason: Forbidden
     # A rename needs no exception, because each domain moves its own claims.
     - expression: >-
@@ -129,6 +131,13 @@ spec:
           && (request.operation == 'CREATE' || oldObject.spec.holder.kind in variables.kinds
             || variables.collected || variables.publicSchema))
       message: a controller can write only the claims of the kinds that it reconciles
+      reason: Forbidden
+    # The account key of a PostgreSQL database or role is the namespace/name/UID of its PostgresCluster.
+    - expression: >-
+        size(variables.kinds) == 0 || request.operation == 'DELETE'
+        || (request.userInfo.username == '{{ $user }}postgres') == (object.spec.identity.account.key.contains('/')
+          || object.spec.identity.namespaceClass == 'POSTGRESCLUSTER')
+      message: only the postgres controller can claim PostgreSQL objects, and it cannot claim other objects
       reason: Forbidden
 ---
 # Identities are computed from status.account. A user who could write it could claim names in any account.
@@ -216,6 +225,11 @@ spec:
           && !['freehold-account', 'freehold-schema', 'freehold-postgres'].exists(
             name, variables.metadata.name.startsWith(name))))
       message: a controller cannot write the Leases of another controller
+      reason: Forbidden
+    - expression: >-
+        variables.own != 'freehold-postgres' || request.operation == 'DELETE'
+        || !object.metadata.?annotations[?'freehold.dev/rate-shares'].hasValue()
+      message: the postgres controller cannot take a share of a Snowflake rate limit
       reason: Forbidden
 ---
 # RBAC cannot limit a patch to finalizers. The webhook does not check the requests of controllers.

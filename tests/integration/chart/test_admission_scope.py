@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from freehold.api.annotations import SHARD_ANNOTATION
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.api import Manifest
 from tests.harness.processes.apiserver import denial_message
@@ -95,7 +96,8 @@ def test_new_freehold_annotation_is_reviewed_and_never_denied(strict: Release) -
     assert reviewed("freehold.dev/abandon", "yes")
     assert reviewed("freehold.dev/abandon", "true")
     assert not reviewed("example.com/team", "a")
-    assert not reviewed("freehold.dev/abandon", "false", service_account("account"))
+    assert reviewed(SHARD_ANNOTATION, "1")
+    assert not reviewed(SHARD_ANNOTATION, "2", service_account("account"))  # controllers can write no other annotation
     assert not reviewed("freehold.dev/abandon", None)
 
 
@@ -103,9 +105,16 @@ def test_webhook_is_skipped_on_status_change(strict: Release) -> None:
     assert not called_webhook(patch(strict, STATUS, f"{DATABASE}/status"))
 
 
-@pytest.mark.parametrize("user", [service_account("account"), GARBAGE_COLLECTOR])
-def test_webhook_is_skipped_for_controller_requests(strict: Release, user: str) -> None:
-    assert not called_webhook(patch(strict, SPEC, dryRun="All", user=user))
+def test_webhook_is_skipped_for_garbage_collector_requests(strict: Release) -> None:
+    assert not called_webhook(patch(strict, SPEC, dryRun="All", user=GARBAGE_COLLECTOR))
+
+
+def test_webhook_is_skipped_for_controller_requests(strict: Release) -> None:
+    """A policy denies a controller's spec change before any webhook is called, so only a creation shows the skip."""
+    controller = service_account("account")
+    assert "can change only Freehold's finalizers" in patch(strict, SPEC, dryRun="All", user=controller)
+    strict.bind("creator", "freehold-edit", controller, "default")
+    assert not denial_message(lambda: strict.api(controller).create(database("other"), dryRun="All"))
 
 
 def test_webhook_is_skipped_on_deletion(strict: Release) -> None:

@@ -11,7 +11,11 @@ from typing import Any
 import pytest
 
 from freehold.api.resource import Domain
+from freehold.catalog.resolve import account_from_object
 from freehold.claims.model import ClaimSpec
+from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY
+from freehold.kube.objects import Object
+from freehold.postgres.api.cluster import cluster_identity
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.api import ApiClient, Manifest
 from tests.harness.processes.apiserver import denial_message
@@ -58,7 +62,8 @@ PROVIDER_PATH = f"{PROVIDERS}/proven"
 
 
 def claim(**parts: object) -> dict[str, Any]:
-    identity = {"account": {"key": "R.L", "name": "O.A"}, "namespaceClass": "DATABASE", "fqn": '"RAW"'}
+    key = "a/main/1" if parts.get("holder") == HOLDERS[POSTGRES] else "R.L"
+    identity = {"account": {"key": key, "name": "O.A"}, "namespaceClass": "DATABASE", "fqn": '"RAW"'}
     return {
         "apiVersion": "freehold.dev/v1alpha1",
         "kind": "Claim",
@@ -231,6 +236,7 @@ def test_controller_can_set_and_clear_protected_fields(release: Release, control
     assert not try_create(release, controller, claim(holder=HOLDERS[controller]))
     assert not try_replace(release, controller, PROTECTED_FIELDS)
     assert not try_replace(release, controller, dict.fromkeys(PROTECTED_FIELDS))
+    assert not try_replace(release, controller, {"renamedTo": "NEW"})
 
 
 @pytest.mark.usefixtures("clean")
@@ -243,6 +249,24 @@ def test_controller_cannot_write_claims_of_other_domain(release: Release, owner:
         assert DOMAIN_DENIAL in try_replace(release, other, change)
     assert DOMAIN_DENIAL in try_replace(release, owner, {"holder": HOLDERS[other]})
     assert DOMAIN_DENIAL in try_delete(release, other)
+
+
+@pytest.mark.parametrize("controller", HOLDERS)
+@pytest.mark.parametrize(
+    ("key", "namespace_class", "is_postgres"),
+    [
+        ("R.L", "DATABASE", False),
+        (KUBERNETES_ACCOUNT_KEY, "KEY", False),
+        (KUBERNETES_ACCOUNT_KEY, cluster_identity("a", "main").namespace_class, True),
+        (account_from_object(Object({"metadata": {"namespace": "a", "name": "main", "uid": "1"}})).key, "ROLE", True),
+    ],
+)
+def test_only_postgres_controller_claims_postgres_objects_and_no_others(
+    release: Release, controller: str, key: str, namespace_class: str, *, is_postgres: bool
+) -> None:
+    identity = {"account": {"key": key, "name": "A"}, "namespaceClass": namespace_class, "fqn": '"RAW"'}
+    denial = try_create(release, controller, claim(holder=HOLDERS[controller], identity=identity), dryRun="All")
+    assert not denial if is_postgres == (controller == POSTGRES) else "claim PostgreSQL objects" in denial
 
 
 @pytest.mark.usefixtures("clean")
@@ -283,11 +307,19 @@ def test_only_claim_on_public_schema_can_change_domain(
 
 
 @pytest.mark.usefixtures("clean")
-def test_webhook_cannot_have_claim_garbage_collected(release: Release) -> None:
+@pytest.mark.parametrize(
+    "metadata",
+    [
+        {"ownerReferences": [{"apiVersion": "v1", "kind": "Namespace", "name": "none", "uid": "1"}]},
+        {"finalizers": ["example.com/hold"]},
+    ],
+)
+def test_webhook_cannot_cause_or_block_deletion_of_claim(release: Release, metadata: Manifest) -> None:
     assert not try_create(release, ACCOUNT, claim(ownership=OWNERSHIP_PROOF))
     stored = release.api().request("GET", CLAIM).json()
-    stored["metadata"]["ownerReferences"] = [{"apiVersion": "v1", "kind": "Namespace", "name": "none", "uid": "1"}]
-    assert "cannot set ownerReferences" in denial_message(lambda: release.api(WEBHOOK).request("PUT", CLAIM, stored))
+    stored["metadata"] |= metadata
+    denial = denial_message(lambda: release.api(WEBHOOK).request("PUT", CLAIM, stored, dryRun="All"))
+    assert "cannot set ownerReferences or finalizers" in denial
 
 
 @pytest.mark.usefixtures("clean")

@@ -86,6 +86,22 @@ def test_postgres_controller_cannot_read_secrets_of_other_namespaces(enabled: Re
         assert "is forbidden: User" in denial_message(partial(api.get, f"/api/v1/{path}"))
 
 
+@pytest.mark.parametrize("component", ["account", "schema", "postgres", "webhook"])
+def test_process_cannot_request_tokens_run_pods_or_change_rbac_and_admission(enabled: Release, component: str) -> None:
+    admission = "/apis/admissionregistration.k8s.io/v1"
+    for method, path in (
+        ("POST", "/api/v1/namespaces/default/serviceaccounts/default/token"),
+        ("POST", f"/api/v1/namespaces/{NAMESPACE}/serviceaccounts/freehold-account/token"),
+        ("POST", "/api/v1/namespaces/kube-system/secrets"),
+        ("POST", "/api/v1/namespaces/default/pods"),
+        ("POST", "/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings"),
+        ("PUT", f"{admission}/validatingwebhookconfigurations/other"),
+        ("DELETE", f"{admission}/validatingadmissionpolicybindings/freehold-children"),
+    ):
+        request = partial(enabled.api(service_account(component)).request, method, path, {}, dryRun="All")
+        assert "is forbidden: User" in denial_message(request), path
+
+
 @pytest.mark.parametrize(
     "values",
     [

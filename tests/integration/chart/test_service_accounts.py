@@ -14,6 +14,7 @@ from freehold.api.annotations import (
     OWNER_UID_LABEL,
     RETAINED_FROM_ANNOTATION,
     SHARD_ANNOTATION,
+    SHARES_ANNOTATION,
 )
 from freehold.postgres.api.children import MANAGED_BY_LABELS
 from freehold_controllers.snowflake.custom.field_export import ANNOTATION_PREFIX, GENERATION_PREFIX, MANAGED_BY_LABEL
@@ -199,3 +200,10 @@ def test_controller_cannot_write_leases_of_other_controller(release: Release, co
     for other in set(CONTROLLERS) - {controller}:
         assert "Leases of another controller" in try_lease(f"{other}-1", "")
         assert "Leases of another controller" in try_lease(f"{controller}-1", other)
+
+
+@pytest.mark.parametrize("controller", CONTROLLERS)
+def test_only_snowflake_controllers_can_take_a_share_of_rate_limits(release: Release, controller: str) -> None:
+    lease = manifest("Lease", f"freehold-{controller}-1", NAMESPACE, annotations={SHARES_ANNOTATION: "{}"})
+    denial = try_create(release, controller, lease)
+    assert "Snowflake rate limit" in denial if controller == "postgres" else not denial

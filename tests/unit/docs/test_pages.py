@@ -121,10 +121,14 @@ def test_every_make_target_exists(page: Path) -> None:
     assert set(re.findall(r"(?:`|\$[( ])make (?:-s )?([a-z][a-z-]*)", page.read_text())) <= set(targets)
 
 
-def test_every_test_in_threat_model_exists() -> None:
-    named = set(re.findall(r"`(test_\w+)`", (ROOT / "docs/security/model.md").read_text()))
+def test_every_line_of_threat_model_names_tests_that_exist() -> None:
+    page = (ROOT / "docs/security/threat-model.md").read_text()
+    rows = [each for each in page.splitlines() if each.startswith("|") and not each.endswith(("| Test |", "| --- |"))]
+    assert rows
+    assert not [each for each in rows if not re.search(r"`test_\w+` \|$", each)]
     sources = (each.read_text() for each in ROOT.glob("tests/**/test_*.py"))
-    assert named <= {name for text in sources for name in re.findall(r"def (test_\w+)", text)}
+    defined = {name for text in sources for name in re.findall(r"def (test_\w+)", text)}
+    assert not set(re.findall(r"`(test_\w+)`", page)) - defined
 
 
 def test_readme_lists_every_kind() -> None:

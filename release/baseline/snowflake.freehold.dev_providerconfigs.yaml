@@ -248,6 +248,10 @@ spec:
               heldSecret: {type: string}
               oauthIssuer: {type: string}
               observedGeneration: {format: int64, type: integer}
+              privilegedRoles:
+                items: {type: string}
+                maxItems: 500
+                type: array
               recentDrops:
                 items: {format: date-time, type: string}
                 type: array

@@ -169,6 +169,12 @@ spec:
             && oldObject.?status.orValue({}).all(field, field == 'recentDrops' || field in object.?status.orValue({})))
       message: controllers other than the account controller can write only status.recentDrops of a ProviderConfig
       reason: Forbidden
+    - expression: >-
+        request.userInfo.username in {{ include "freehold.users" (dict "root" . "components" (list "account")) }}
+        || (object.?status.?role == oldObject.?status.?role
+            && object.?status.?privilegedRoles == oldObject.?status.?privilegedRoles)
+      message: only Freehold's account controller can write status.role and status.privilegedRoles
+      reason: Forbidden
 ---
 # A Lease with one of these names makes the controllers wait for another release. Any namespace editor can write Leases,
 # so require a permission that every release has and tenants lack.

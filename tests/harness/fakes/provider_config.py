@@ -5,13 +5,16 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import Any
 
+from freehold.base.sql import Sql
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import ROLE_BINDINGS, SECRETS, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.session import SessionInfo
 from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.common.secrets import CachedSecret
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.custom.provider_config import ProviderConfigReconciler
@@ -34,12 +37,16 @@ class ProviderConfigEnv(SnowflakeClient):
     Attributes:
         failure: Error that the next login raises, or None for success.
         events: Recorded events as (reason, message).
+        grantees: The roles that the session's role is granted to, or the error that every query raises.
+        queries: The read statements so far.
     """
 
     def __init__(self, *, read_only: bool = False) -> None:
         super().__init__("test")
         self.failure: SnowflakeError | None = None
         self.events: list[tuple[str, str]] = []
+        self.grantees: list[str] | SnowflakeError = []
+        self.queries: list[str] = []
         self.kube = CrashingKube(CrashPoint(0, done=False))
         spec = {"account": "O-A", "credentials": {"secretRef": {"name": "s", "key": "password"}}}
         self.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=spec, status={}, metadata={"generation": 1})
@@ -63,6 +70,14 @@ class ProviderConfigEnv(SnowflakeClient):
             raise self.failure
         return ACCOUNT_FACTS
 
+    async def query(self, _settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
+        assert tag.kind == PROVIDER_CONFIG.kind
+        self.queries.append(query.text)
+        if isinstance(self.grantees, SnowflakeError):
+            raise self.grantees
+        grantees = self.grantees if query.text == 'SHOW GRANTS OF ROLE "R"' else ()
+        return tuple({"granted_to": "ROLE", "grantee_name": each} for each in grantees)
+
     async def reconcile(self, failure: SnowflakeError | None = None) -> dict[str, tuple[str, str]]:
         """Reconcile the ProviderConfig and return (status, reason) by condition type."""
         self.failure = failure
@@ -74,8 +89,9 @@ class ProviderConfigEnv(SnowflakeClient):
     def config(self) -> Object:
         return Object(self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"])
 
-    def change_spec(self) -> None:
-        """Simulate a spec change by incrementing the generation."""
+    def change_spec(self, **fields: Any) -> None:
+        """Set spec fields and increment the generation."""
+        self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["spec"] |= fields
         self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]["generation"] += 1
 
     def change_secret(self) -> None:

@@ -456,7 +456,15 @@ def test_only_account_controller_can_write_verified_account(release: Release) ->
     assert try_apply_status(release, SCHEMA, account=account)
     assert not try_apply_status(release, ACCOUNT, account=account)
     assert try_apply_status(release, ADMINISTRATOR, account=account | {"key": "R.OTHER"})
-    assert not try_apply_status(release, ADMINISTRATOR, role="R")
+    assert not try_apply_status(release, ADMINISTRATOR, version="1")
+
+
+@pytest.mark.usefixtures("provider_config")
+@pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
+@pytest.mark.parametrize("forged", [{"role": "FORGED"}, {"privilegedRoles": []}])
+def test_users_cannot_forge_privileged_roles(release: Release, user: str, forged: dict[str, object]) -> None:
+    assert not try_apply_status(release, ACCOUNT, role="R", privilegedRoles=["SYSADMIN"])
+    assert "can write status.role and" in try_patch(release, user, {"status": forged}, f"{PROVIDER_PATH}/status")
 
 
 @pytest.mark.usefixtures("provider_config")

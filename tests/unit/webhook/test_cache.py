@@ -51,3 +51,8 @@ async def test_trimmed_objects_resolve_like_full_objects() -> None:
     assert isinstance(result, Resolved)
     assert result.parts == ("D", "S", "T")
     assert result == await resolve(TABLE, "n", table, live_getter(kube))
+
+
+def test_trimmed_provider_config_keeps_its_roles() -> None:
+    roles = {"role": "R", "privilegedRoles": ["SYSADMIN"]}
+    assert trim_parent(Object({"metadata": {}, "spec": {}, "status": {**roles, "version": "9"}})).status == roles

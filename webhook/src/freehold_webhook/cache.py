@@ -16,6 +16,7 @@ from freehold.snowflake.model.property import Change
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
 _CACHED_METADATA = frozenset({"name", "namespace", "resourceVersion"})
+_CACHED_STATUS = frozenset({"account", "role", "privilegedRoles"})
 
 
 class ParentCache:
@@ -51,8 +52,8 @@ def trim_parent(obj: Object, fields: Collection[str] | None = None) -> Object:
     """Trim a parent, which can be large, to what identities and allow-lists need. None keeps all spec `fields`."""
     metadata = {key: obj.metadata[key] for key in _CACHED_METADATA & obj.metadata.keys()}
     spec = obj.spec if fields is None else {key: value for key, value in obj.spec.items() if key in fields}
-    account = obj.status.get("account")
-    return Object({"metadata": metadata, "spec": spec, "status": {"account": account} if account else {}})
+    status = {key: obj.status[key] for key in _CACHED_STATUS & obj.status.keys()}
+    return Object({"metadata": metadata, "spec": spec, "status": status})
 
 
 def identity_fields(kind: Kind) -> frozenset[str]:

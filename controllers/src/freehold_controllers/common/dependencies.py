@@ -124,6 +124,6 @@ def _relevant_state(dependency: Object | None) -> object:
         return dependency.resource_version
     status = dependency.status
     ready = [(each.status, each.observed_generation) for each in get_conditions(dependency) if each.type == "Ready"]
-    verified = (status.get("account"), status.get("secretResourceVersion"))
+    verified = [status.get(each) for each in ("account", "secretResourceVersion", "role", "privilegedRoles")]
     requests = [dependency.annotations.get(each) for each in _DEPENDENT_ANNOTATIONS]
     return dependency.uid, dependency.deleting, dependency.generation, requests, ready, verified

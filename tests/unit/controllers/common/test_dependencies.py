@@ -56,6 +56,8 @@ CHANGES = [
     ("becomes ready", resource(DATABASE, ready="False"), resource(DATABASE), True),
     ("spec changed", resource(DATABASE), resource(DATABASE, generation=2), True),
     ("account verified", resource(DATABASE), resource(DATABASE, account={"key": "R.A"}), True),
+    ("role changed", resource(DATABASE, role="A"), resource(DATABASE, role="B"), True),
+    ("privileged roles changed", resource(DATABASE), resource(DATABASE, privilegedRoles=["SYSADMIN"]), True),
     ("transfer requested", resource(DATABASE), with_transfer_annotation("m/y"), True),
     ("other status change", resource(DATABASE), resource(DATABASE, showOutput={"a": "b"}), False),
 ]

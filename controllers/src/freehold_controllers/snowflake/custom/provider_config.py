@@ -15,6 +15,7 @@ from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 from freehold.api import annotations as api_annotations
 from freehold.api.reasons import RETRYABLE, Reason
@@ -33,7 +34,9 @@ from freehold.snowflake.client.errors import (
     SnowflakeError,
 )
 from freehold.snowflake.client.session import SessionInfo
+from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.observer.privileged_roles import HierarchyError, find_privileged_roles
 from freehold.snowflake.provider.authentication import secret_name
 from freehold.snowflake.provider.config import (
     PROVIDER_CONFIG,
@@ -41,6 +44,7 @@ from freehold.snowflake.provider.config import (
     VerifiedAccount,
     confirmation_error,
 )
+from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.common import finalizers, status
 from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.common.secrets import SECRETS_ROLE_BINDING, CachedSecret
@@ -198,6 +202,8 @@ _log = logging.getLogger(__name__)
 _KEEP_IN_USE: ConditionUpdates = {IN_USE: None}
 """Keeps the InUse condition, which a login does not affect."""
 
+_HIERARCHY_REMEDY = " Grant RESOLVE ALL on the account to the session's role, or make fewer roles privileged."
+
 _MAX_TRACKED_DEPENDENTS = 5
 """Number of dependent resources to watch, and name in the status, while deletion is blocked."""
 
@@ -242,7 +248,9 @@ class ProviderConfigReconciler:
             # Protect the Secret before the first login. Objects created with it need it again to be dropped.
             config, secret, extra_updates = await self._sync_protection(config, secret)
             before, version = status.parse_status(ProviderConfigStatus, config), secret.version
-            info = await deps.snowflake.verify(replace(settings, revision=config_revision(config, secret)))
+            settings = replace(settings, revision=config_revision(config, secret))
+            info = await deps.snowflake.verify(settings)
+            roles, failure = await self._read_privileged_roles(config, before, settings, info)
         except CircuitOpen as error:
             # No login was attempted, so keep the existing conditions.
             await self._write_status(config, {READY: None, SYNCED: None, STALLED: None, **extra_updates})
@@ -254,13 +262,35 @@ class ProviderConfigReconciler:
             Reason.AVAILABLE,
             f"connection verified: user {info.user} with role {info.role} in account {info.name}",
         )
+        updates = {READY: update, SYNCED: update, **extra_updates}
+        if failure:
+            remedy = "" if isinstance(failure, SnowflakeError) else _HIERARCHY_REMEDY
+            message = f"Cannot determine status.privilegedRoles: {str(failure).removesuffix('.')}.{remedy}"
+            updates[SYNCED] = ConditionUpdate("False", Reason.RECONCILE_ERROR, message)
+            updates[READY] = updates[SYNCED] if roles is None else update
         await self._write_status(
-            config,
-            {READY: update, SYNCED: update, **extra_updates},
-            trace="",
-            **_verified_fields(before, info, version),
+            config, updates, trace="", privileged_roles=roles, **_verified_fields(before, info, version)
         )
-        return Result()
+        if isinstance(failure, SnowflakeError):
+            raise RetryableError(str(failure)) from failure
+        return Result(deps.connector.intervals(config.namespace, config.name).resync if _is_shared(config) else None)
+
+    async def _read_privileged_roles(
+        self, config: Object, before: ProviderConfigStatus, settings: ConnectionSettings, info: SessionInfo
+    ) -> tuple[list[str] | None, HierarchyError | SnowflakeError | None]:
+        """Return the value of status.privilegedRoles, and the error if it could not be refreshed."""
+        if not _is_shared(config):
+            return None, None
+        tag = QueryTag(PROVIDER_CONFIG.kind, config.namespace, config.name, config.uid)
+        try:
+            return await find_privileged_roles(
+                partial(self._deps.snowflake.query, settings, tag=tag), info.user, info.role
+            ), None
+        except (CircuitOpen, LoginFailed):
+            raise
+        except (HierarchyError, SnowflakeError) as error:
+            # The value for another session role lacks the roles that inherit this one.
+            return before.privileged_roles if before.role == info.role else None, error
 
     async def _sync_protection(
         self, config: Object, secret: CachedSecret
@@ -394,6 +424,12 @@ class ProviderConfigReconciler:
         if not reflector.complete:
             raise RetryableError(f"cannot find dependents until the cache of {reflector.path.plural} is synced")
         return reflector.store.values()
+
+
+def _is_shared(config: Object) -> bool:
+    """Return True if another namespace may be allowed to use a ProviderConfig."""
+    listed = set(config.spec.get("allowedNamespaces") or ()) - {config.namespace}
+    return bool(listed) or config.spec.get("allowedNamespaceSelector") is not None
 
 
 def _verified_fields(before: ProviderConfigStatus, info: SessionInfo, version: str | None) -> dict[str, object]:

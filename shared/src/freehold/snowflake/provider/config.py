@@ -215,6 +215,9 @@ class VerifiedAccount(Model):
     """Account locator, from CURRENT_ACCOUNT()."""
 
 
+MAX_PRIVILEGED_ROLES = 500
+
+
 class ProviderConfigStatus(Status):
     """Result of the most recent login."""
 
@@ -224,6 +227,11 @@ class ProviderConfigStatus(Status):
     """User of the session, from CURRENT_USER()."""
     role: str | None = None
     """Role of the session, from CURRENT_ROLE()."""
+    privileged_roles: list[str] | None = Field(default=None, max_length=MAX_PRIVILEGED_ROLES)
+    """Further account roles that count as privileged: USERADMIN, roles with MANAGE GRANTS, and roles that inherit one
+    of these, the session's role or an administrator role. If the session's role cannot see all roles, a role whose
+    grants it cannot read counts too. Set only if other namespaces may use the ProviderConfig.
+    """
     oauth_issuer: str | None = None
     """Issuer of the login's OAuth token. The ExternalOAuthIntegration of this issuer is not changed or dropped."""
     version: str | None = None

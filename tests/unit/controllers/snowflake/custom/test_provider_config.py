@@ -106,3 +106,37 @@ async def test_invalid_confirmation_records_one_event_per_value(env: ProviderCon
         assert len(conditions()) == count
     assert conditions()[0].startswith(f"annotation {CONFIRMED_UNTIL}: invalid time 'tomorrow'")
     assert conditions()[0].endswith("such as 2006-01-02T15:04:05Z")
+
+
+@pytest.mark.parametrize(
+    ("spec", "shared"),
+    [
+        ({}, False),
+        ({"allowedNamespaces": ["n"]}, False),
+        ({"allowedNamespaces": ["m"]}, True),
+        ({"allowedNamespaceSelector": {}}, True),
+    ],
+)
+async def test_privileged_roles_are_read_only_if_shared(
+    env: ProviderConfigEnv, spec: dict[str, Any], shared: bool
+) -> None:
+    env.change_spec(**spec)
+    env.grantees = ["SYSADMIN"]
+    assert await env.reconcile() == HEALTHY
+    assert env.config.status.get("privilegedRoles") == (["SYSADMIN", "USERADMIN"] if shared else None)
+    assert bool(env.queries) is shared
+
+
+async def test_shared_provider_is_ready_only_with_privileged_roles_of_its_role(env: ProviderConfigEnv) -> None:
+    failed, error = ("False", "ReconcileError"), OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT)
+    env.change_spec(allowedNamespaces=["*"])
+    env.grantees = error
+    assert await env.reconcile() == {"Ready": failed, "Synced": failed}
+    for env.grantees in (["A"], ["B"]):
+        assert await env.reconcile() == HEALTHY
+    env.grantees = error
+    assert await env.reconcile() == {**READY, "Synced": failed}
+    assert env.config.status["privilegedRoles"] == ["B", "USERADMIN"]
+    env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["status"]["role"] = "EARLIER"
+    assert await env.reconcile() == {"Ready": failed, "Synced": failed}
+    assert "privilegedRoles" not in env.config.status

@@ -682,6 +682,14 @@ spec:
               role:
                 type: string
                 description: Role of the session, from CURRENT_ROLE().
+              privilegedRoles:
+                items:
+                  type: string
+                maxItems: 500
+                type: array
+                description: 'Further account roles that count as privileged: USERADMIN, roles with MANAGE GRANTS, and roles
+                  that inherit one of these, the session''s role or an administrator role. If the session''s role cannot see
+                  all roles, a role whose grants it cannot read counts too. Set only if other namespaces may use the ProviderConfig.'
               oauthIssuer:
                 type: string
                 description: Issuer of the login's OAuth token. The ExternalOAuthIntegration of this issuer is not changed

@@ -1,0 +1,131 @@
+"""The account roles that count as privileged because of the roles that they inherit.
+
+SHOW GRANTS OF ROLE leads upward from a privileged role to all roles that inherit it. The SQL reference does not say
+which rows a role without MANAGE GRANTS gets, so that walk is trusted only if it shows the hierarchy of the system
+roles. Otherwise a second walk leads downward from the roles that the session can grant or use.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Awaitable, Callable, Iterable, Sequence
+
+from freehold.base import sql
+from freehold.base.identifiers import unquote
+from freehold.base.sql import Sql
+from freehold.snowflake.client.client import inherited_roles
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
+from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.model.observation import PARSE_ERRORS, Row
+from freehold.snowflake.provider.config import MAX_PRIVILEGED_ROLES
+from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
+
+MAX_STATEMENTS = 500
+
+_SYSTEM_GRANTS = {"USERADMIN": "SECURITYADMIN", "SECURITYADMIN": "ACCOUNTADMIN"}
+"""The grantee of these roles in every account ("Overview of Access Control" in the Snowflake documentation)."""
+
+Query = Callable[[Sql], Awaitable[Sequence[Row]]]
+
+
+class HierarchyError(Exception):
+    """The role hierarchy is too large or not recognized. The message is shown to users."""
+
+
+async def find_privileged_roles(query: Query, user: str, session_role: str) -> list[str]:
+    """Return the sorted exact names of the roles that inherit `session_role`, USERADMIN or one of PRIVILEGED_ROLES.
+
+    Roles with MANAGE GRANTS on the account count too, as do roles whose grants must be read and cannot be. The roles
+    named above are not in the result themselves, except for USERADMIN.
+    `query` runs a statement as `user` with the role `session_role`.
+
+    Raises:
+        HierarchyError: The result would be incomplete.
+        SnowflakeError: A statement failed for another reason than a hidden role.
+    """
+    hierarchy = _Hierarchy(query)
+    try:
+        roots = {session_role, "USERADMIN", *PRIVILEGED_ROLES, *await hierarchy.read_grant_managers()}
+        await hierarchy.walk_up(roots)
+        if not all(grantee in hierarchy.grantees[role] for role, grantee in _SYSTEM_GRANTS.items()):
+            roots |= await hierarchy.walk_down(user, session_role, skipped=hierarchy.with_grantees(roots))
+    except PARSE_ERRORS as error:
+        raise HierarchyError("Snowflake returned a row that is not recognized") from error
+    found = hierarchy.with_grantees(roots) - PRIVILEGED_ROLES - {session_role}
+    if len(found) > MAX_PRIVILEGED_ROLES:
+        raise HierarchyError(f"more than {MAX_PRIVILEGED_ROLES} roles are privileged")
+    return sorted(found)
+
+
+class _Hierarchy:
+    """The part of the role hierarchy that was read. `grantees` has the roles that each role is granted to."""
+
+    def __init__(self, query: Query) -> None:
+        self._query = query
+        self._statements = 0
+        self.grantees: defaultdict[str, set[str]] = defaultdict(set)
+
+    def with_grantees(self, roles: Iterable[str]) -> set[str]:
+        """Return the roles and all roles that are known to inherit one of them."""
+        found, latest = set[str](), set(roles)
+        while latest:
+            found |= latest
+            latest = {grantee for role in latest for grantee in self.grantees[role]} - found
+        return found
+
+    async def read_grant_managers(self) -> set[str]:
+        """Return the visible roles that were granted MANAGE GRANTS on the account."""
+        rows = await self._read_complete(sql.keywords("SHOW GRANTS ON ACCOUNT"))
+        return _grantee_roles(row for row in rows if row["privilege"] == "MANAGE GRANTS")
+
+    async def walk_up(self, roles: Iterable[str]) -> None:
+        """Read the grantees of the roles and, in turn, of those."""
+        seen, pending = set[str](), set(roles)
+        while pending:
+            seen.add(role := min(pending))
+            rows = await self._read_complete(sql.sql("SHOW GRANTS OF ROLE {role}", role=sql.identifier(role)))
+            self.grantees[role] |= _grantee_roles(rows)
+            pending = (pending | self.grantees[role]) - seen
+
+    async def walk_down(self, user: str, session_role: str, skipped: set[str]) -> set[str]:
+        """Read the roles below those that the session can grant or use. Return the roles that cannot be read."""
+        listed = await self._read_complete(sql.keywords("SHOW ROLES"))
+        held = {session_role, "PUBLIC", *(str(row["name"]) for row in listed if row["is_inherited"] == "Y")}
+        owned = {str(row["name"]) for row in listed if held & {str(row["owner"]), unquote(str(row["owner"] or ""))}}
+        # These roles of the user are available to spec.useRole.
+        user_grants = await self._read_complete(sql.sql("SHOW GRANTS TO USER {user}", user=sql.identifier(user)))
+        assigned = {unquote(str(row["role"])) for row in user_grants if row["role"]}
+        seen = skipped | {str(row["name"]) for row in listed if str(row["granted_roles"]) == "0"}
+        unreadable, pending = set[str](), (held | owned | assigned) - seen
+        while pending:
+            seen.add(role := min(pending))
+            rows = await self._read(sql.sql("SHOW GRANTS TO ROLE {role}", role=sql.identifier(role)))
+            if rows is None or len(rows) == SHOW_ROW_LIMIT:
+                unreadable.add(role)
+            inherited = inherited_roles(rows or ())
+            for each in inherited:
+                self.grantees[each].add(role)
+            pending = (pending | inherited) - seen
+        return unreadable
+
+    async def _read_complete(self, query: Sql) -> Sequence[Row]:
+        rows = await self._read(query) or ()
+        if len(rows) == SHOW_ROW_LIMIT:
+            raise HierarchyError(f"{query} reached its limit of {SHOW_ROW_LIMIT} rows")
+        return rows
+
+    async def _read(self, query: Sql) -> Sequence[Row] | None:
+        """Return the rows of a statement, or None if its role is hidden or does not exist."""
+        self._statements += 1
+        if self._statements > MAX_STATEMENTS:
+            raise HierarchyError(f"the role hierarchy needs more than {MAX_STATEMENTS} statements")
+        try:
+            return await self._query(query)
+        except SnowflakeError as error:
+            if error.number not in NOT_VISIBLE_NUMBERS:
+                raise
+        return None
+
+
+def _grantee_roles(grants: Iterable[Row]) -> set[str]:
+    return {unquote(str(row["grantee_name"])) for row in grants if row["granted_to"] == "ROLE"}

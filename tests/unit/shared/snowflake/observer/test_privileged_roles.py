@@ -1,0 +1,79 @@
+"""The search for roles that inherit a privileged role, against the emulator."""
+
+from __future__ import annotations
+
+from functools import partial
+
+import pytest
+
+from freehold.snowflake.observer import privileged_roles
+from freehold.snowflake.observer.privileged_roles import HierarchyError, find_privileged_roles
+from freehold.snowflake.sql.query_tag import QueryTag
+from tests.harness.fakes.reconciler import SETTINGS
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+GRANTS = {
+    "R": ("SYSADMIN", '"on call"'),
+    '"on call"': ("OWNED_LEAD",),
+    "USERADMIN": ("HELP_DESK",),
+    "HELP_DESK": ("OWNED_SUPPORT",),
+    "GRANTOR": ("OWNED_SECURITY",),
+    "ACCOUNTADMIN": ("OWNED_ADMIN", "FOREIGN_ADMIN"),
+    "OWNED_READER": ("OWNED_WRITER", "R"),
+    "FOREIGN_READER": ("OWNED_ANALYST",),
+}
+"""The grantees of each role. The session's role R owns the roles named OWNED."""
+ROLES = {*GRANTS, *(each for grantees in GRANTS.values() for each in grantees)}
+ALWAYS_FOUND = {"SYSADMIN", "USERADMIN", "on call", "OWNED_LEAD", "OWNED_SUPPORT", "OWNED_SECURITY", "OWNED_ADMIN"}
+
+
+def account(*privileges: str) -> ReconcilerRig:
+    return ReconcilerRig(
+        [
+            *(f"CREATE ROLE {each}" for each in sorted(ROLES - {"SYSADMIN", "USERADMIN", "ACCOUNTADMIN"})),
+            *(f"GRANT OWNERSHIP ON ROLE {each} TO ROLE R" for each in sorted(ROLES) if each.startswith("OWNED")),
+            *(f"GRANT ROLE {role} TO ROLE {each}" for role, grantees in GRANTS.items() for each in grantees),
+            # The rig's sessions have no user. The owner of a user sees its grants as the user does.
+            "CREATE USER U",
+            "GRANT OWNERSHIP ON USER U TO ROLE R",
+            "GRANT ROLE FOREIGN_ADMIN TO USER U",
+            "GRANT MANAGE GRANTS ON ACCOUNT TO ROLE GRANTOR",
+            *(f"GRANT {each} ON ACCOUNT TO ROLE R" for each in privileges),
+        ]
+    )
+
+
+async def find(rig: ReconcilerRig) -> list[str]:
+    async with rig.client() as client:
+        query = partial(client.query, SETTINGS, tag=QueryTag("ProviderConfig", "n", "default", "u"))
+        return await find_privileged_roles(query, "U", "R")
+
+
+@pytest.mark.parametrize("privilege", ["MANAGE GRANTS", "RESOLVE ALL"])
+async def test_role_that_sees_all_roles_finds_exactly_the_privileged_ones(privilege: str) -> None:
+    rig = account(privilege)
+    assert await find(rig) == sorted({*ALWAYS_FOUND, "HELP_DESK", "GRANTOR", "FOREIGN_ADMIN"})
+    assert not any(each.startswith("SHOW GRANTS TO") for each in rig.queries)
+
+
+async def test_role_without_visibility_finds_every_privileged_role_that_it_can_grant_or_use() -> None:
+    found = set(await find(account()))
+    assert found >= {*ALWAYS_FOUND, "FOREIGN_ADMIN"}
+    assert found.isdisjoint({"OWNED_READER", "OWNED_WRITER"})
+
+
+async def test_role_that_inherits_a_hidden_role_counts_as_privileged() -> None:
+    assert "OWNED_ANALYST" in await find(account())
+
+
+async def test_omitted_rows_lead_to_the_downward_walk() -> None:
+    rig = account("RESOLVE ALL")
+    rig.rewrite_rows = lambda text, rows: () if text.startswith("SHOW GRANTS OF") else rows
+    assert set(await find(rig)) >= ALWAYS_FOUND - {"SYSADMIN"}
+
+
+@pytest.mark.parametrize("limit", ["MAX_STATEMENTS", "MAX_PRIVILEGED_ROLES", "SHOW_ROW_LIMIT"])
+async def test_incomplete_result_is_an_error(limit: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(privileged_roles, limit, 2)
+    with pytest.raises(HierarchyError, match=" 2 "):
+        await find(account("RESOLVE ALL"))

@@ -18,7 +18,8 @@ import os
 import re
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import partial
 from math import prod
 from multiprocessing.connection import Connection
 from pathlib import Path
@@ -31,19 +32,22 @@ from rich.table import Table
 
 from benchmarks.harness import results
 from benchmarks.harness.usage import ProcessUsage
-from freehold.admission.large_specs import MAX_SMALL_SPEC_KIB
+from freehold.base.large_inputs import MAX_SMALL_KIB
 from freehold_webhook.review import parse_review
+from freehold_webhook.tuning import tune_interpreter
 from tests.harness.hostile import specs
 from tests.harness.hostile.specs import ALL_KINDS, ENTRY, ITEM, Field
 from tests.harness.hostile.webhook import Webhook, request_body
 from tests.harness.sample_manifests import load_sample
 
-SPEC_BYTES = (MAX_SMALL_SPEC_KIB * 1024 - 64, 3 * 2**20 - 1024)
+SPEC_BYTES = (MAX_SMALL_KIB * 1024 - 64, 3 * 2**20 - 1024)
 """The largest spec that the webhook checks in full, and the largest that fits in a request to the API server."""
 STORED_BYTES = 3 * 2**19
 """The largest object that etcd stores by default. It limits the old version of an update."""
-REPEATED_ABOVE_MS = 100
-"""A slower request is measured again, with other text, and the lower time counts. Load only ever adds time."""
+REPEATED, ROUNDS = 20, 5
+"""The slowest requests are sent again in several rounds, and the lowest time of each counts. Other processes on the
+same core or cache add CPU time, and never reduce it.
+"""
 
 Spec = Mapping[str, Any]
 Builder = Callable[[int], Spec]
@@ -67,7 +71,7 @@ def _serve(connection: Connection) -> None:
     for kind in ALL_KINDS:
         loop.run_until_complete(webhook.review(parse_review(request_body(kind, load_sample(kind)["spec"]))))
     gc.collect()
-    gc.freeze()
+    tune_interpreter()
     idle = ProcessUsage.read(os.getpid()).mib
     while True:
         # This resets the peak. See proc_pid_clear_refs(5).
@@ -123,21 +127,30 @@ def _body(kind: str, build: Builder, limit: int, spec_bytes: int) -> tuple[int, 
     return size, request_body(kind, new, old if old != new else None)
 
 
-def _measure(connection: Connection, selected: str) -> Iterator[Measurement]:
+def _requests(selected: str) -> Iterator[tuple[str, bytes, Callable[[], bytes]]]:
+    """Yield (description, body, function that builds the body again)."""
+    for case, kind, build, limit in (each for each in _cases() if re.search(selected, each[0])):
+        for spec_bytes in SPEC_BYTES:
+            size, body = _body(kind, build, limit, spec_bytes)
+            yield case, body, partial(lambda *arguments: _body(*arguments)[1], kind, build, limit, spec_bytes)
+            if size == limit:
+                break
+
+
+def _measure(connection: Connection, selected: str) -> list[Measurement]:
     def send(body: bytes) -> tuple[float, float]:
         connection.send_bytes(body)
         reply: tuple[float, float] = connection.recv()
         return reply
 
-    for case, kind, build, limit in (each for each in _cases() if re.search(selected, each[0])):
-        for spec_bytes in SPEC_BYTES:
-            size, body = _body(kind, build, limit, spec_bytes)
-            cpu_ms, mib = send(body)
-            if cpu_ms > REPEATED_ABOVE_MS and size > 1000:
-                cpu_ms = min(cpu_ms, send(_body(kind, build, size - 20, spec_bytes)[1])[0])
-            yield Measurement(case, len(body) // 1024, cpu_ms, mib)
-            if size == limit:
-                break
+    # The bodies would take gigabytes, so they are built again.
+    found = [(Measurement(case, len(body) // 1024, *send(body)), build) for case, body, build in _requests(selected)]
+    for _ in range(ROUNDS):
+        found.sort(key=lambda each: -each[0].cpu_ms)
+        found[:REPEATED] = [
+            (replace(each, cpu_ms=min(each.cpu_ms, send(build())[0])), build) for each, build in found[:REPEATED]
+        ]
+    return [each for each, _ in found]
 
 
 def _print(title: str, measurements: Sequence[Measurement]) -> None:
@@ -157,7 +170,7 @@ def main(
     process = context.Process(target=_serve, args=(other_end,), daemon=True)
     process.start()
     other_end.close()
-    measurements = list(_measure(connection, fields))
+    measurements = _measure(connection, fields)
     connection.send_bytes(b"")
     process.join()
     by_time = sorted(measurements, key=lambda each: -each.cpu_ms)

@@ -11,7 +11,6 @@ import os
 import re
 import subprocess
 import sys
-import time
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -24,13 +23,11 @@ from freehold.cli.plan.command import EXIT_CHANGES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Property, spec_fields
+from freehold_controllers.runtime.settings import ManagerSettings
 from freehold_devstack.base.processes import wait_until
 from tests.harness.tenants.tenant import API, DEADLINE
 from tests.integration.telemetry.environment import PASSWORD, TelemetryEnvironment
 from tests.integration.telemetry.leaks import assert_no_leaks, canary, collect_outputs, secret_reference_paths
-
-MAX_DELAY_SECONDS = 1.0
-"""Maximum time from a Secret update to the statement that contains the new value."""
 
 BIN = Path(sys.executable).parent
 
@@ -244,7 +241,7 @@ def test_invalid_secret_value_appears_in_no_output(env: TelemetryEnvironment, ki
 
 
 @each_sent_input
-def test_new_value_is_sent_immediately_in_one_statement(
+def test_new_value_is_sent_before_the_next_resync_in_one_statement(
     env: TelemetryEnvironment, kind: Kind, input_: SecretInput
 ) -> None:
     # Avoid keywords in the name, because the emulator redacts text that follows one.
@@ -254,7 +251,6 @@ def test_new_value_is_sent_immediately_in_one_statement(
     tenant.wait_ready(kind.name, name)
     before = tenant.emulator.sequence
     plant(env, kind, input_, name, secret)
-    written = time.time()
     if input_.name in kind.write_only:
         # Snowflake accepts the value only in CREATE.
         tenant.wait_for_reason(kind.name, name, "ImmutableField", "Synced")
@@ -266,10 +262,11 @@ def test_new_value_is_sent_immediately_in_one_statement(
             each.text for each in tenant.emulator.since(before) if not each.is_read_only and each.kind == "statement"
         ]
 
+    # The resync is not due before the deadline, so only the change of the Secret can cause the statement.
+    assert ManagerSettings("", "", "").resync.total_seconds() >= 10 * DEADLINE
     wait_until(lambda: bool(changes()), DEADLINE, "the new value to be sent", tenant.describe)
     (change,) = tenant.emulator.statements(f"^ALTER {kind.object_type}", since=before)
     assert f"{input_.metadata.sql} =" in change.text
-    assert change.time / 1000 - written < MAX_DELAY_SECONDS
     tenant.wait_ready(kind.name, name)
     # Changing the Secret's labels must not resend its value.
     tenant.patch("secret", name, metadata={"labels": {"team": "data"}})

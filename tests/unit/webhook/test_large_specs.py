@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from freehold.admission.large_specs import DEFERRED
+from freehold.admission.checks import annotation_warnings
 from freehold.admission.result import Cause, Outcome
-from freehold.admission.validate import spec_error
+from freehold.admission.validate import DEFERRED, spec_error
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
@@ -79,6 +79,11 @@ async def test_large_spec_is_still_checked_for_permission_and_ownership() -> Non
     assert (await env.submit("View", "b", "v", INVALID_LARGE_VIEW)).cause == Cause.CONFLICT
     env.put_provider(allowedDatabases=["OTHER"])
     assert (await env.submit("View", "a", "w", {**INVALID_LARGE_VIEW, "name": "Y"})).outcome is Outcome.DENIED
+
+
+def test_number_of_unknown_annotations_does_not_increase_the_work() -> None:
+    resource = Object({"metadata": {"annotations": {f"freehold.dev/abandon-{each}": "" for each in range(50)}}})
+    assert len(list(annotation_warnings(KINDS["View"].resource.path, resource))) == 10
 
 
 async def test_spec_below_the_limit_is_checked_in_full() -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import gc
 import signal
 from collections.abc import Sequence
 from pathlib import Path
@@ -38,11 +37,12 @@ from freehold_webhook.cache import ParentCache
 from freehold_webhook.readiness import Readiness, WebhookCertificate
 from freehold_webhook.self_signed import SelfSignedCertificates
 from freehold_webhook.server import AdmissionServer
+from freehold_webhook.tuning import tune_interpreter
 
 
 def main() -> None:
     """Entry point."""
-    gc.freeze()  # the garbage collector would otherwise scan all imported objects, also at exit
+    tune_interpreter()
     run_command(run)
 
 

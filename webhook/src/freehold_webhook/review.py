@@ -18,6 +18,12 @@ API_VERSION = "admission.k8s.io/v1"
 MAX_MESSAGE_BYTES = 1024
 """Size limit of a message or warning. The API server drops oversized warnings, and long messages go unread."""
 
+MAX_WARNINGS = 100
+"""Number of warnings in a response. The last ones are kept, because they concern permissions and ownership."""
+
+_MAX_READ_BYTES = 16 * MAX_MESSAGE_BYTES
+"""Size of a message before its whitespace is reduced. It may quote a value of any size."""
+
 Operation = Literal["CREATE", "UPDATE", "DELETE", "CONNECT"]
 
 
@@ -139,12 +145,12 @@ def build_response(request: AdmissionRequest, result: AdmissionResult, *, strict
         # Use 403, like RBAC. kubectl would retry a 409 and print a 422 as a schema violation.
         response["status"] = {"code": 403, "reason": "Forbidden", "message": _sanitize(denials[0])}
     if warnings:
-        response["warnings"] = [_sanitize(warning) for warning in warnings]
+        response["warnings"] = [_sanitize(warning) for warning in warnings[-MAX_WARNINGS:]]
     return orjson.dumps({"apiVersion": API_VERSION, "kind": "AdmissionReview", "response": response})
 
 
 def _sanitize(text: str) -> str:
     """Reduce a string to one printable line. Warnings are sent in HTTP headers, and names may contain anything."""
-    line = " ".join(text.split())
+    line = " ".join(truncate_middle(text, _MAX_READ_BYTES).split())
     printable = line if line.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in line)
     return truncate_middle(printable, MAX_MESSAGE_BYTES)

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from bisect import bisect_right
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import accumulate
 from typing import ClassVar, Generic, Literal, TypeVar
 
 from freehold.api.common import Condition, Status
 from freehold.api.reasons import RETRYABLE, WAITING, Blocked, Reason
 from freehold.api.resource import ResourceType
+from freehold.base.text import pluralize, truncate_middle
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import STALLED, build_condition, get_conditions, has_condition
 from freehold.kube.events import EventType
@@ -37,6 +40,9 @@ PRIVILEGES_SKIPPED = "PrivilegesSkipped"
 """True on a grant of all privileges if the account does not support some of them."""
 CIRCUIT_OPEN = "CircuitOpen"
 """True on a ProviderConfig whose circuit breaker is open, at least in the controller that reconciles it."""
+
+MAX_PLAN_BYTES, _MAX_STATEMENT_BYTES = 128 * 1024, 16 * 1024
+"""Size limits of `status.plan` and of each statement in it. The API server limits spec and status together."""
 
 _ABNORMAL_TRUE = frozenset({RECONCILING, DRIFT_DETECTED, DELETE_BLOCKED, REVOKE_PENDING, STALLED, IN_USE, CIRCUIT_OPEN})
 """Condition types for which True indicates a problem."""
@@ -102,7 +108,7 @@ class StatusWriter(Generic[S]):
             type_: EventType = "Normal" if blocked.reason in self.normal_reasons else "Warning"
             self.record_event(blocked.reason, message, type_=type_)
         if blocked.plan:
-            fields["plan"] = list(blocked.plan)
+            fields["plan"] = _shortened_plan(blocked.plan)
         await self.write_conditions(updates, **fields)
 
     def warning_condition(self, type_: str, reason: str, message: str) -> ConditionUpdates:
@@ -131,6 +137,13 @@ class StatusWriter(Generic[S]):
 
     async def _apply(self, new: S) -> None:
         self.resource = await write(self._deps.kube, self._path, self.resource, new, self._deps.manager)
+
+
+def _shortened_plan(plan: Sequence[str]) -> list[str]:
+    statements = [truncate_middle(each, _MAX_STATEMENT_BYTES) for each in plan]
+    count = bisect_right(list(accumulate(len(each.encode()) for each in statements)), MAX_PLAN_BYTES)
+    omitted = [f"-- and {pluralize(len(plan) - count, 'more statement')}"] if count < len(plan) else []
+    return [*statements[:count], *omitted]
 
 
 def parse_status(model: type[S], resource: Object) -> S:

@@ -17,6 +17,7 @@ import os
 import resource
 import signal
 import socket
+import sys
 import termios
 from asyncio.sslproto import SSLProtocol
 from collections.abc import Callable, Coroutine, Iterable, Sequence
@@ -301,6 +302,8 @@ def tune_interpreter() -> None:
     """Tune the interpreter for a long-lived process with many connections. Call once, after all imports."""
     # Imported objects are never freed. Without this, every full collection would pause to scan them.
     gc.freeze()
+    # While a thread works on a large input, the event loop waits this long for the interpreter lock after any I/O.
+    sys.setswitchinterval(0.0005)
     # Each kind and worker has a connection with a 256 KiB buffer, but a TLS record is at most 16 KiB.
     SSLProtocol.max_size = 32 * 1024
     # Each Secret in use also needs a connection. Container runtimes may set a soft limit of 1,024 files.

@@ -47,6 +47,29 @@ from freehold.snowflake.planner import allowlists, diff, hashes, validation
 from freehold.snowflake.planner.allowlists import AccessDenial, AccessRequest
 from freehold.snowflake.planner.statements import render_errors
 
+_MAX_UNKNOWN_ANNOTATIONS = 10
+"""Number of unknown annotations that get a warning. The search for a similar name is slow."""
+
+
+async def provider_usable(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
+    """Deny a namespace that may not use the ProviderConfig. `provider_allows` decides if an update keeps it."""
+    reference, namespace = subject.spec.provider_ref, subject.namespace
+    if reference.namespace in (None, namespace) or (subject.old and subject.old.spec.provider_ref == reference):
+        return
+
+    async def find_denial(get: ResourceGetter) -> AccessDenial | None:
+        if isinstance(provider := await resolve_provider(namespace, subject.spec, get), Unresolved):
+            return None
+        request = AccessRequest(subject.kind, namespace, {}, (), None)
+        denial = await access_denial(provider, request, get, subject.policy)
+        return denial if denial and denial.reason == "NamespaceNotAllowed" else None
+
+    # The cache may be stale, so a denial needs a live read.
+    if subject.cached_get and not await find_denial(subject.cached_get):
+        return
+    if denial := await find_denial(subject.get):
+        yield error(denial.reason, denial.message)
+
 
 def kind_enabled(subject: Subject[Any, Any]) -> Iterator[Finding]:
     """Deny a resource of a disabled kind."""
@@ -58,11 +81,11 @@ def annotation_warnings(path: ResourceType, resource: Object) -> Iterator[str]:
     """Yield a message for each `freehold.dev/*` annotation that has no effect because of its name or value."""
     prefix, annotations = f"{FREEHOLD_GROUP}/", {str(key): str(value) for key, value in resource.annotations.items()}
     usable = (*USER_ANNOTATIONS, *(POSTGRES_ANNOTATIONS if path.group == POSTGRES_GROUP else ()))
-    for key in sorted(annotations.keys() - KNOWN_ANNOTATIONS):
-        if key.startswith(prefix):
-            # The common prefix would make all names look similar.
-            similar = get_close_matches(key.removeprefix(prefix), [each.removeprefix(prefix) for each in usable], n=1)
-            yield f"unknown annotation {key} is ignored" + (f"; did you mean {prefix}{similar[0]}?" if similar else "")
+    unknown = sorted(key for key in annotations.keys() - KNOWN_ANNOTATIONS if key.startswith(prefix))
+    for key in unknown[:_MAX_UNKNOWN_ANNOTATIONS]:
+        # The common prefix would make all names look similar.
+        similar = get_close_matches(key.removeprefix(prefix), [each.removeprefix(prefix) for each in usable], n=1)
+        yield f"unknown annotation {key} is ignored" + (f"; did you mean {prefix}{similar[0]}?" if similar else "")
     if annotations.get(ABANDON, "true") not in ("true", "false"):
         yield f'annotation {ABANDON} is ignored; to keep the object on deletion, its value must be "true"'
     if TRANSFER_ANNOTATION in annotations and not transfer_target(Holder.of(path, resource), annotations):
@@ -114,7 +137,8 @@ def signature_unchanged(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterato
 
 def recreation_confirmed(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
     """Deny changes that recreate the object, unless the force-new annotation confirms them."""
-    if not (_comparable(new, old) and (changes := validation.recreate_errors(new.kind, old.spec, new.spec))):
+    changes = validation.recreate_errors(new.kind, old.spec, new.spec, new.item_diffs) if _comparable(new, old) else ()
+    if not changes:
         return
     spec_hash = hashes.spec_hash(new.kind, new.spec)
     if validation.force_new_confirmed(new.resource.annotations, spec_hash):
@@ -135,8 +159,8 @@ def changes_effective(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[
     """Warn about changes that have no effect on an existing object, or that need confirmation."""
     # If the controller rejected the old spec, the object does not match it.
     if all(each.type != STALLED for each in get_conditions(old.resource)) and _comparable(new, old):
-        yield from map(warning, diff.no_op_changes(new.kind, old.spec, new.spec))
-        if not (costs := diff.change_costs(new.kind, old.spec, new.spec)):
+        yield from map(warning, diff.no_op_changes(new.kind, old.spec, new.spec, new.item_diffs))
+        if not (costs := diff.change_costs(new.kind, old.spec, new.spec, new.item_diffs)):
             return
         spec_hash = hashes.spec_hash(new.kind, new.spec)
         referring = (field.attribute for field, _ in hashes.referenced_fields(new.kind, new.spec))

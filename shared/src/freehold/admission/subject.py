@@ -23,6 +23,7 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import DatabaseMismatch
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner.diff import ItemDiffs
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.script import ScriptPolicy
 
@@ -66,6 +67,7 @@ class Subject(Generic[K, S]):
         old: The stored version, if this is an update.
         creating: True if the resource is not stored yet, or if its stored spec is unreadable.
         parents: Resources that the caller or a check has already read. None marks a missing one.
+        item_diffs: Differences from the lists of `old` that a check has already computed.
     """
 
     kind: K
@@ -77,6 +79,7 @@ class Subject(Generic[K, S]):
     old: Subject[K, S] | None = None
     creating: bool = False
     parents: dict[Key, Object | None] = field(default_factory=dict)
+    item_diffs: ItemDiffs = field(default_factory=dict, init=False)
     _resolution: Resolution | None = field(default=None, init=False)
     _results: dict[object, tuple[str, ...]] = field(default_factory=dict, init=False)
 

@@ -1,8 +1,8 @@
 """The ordered list of admission checks, and the functions that run it.
 
 The webhook, `freehold plan` and `freehold claims explain` run the whole list with `admit`. The reconcilers repeat the
-spec and reference checks, because the webhook may be disabled and other resources may have changed since. They acquire
-their claims themselves, after adding the finalizer.
+permission, spec and reference checks, because the webhook may be disabled and other resources may have changed since.
+They acquire their claims themselves, after adding the finalizer.
 
 A check may rely on all checks before it. The first finding that blocks ends the run. Failed requests raise `ApiError`.
 """
@@ -13,13 +13,18 @@ from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Generic, TypeVar
 
-from freehold.admission import checks, claim, identity, large_specs
+from freehold.admission import checks, claim, identity
 from freehold.admission import checks_custom as custom
 from freehold.admission import checks_postgres as postgres
 from freehold.admission.result import Finding, warning
-from freehold.admission.subject import Subject
+from freehold.admission.subject import Policy, Subject
+from freehold.api.common import ProviderReference
+from freehold.base.large_inputs import MAX_SMALL_KIB, is_large
+from freehold.catalog.registry import DeclaredKind
 from freehold.claims.store import ClaimStore
 from freehold.custom_kind import CustomKind
+from freehold.kube.client import ResourceGetter
+from freehold.kube.objects import Object
 from freehold.postgres.api.cluster import PostgresClusterSpec
 from freehold.postgres.api.database import PostgresDatabaseSpec
 from freehold.snowflake.model.kind import Kind
@@ -28,6 +33,11 @@ from freehold.snowflake.provider.config import ProviderConfigSpec
 
 R = TypeVar("R")
 AnySubject = Subject[Any, Any]
+
+DEFERRED = (
+    f"the spec is larger than {MAX_SMALL_KIB} KiB, or was before this change, so only its permissions and "
+    "ownership were checked. The controller checks its values; see the Ready condition, or run `freehold plan`"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +65,9 @@ class Check(Generic[R]):
     def name(self) -> str:
         return self.run.__name__
 
+
+PERMISSION_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (Check(checks.provider_usable, SnowflakeSpec),)
+"""Checks that use no field but `providerRef`. They come first, so that a denied request causes little work."""
 
 SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
     Check(checks.kind_enabled),
@@ -103,9 +116,11 @@ async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_
 
     With `defer_large`, a warning replaces the costly checks of a large spec.
     """
+    if denials := await _check_async(PERMISSION_CHECKS, subject, advisory=True):
+        return denials
     if defer_large and _is_deferrable(subject):
         cheap = (each for each in SPEC_CHECKS if not each.costly)
-        findings = [warning(large_specs.DEFERRED), *_check_spec(cheap, subject, advisory=True)]
+        findings = [warning(DEFERRED), *_check_spec(cheap, subject, advisory=True)]
     else:
         findings = list(_check_spec(SPEC_CHECKS, subject, advisory=True))
     blocker = _blocker(findings)
@@ -126,7 +141,15 @@ async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_
 
 def _is_deferrable(subject: AnySubject) -> bool:
     versions = (subject, subject.old) if subject.old else (subject,)
-    return isinstance(subject.spec, SnowflakeSpec) and any(large_specs.is_large(each.resource) for each in versions)
+    return isinstance(subject.spec, SnowflakeSpec) and any(is_large(each.resource.spec) for each in versions)
+
+
+async def permission_error(kind: DeclaredKind, resource: Object, get: ResourceGetter, policy: Policy) -> Finding | None:
+    """Return the finding of the permission checks that blocks a reconcile, or None. The spec may be invalid."""
+    if not issubclass(kind.resource.spec, SnowflakeSpec):
+        return None
+    spec = SnowflakeSpec(provider_ref=ProviderReference.model_construct(**(resource.spec.get("providerRef") or {})))
+    return _blocker(await _check_async(PERMISSION_CHECKS, Subject(kind, resource, spec, get, policy), advisory=False))
 
 
 def spec_error(subject: AnySubject) -> Finding | None:

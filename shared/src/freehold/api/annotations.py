@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from freehold.base.identity import HASH_LENGTH
+
 # Finalizers
 
 FINALIZER = "freehold.dev/claim"
@@ -136,6 +138,12 @@ KNOWN_ANNOTATIONS = frozenset(
 def is_abandoned(annotations: Mapping[str, str]) -> bool:
     """Return True if the abandon-on-delete annotation requests that the object be kept."""
     return annotations.get(ABANDON) == "true"
+
+
+def force_new_hash(annotations: Mapping[str, str]) -> str | None:
+    """Return the value of the force-new annotation. Claims record it, so one that is longer than a hash is ignored."""
+    value = annotations.get(FORCE_NEW_ANNOTATION)
+    return value if len(value or "") <= HASH_LENGTH else None
 
 
 def is_force_destroy(annotations: Mapping[str, str]) -> bool:

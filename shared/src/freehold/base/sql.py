@@ -138,5 +138,9 @@ def _escape(value: str) -> str:
 
 
 def _collect_sensitive(parts: Collection[Sql]) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    secrets = tuple(value for part in parts for value in part.secrets)
-    return secrets, tuple(text for part in parts for text in part.sensitive_sources)
+    secrets: list[str] = []
+    sources: list[str] = []
+    for part in parts:
+        secrets += part.secrets
+        sources += part.sensitive_sources
+    return tuple(secrets), tuple(sources)

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
+from functools import partial
 from typing import Protocol
 
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Reason
+from freehold.base.large_inputs import without_blocking
 from freehold.catalog.resolve import Unresolved, resolve
 from freehold.kube.client import ResourceGetter
 from freehold.kube.objects import Object
@@ -73,7 +75,7 @@ async def prepare_spec(
     Raises:
         PrepareError: A referenced resource has no resolvable name, or a name or value is invalid for its field.
     """
-    spec_hash = hashes.spec_hash(kind, spec)
+    spec_hash = await without_blocking(partial(hashes.spec_hash, kind, spec), spec)
     if names := {ref.field: await _name_parts(ref, reader) for ref in find_references(spec, namespace)}:
         spec = with_resolved_names(spec, names)
         if errors := validate_resolved_references(kind, spec):
@@ -84,12 +86,15 @@ async def prepare_spec(
             spec = with_secret_values(spec, values)
         except ValueError as error:
             raise PrepareError(Reason.DEPENDENCY_NOT_READY, str(error)) from None
-    return PreparedSpec(spec, spec_hash, hashes.field_hashes(kind, spec), required_detail_queries(kind, spec, tracked))
+    field_hashes = await without_blocking(partial(hashes.field_hashes, kind, spec), spec)
+    queries = await without_blocking(partial(required_detail_queries, kind, spec, tracked), spec)
+    return PreparedSpec(spec, spec_hash, field_hashes, queries)
 
 
 async def _name_parts(ref: ResourceRef, reader: DependencyReader) -> tuple[str, ...]:
     kind, resource = KINDS[ref.kind], await reader.read_referenced(ref)
-    outcome = await resolve(kind, ref.namespace, kind.spec.model_validate(resource.spec), reader.get)
+    spec = await without_blocking(partial(kind.spec.model_validate, resource.spec), resource.spec)
+    outcome = await resolve(kind, ref.namespace, spec, reader.get)
     if isinstance(outcome, Unresolved):
         raise PrepareError(Reason.DEPENDENCY_NOT_READY, str(outcome))
     return outcome.parts

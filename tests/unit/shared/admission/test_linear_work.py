@@ -11,6 +11,7 @@ from collections import Counter, defaultdict
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, reduce
+from math import prod
 from typing import Any
 
 import pytest
@@ -115,6 +116,16 @@ def _sizes(field: Field) -> int:
 
 def test_every_string_list_and_map_has_a_limit() -> None:
     assert not [str(field) for kind in ALL_KINDS for field in specs.fields_of(kind) if field.limit is None]
+
+
+def test_nested_lists_allow_a_limited_number_of_items_together() -> None:
+    """A short string takes more than ten times its size in memory, so the size of a request is not a useful limit."""
+    counts = {
+        str(field): prod(specs.limit_of(each) or 1 for each in field.schemas if each.get("type") != "string")
+        for kind in ALL_KINDS
+        for field in specs.fields_of(kind)
+    }
+    assert not {name: count for name, count in counts.items() if count > 100_000}
 
 
 def _field_cases() -> Iterator[tuple[Sequence[Field], str]]:

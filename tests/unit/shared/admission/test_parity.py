@@ -249,8 +249,12 @@ CASES = {
         "provider_allows", "SQLStatement", {**STATEMENT, "useRole": "OTHER"}, reason="RoleNotAllowed"
     ),
     "statement moved to a forbidden provider": Case(
-        "provider_allows", "SQLStatement", {**STATEMENT, "providerRef": {"name": "closed", "namespace": "m"}},
+        "provider_usable", "SQLStatement", {**STATEMENT, "providerRef": {"name": "closed", "namespace": "m"}},
         reason="NamespaceNotAllowed", old=STATEMENT, given=[("ProviderConfig", "m/closed", CONFIG)],
+    ),
+    "invalid spec with a forbidden provider": Case(
+        "provider_usable", "Table", {**BAD_TYPE, "providerRef": {"name": "closed", "namespace": "m"}},
+        reason="NamespaceNotAllowed", given=[("ProviderConfig", "m/closed", CONFIG)],
     ),
     "export": Case("", "FieldExport", EXPORT, ALLOWED, "", given=A_DATABASE),
     "export of an unknown kind": Case(
@@ -474,6 +478,11 @@ def test_observe_only_resource_need_not_be_renderable(monkeypatch: pytest.Monkey
 
 
 def test_every_check_has_a_case() -> None:
-    listed: list[validate.Check[Any]] = [*validate.SPEC_CHECKS, *validate.REFERENCE_CHECKS, *validate.CLAIM_CHECKS]
+    listed: list[validate.Check[Any]] = [
+        *validate.PERMISSION_CHECKS,
+        *validate.SPEC_CHECKS,
+        *validate.REFERENCE_CHECKS,
+        *validate.CLAIM_CHECKS,
+    ]
     names = [each.name for each in listed]
     assert sorted(names) == sorted({each.check for each in CASES.values()} - {""})

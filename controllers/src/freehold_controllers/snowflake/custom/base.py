@@ -8,7 +8,6 @@ from typing import TypeVar
 
 from pydantic import ValidationError
 
-from freehold.admission.large_specs import without_blocking
 from freehold.admission.result import Cause, Finding
 from freehold.admission.subject import Subject
 from freehold.admission.validate import reference_error, spec_error
@@ -18,6 +17,7 @@ from freehold.api.model import Model, format_validation_error
 from freehold.api.reasons import Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity
+from freehold.base.large_inputs import without_blocking
 from freehold.claims.model import Holder
 from freehold.claims.succession import Requester
 from freehold.custom_kind import CustomKind
@@ -30,6 +30,7 @@ from freehold_controllers.runtime.worker import Result
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.errors import explain_error
+from freehold_controllers.snowflake.managed.prepare import check_provider_usable
 
 M = TypeVar("M", bound=Model)
 
@@ -79,9 +80,10 @@ class ReconcileContext:
             raise ReconcileError(Reason.VALIDATION_FAILED, f"invalid spec: {format_validation_error(error)}") from error
 
     async def check_spec(self, spec: Model) -> None:
-        """Raise `ReconcileError` if a spec check of admission fails."""
+        """Raise `ReconcileError` if a permission check or a spec check of admission fails."""
+        await check_provider_usable(self.deps, self.custom_kind, self.resource)
         subject = Subject(self.custom_kind, self.resource, spec, policy=self.deps.policy)
-        _raise_for(await without_blocking(self.resource, lambda: spec_error(subject)))
+        _raise_for(await without_blocking(lambda: spec_error(subject), spec))
 
     async def check_references(self, spec: Model) -> None:
         """Raise `ReconcileError` if a reference check of admission fails, such as an allow-list."""

@@ -9,10 +9,12 @@ from __future__ import annotations
 import logging
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from functools import partial
 from typing import Literal
 
-from freehold.api.annotations import ABANDON_DEPENDENTS, FORCE_NEW_ANNOTATION, OUTCOME_ANNOTATION
+from freehold.api.annotations import ABANDON_DEPENDENTS, FORCE_NEW_ANNOTATION, OUTCOME_ANNOTATION, force_new_hash
 from freehold.api.reasons import Blocked, Reason
+from freehold.base.large_inputs import without_blocking
 from freehold.base.text import pluralize
 from freehold.claims.model import Claim, OwnershipProof, ScriptProgress
 from freehold.kube.objects import Key, Object
@@ -80,7 +82,7 @@ class ScriptRunner:
         """
         if spec.observe is None:
             return None
-        (query,) = script.split_statements(spec.observe)
+        (query,) = await without_blocking(partial(script.split_statements, spec.observe), spec)
         try:
             rows = await self.deps.snowflake.query(self.settings, query.sql, self.tag)
         except LoginFailed:
@@ -106,7 +108,8 @@ class ScriptRunner:
         Raises:
             ReconcileError: A statement failed or its response was lost.
         """
-        statements, previous = script.split_statements(script_for(spec, purpose)), handle.spec.progress
+        statements = await without_blocking(partial(script.split_statements, script_for(spec, purpose)), spec)
+        previous = handle.spec.progress
         completed = completed_hashes(previous, purpose, tuple(statement.hash for statement in statements))
         verifiable = effect is not None and effect.matched is (purpose == "revert")
         for number, statement in enumerate(statements[len(completed) :], len(completed) + 1):
@@ -300,7 +303,7 @@ class SQLStatementReconciler(CustomReconciler):
         """Decide, act and observe until the resource is in sync."""
         effect = await runner.observe(spec)
         for _ in range(_MAX_DECISIONS):
-            decision = decide(self._build_input(ctx, spec, handle, effect))
+            decision = await without_blocking(partial(decide, self._build_input(ctx, spec, handle, effect)), spec)
             if isinstance(decision, Blocked):
                 raise ReconcileError.of(decision)
             if isinstance(decision, ScriptDone):
@@ -362,7 +365,7 @@ class SQLStatementReconciler(CustomReconciler):
         login: VerifiedLogin,
     ) -> None:
         if purpose == "execute":
-            hashes = statement_hashes(spec.execute)
+            hashes = await without_blocking(partial(statement_hashes, spec.execute), spec)
             await handle.record_run(self._build_proof(ctx, login, "created", hashes))
             self._deps.record_event(
                 ctx.resource, Reason.CREATED, f"spec.execute has run ({pluralize(len(hashes), 'statement')})"
@@ -383,9 +386,9 @@ class SQLStatementReconciler(CustomReconciler):
         hashes: tuple[str, ...] | None,
     ) -> OwnershipProof:
         now = self._deps.now
-        force_new_hash = ctx.resource.annotations.get(FORCE_NEW_ANNOTATION)
+        force_new = force_new_hash(ctx.resource.annotations)
         return OwnershipProof(
-            origin=origin, created_on=now, role=login.role, time=now, force_new=force_new_hash, statements=hashes
+            origin=origin, created_on=now, role=login.role, time=now, force_new=force_new, statements=hashes
         )
 
     def _build_input(

@@ -8,15 +8,15 @@ from typing import Any, Self
 
 from pydantic import ValidationError
 
-from freehold.admission.large_specs import without_blocking
 from freehold.admission.subject import Policy, Subject
 from freehold.admission.validate import spec_error
-from freehold.api.annotations import FORCE_NEW_ANNOTATION, RECONCILE_NOW, is_abandoned, is_force_destroy
+from freehold.api.annotations import RECONCILE_NOW, force_new_hash, is_abandoned, is_force_destroy
 from freehold.api.common import ProviderReference
 from freehold.api.model import format_validation_error
 from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
 from freehold.base.identity import digest
+from freehold.base.large_inputs import without_blocking
 from freehold.base.locks import LocalLocks, Locks
 from freehold.base.text import truncate_middle
 from freehold.catalog import registry
@@ -78,7 +78,7 @@ class ManagedResource:
     @classmethod
     async def load(cls, resource: Object, kind: Kind) -> Self:
         """Like `parse`, but a large spec does not block the event loop."""
-        return await without_blocking(resource, lambda: cls.parse(resource, kind))
+        return await without_blocking(lambda: cls.parse(resource, kind), resource.spec)
 
     @property
     def key(self) -> Key:
@@ -122,7 +122,7 @@ class ManagedResource:
     @property
     def force_new(self) -> str | None:
         """Value of the force-new annotation, which requests that the object be recreated."""
-        return self.object.annotations.get(FORCE_NEW_ANNOTATION)
+        return force_new_hash(self.object.annotations)
 
 
 def reconcile_request(resource: Object) -> str | None:

@@ -19,11 +19,13 @@ import logging
 from collections.abc import Awaitable, Callable, Hashable
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from typing import Literal, TypeVar
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import context, sql
 from freehold.base.identity import Identity, containers_of
+from freehold.base.large_inputs import without_blocking
 from freehold.claims.model import CLAIM, ClaimSpec, CreateAttempt, IneffectiveGrant
 from freehold.kube.objects import Key
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -117,7 +119,7 @@ async def _attempt_create(
     """
     previous_attempt = handle.spec.create_attempt
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
-    statement = client.kind.build_create(client.target, spec)
+    statement = await without_blocking(partial(client.kind.build_create, client.target, spec), spec)
     if handle.spec.ownership is None:
         raise_if_blocked(await find_create_blocker(client, spec))
     # Without a recorded attempt, an object created just before a crash would look foreign.

@@ -11,12 +11,13 @@ from pydantic import ValidationError
 from freehold.admission import checks
 from freehold.admission.result import Cause
 from freehold.admission.subject import Subject
-from freehold.admission.validate import reference_error
+from freehold.admission.validate import permission_error, reference_error
 from freehold.api.common import Condition, ResourceRef, SecretKeyReference
 from freehold.api.reasons import OBJECT_LOST, Reason
 from freehold.base.identity import Identity
 from freehold.base.text import format_names
 from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
+from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import Resolved, Unresolved, resolve_provider
 from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
@@ -187,6 +188,13 @@ def unresolved_error(message: str, *, keeps_ready: bool = False, suppress_event:
         suppress_event=suppress_event,
         condition=REFERENCES_RESOLVED,
     )
+
+
+async def check_provider_usable(deps: Dependencies, kind: DeclaredKind, resource: Object) -> None:
+    """Raise `ReconcileError` if the namespace may not use the ProviderConfig. A paused resource does not use it."""
+    get = deps.getter_for(resource.key)
+    if not resource.spec.get("paused") and (finding := await permission_error(kind, resource, get, deps.policy)):
+        raise ReconcileError(Reason(finding.cause), finding.message)
 
 
 async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolved:

@@ -25,6 +25,7 @@ from freehold.base import context
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name
+from freehold.base.large_inputs import without_blocking
 from freehold.base.text import format_names
 from freehold.catalog import column_renames
 from freehold.catalog.named_objects import tracked_after_renames
@@ -34,6 +35,7 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.observation import Depth, Observation
+from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer import retained
 from freehold.snowflake.observer.grants import (
     GrantExpansion,
@@ -262,6 +264,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
 
     # 1. Validate, so that an invalid or paused resource causes no queries. Steps 1 to 3 only read, so a crash leaves
     # nothing behind.
+    await prepare.check_provider_usable(deps, kind, writer.resource)
     managed = await ManagedResource.load(writer.resource, kind)
     raise_if_blocked(check_paused(managed.spec))
 
@@ -363,7 +366,7 @@ async def _observe_only(
         if on_all := bulk_grants.parse_scope(client.target.binding):
             return await scope.observe_only(deps, managed, client, on_all, ctx.not_before)
         state = await client.observe_or_absence(ctx.depth, not_before=ctx.not_before)
-        if isinstance(decision := decide(_build_input(ctx, managed, client, None), state), Blocked):
+        if isinstance(decision := await _decide(_build_input(ctx, managed, client, None), state), Blocked):
             raise ReconcileError.of(decision)
         return ObjectResult(client.target, InSync(), state) if isinstance(state, Observation) else None
 
@@ -468,7 +471,7 @@ async def _reconcile_object(
     if deps.read_only:
         ctx.observed_deep, state = True, await client.observe_or_absence("deep", claim.ownership)
         inputs = await with_overlaps(deps.store, client, inputs, state)
-        ctx.writer.drift[client.target] = find_drift(inputs, state)
+        ctx.writer.drift[client.target] = await _find_drift(inputs, state)
         return ObjectResult(client.target, *await reconcile_read_only(deps, managed, client, inputs, state))
     if claim.released:
         bound = after_binding(inputs, await client.observe_ignoring_parent(claim.ownership)).claim or claim
@@ -516,10 +519,10 @@ async def _converge(
     for _ in range(_MAX_DECISIONS):
         inputs = replace(inputs, claim=handle.spec)
         inputs = await with_overlaps(deps.store, client, inputs, state)
-        writer.drift[client.target] = find_drift(inputs, state)
+        writer.drift[client.target] = await _find_drift(inputs, state)
         state = await with_ownership_details(client, handle.spec, state)
         inputs = await _record_redefined(ctx, handle, inputs, state)
-        decision = decide(inputs, state)
+        decision = await _decide(inputs, state)
         if not isinstance(decision, Observe | InSync):
             await ctx.cached.confirm()
             await rename.check_decision(deps, managed, handle.spec, decision)
@@ -579,6 +582,14 @@ async def _converge(
     raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} keeps changing during the reconcile")
 
 
+async def _decide(inputs: ReconcileInput, state: ObservedState | None) -> Decision:
+    return await without_blocking(partial(decide, inputs, state), inputs.spec, state)
+
+
+async def _find_drift(inputs: ReconcileInput, state: ObservedState | None) -> tuple[FieldDiff, ...]:
+    return await without_blocking(partial(find_drift, inputs, state), inputs.spec, state)
+
+
 async def _record_if_applied(writer: ManagedStatusWriter, inputs: ReconcileInput, state: ObservedState | None) -> None:
     """Record the spec of an unhealthy object, so that retries do not send the values that cannot be observed."""
     if isinstance(state, Observation) and is_applied_but_unhealthy(inputs, state):
@@ -617,7 +628,8 @@ async def _record_redefined(
     ctx: ReconcileContext, handle: ClaimHandle, inputs: ReconcileInput, state: ObservedState | None
 ) -> ReconcileInput:
     """Record the creation time again if the observation shows the result of our own CREATE OR ALTER."""
-    if (proof := proof_after_redefinition(inputs.kind, handle.spec.ownership, state)) is None:
+    proof = await without_blocking(partial(proof_after_redefinition, inputs.kind, handle.spec.ownership, state), state)
+    if proof is None:
         return inputs
     await ctx.cached.confirm()
     await handle.update(ownership=proof)
@@ -636,7 +648,7 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     if isinstance(state, Observation) and depth == "shallow" and await _probe_fails(ctx, client, inputs):
         ctx.observed_deep = True
         return await client.observe_or_absence("deep", proof)
-    if not isinstance(state, Observation) or isinstance(decide(inputs, state), InSync):
+    if not isinstance(state, Observation) or isinstance(await _decide(inputs, state), InSync):
         return state
     if (client.kind.needs_deep_observation or client.kind.needs_create_or_alter) and depth == "shallow":
         ctx.observed_deep = True

@@ -9,11 +9,14 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, replace
+from functools import partial
 
+import orjson
 from prometheus_client import Counter
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Binding, Name
+from freehold.base.large_inputs import without_blocking
 from freehold.base.text import format_names
 from freehold.claims.model import Holder
 from freehold.kube.events import EventType
@@ -49,6 +52,9 @@ from freehold_controllers.snowflake.managed.context import (
     ManagedResource,
     reconcile_request,
 )
+
+MAX_TRACKED_KIB = 768
+"""Size limit of the tracked fields: half of the size of an object that etcd stores by default."""
 
 _DRIFT_CORRECTIONS = Counter(
     "freehold_drift_corrections", "External changes that were reverted, by kind.", ["kind"], registry=REGISTRY
@@ -127,12 +133,19 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         """Record the names of the fields about to be sent.
 
         The hashes of changed fields are cleared, because after a crash it is unknown which value was applied.
-        `records` are tracked in their place.
+        `records` are tracked in their place. Raises `ReconcileError` if the names do not fit in the status.
         """
         before = self.tracked or {}
         tracked = {**dict.fromkeys(self.applied, ""), **before, **dict.fromkeys(changed, ""), **(records or {})}
-        if tracked != before:
-            await self.write_fields(tracked_parameters=tracked)
+        if tracked == before:
+            return
+        if (size := len(orjson.dumps(tracked)) // 1024) > MAX_TRACKED_KIB:
+            raise ReconcileError(
+                Reason.VALIDATION_FAILED,
+                f"the fields and list items of the spec need {size} KiB in status.trackedParameters, but the limit is "
+                f"{MAX_TRACKED_KIB} KiB. Use fewer items or shorter names.",
+            )
+        await self.write_fields(tracked_parameters=tracked)
 
     @asynccontextmanager
     async def tracking(self, changed: Collection[str], update: Update, observed: Observation) -> AsyncIterator[Update]:
@@ -215,19 +228,26 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             "plan": None,
             "last_handled_reconcile_now": reconcile_request(self.resource),
         }
-        for result in results:
-            if result.observed.parameters is not None:
-                fields["parameters"] = diff.unmanaged_values(self._kind, spec, result.observed) or None
-                fields["outputs"] = diff.read_outputs(self._kind, result.observed) or None
-        if deep := [result.observed for result in results if result.observed.details is not None]:
-            unobservable = {field.name for each in deep for field in diff.unobservable_fields(self._kind, spec, each)}
-            fields["unobservable_fields"] = sorted(unobservable) or None
+        observations = [result.observed for result in results]
+        fields |= await without_blocking(partial(self._observed_fields, spec, observations), spec, observations)
         if not observe_only:
             tracked = self._with_spare(self.applied) if self.stored.previous_key_expires_at else self.applied
             fields |= {"last_applied_spec_hash": self.applied_hash, "tracked_parameters": tracked}
         drift = self._format_drift() + (f". It is not corrected{cause}." if cause else "")
         self._report_skipped()
         await self.report_ready(message, drift, **fields)
+
+    def _observed_fields(self, spec: SnowflakeSpec, observations: Sequence[Observation]) -> dict[str, object]:
+        """Return the status fields that only deep observations provide."""
+        fields: dict[str, object] = {}
+        for observed in observations:
+            if observed.parameters is not None:
+                fields["parameters"] = diff.unmanaged_values(self._kind, spec, observed) or None
+                fields["outputs"] = diff.read_outputs(self._kind, observed) or None
+        if deep := [each for each in observations if each.details is not None]:
+            unobservable = {field.name for each in deep for field in diff.unobservable_fields(self._kind, spec, each)}
+            fields["unobservable_fields"] = sorted(unobservable) or None
+        return fields
 
     def _report_skipped(self) -> None:
         names = sorted({bindings.parse_grant(each).privilege for each in self.skipped if isinstance(each, Binding)})

@@ -12,10 +12,12 @@ import re
 from collections.abc import AsyncIterator, Iterable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 from datetime import timedelta
+from functools import partial
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import split
 from freehold.base.identity import Identity, digest
+from freehold.base.large_inputs import without_blocking
 from freehold.claims.model import Redefinition
 from freehold.kube.conditions import time_in_condition
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -89,8 +91,9 @@ async def _send_update(
     kind, spec = managed.kind, managed.spec
     raise_if_blocked(decide_deletion.check_update_lockout(kind, client.target, decision.diffs, client.login))
     account = handle.spec.identity.account.key
-    steps = statements.build_alter(kind, client.target, spec, observed, decision.diffs)
-    statement = create_or_alter_statement(kind, client.target, spec, observed, decision)
+    subject = kind, client.target, spec, observed
+    steps = await without_blocking(partial(statements.build_alter, *subject, decision.diffs), spec, observed)
+    statement = await without_blocking(partial(create_or_alter_statement, *subject, decision), spec, observed)
     if statement is not None and (account, kind.object_type) not in deps.create_or_alter_unsupported:
         redefinition = statements.build_redefinition(kind, client.target, observed, decision.diffs, statement)
         proof = handle.spec.ownership
@@ -133,9 +136,9 @@ async def _record_redefinition(
     deps: Dependencies, managed: ManagedResource, client: ExternalClient, handle: ClaimHandle, observed: Observation
 ) -> None:
     """Record what a CREATE OR ALTER sends, so that its result is recognized even after a crash."""
-    proof, definition = handle.spec.ownership, hashes.definition_hash(managed.kind, managed.spec) or ""
-    if proof is None:
+    if (proof := handle.spec.ownership) is None:
         return
+    definition = await without_blocking(partial(hashes.definition_hash, managed.kind, managed.spec), managed.spec) or ""
     owner, now = (await with_owner(client, observed)).owner or client.role, await client.now()
     deadline = now + deps.in_flight.create_window(managed.kind.statement_timeout)
     sent = Redefinition(since=now, deadline=deadline, owner=owner, definition_hash=definition)

@@ -14,6 +14,9 @@ from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType
 
+_MAX_READABLE_LENGTH = 32 * 1024
+"""Length of the longest SQL that is parsed again for a message. No condition or Event can show more."""
+
 
 class CanonicalSql(str):
     """SQL in the form in which it is compared and hashed. Messages show `readable` instead."""
@@ -30,8 +33,8 @@ class CanonicalSql(str):
 
     @property
     def readable(self) -> str:
-        """The SQL as it was written, on one line and without comments."""
-        return lexer.one_line(self._written)
+        """The SQL as it was written, on one line and without comments. Very long SQL is in its canonical form."""
+        return lexer.one_line(self._written) if len(self._written) <= _MAX_READABLE_LENGTH else str(self)
 
 
 class Codec:

@@ -69,9 +69,10 @@ def written_names(
 ) -> Iterator[tuple[tuple[type[Model], str], str, str, tuple[str, ...]]]:
     """Yield (field, path, text, exact name parts) for each name in a model. Invalid names are skipped."""
     cls = type(model)
-    for attribute, field_value in model:
-        items = () if field_value is None else iter_items(f"{prefix}{cls.model_fields[attribute].alias}", field_value)
-        for path, value in items:
+    for attribute, alias in _naming_fields(cls):
+        if (field_value := getattr(model, attribute)) is None:
+            continue
+        for path, value in iter_items(f"{prefix}{alias}", field_value):
             if isinstance(value, Model):
                 yield from written_names(value, f"{path}.")
                 continue
@@ -82,6 +83,21 @@ def written_names(
                     with suppress(ValueError):
                         for parts in replace(declared, within=None).names_in(text, model):
                             yield (cls, attribute), text_path, text, parts
+
+
+@cache
+def _naming_fields(model: type[Model]) -> tuple[tuple[str, str | None], ...]:
+    """Return (attribute, manifest name) of each field that can contain a name. Long lists have many other fields."""
+    return tuple(
+        (attribute, info.alias)
+        for attribute, info in model.model_fields.items()
+        if nested_model(info.annotation)
+        or any(
+            isinstance(each, Names | NamesByKey) or each in (Content.OWN_NAME, Content.PART_NAME)
+            for declared in declarations(info).values()
+            for each in declared
+        )
+    )
 
 
 @cache

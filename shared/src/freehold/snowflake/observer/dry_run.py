@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 
 from freehold.api.reasons import Blocked
+from freehold.base.large_inputs import without_blocking
 from freehold.base.sql import Sql
 from freehold.claims.model import OwnershipProof
 from freehold.snowflake.model.capabilities import CurrentLogin
@@ -75,9 +77,9 @@ async def dry_run(
     subject = after_binding(subject, observed)
     if subject.claim is None:
         # A resource without a claim is observe-only and never writes.
-        result = decide(subject, observed)
+        result = await without_blocking(partial(decide, subject, observed), subject.spec, observed)
         return Plan(result, blocker=result) if isinstance(result, Blocked) else Plan(InSync())
-    simulated, decision = simulate(subject, observed)
+    simulated, decision = await without_blocking(partial(simulate, subject, observed), subject.spec, observed)
     proof = simulated.claim.ownership if simulated.claim else None
     plan = Plan(decision, proof if proof != subject.claim.ownership else None)
     blocker: Blocked | None = None
@@ -105,7 +107,8 @@ async def dry_run(
     drops: Sequence[Sql] = ()
     if isinstance(decision, Recreate) and isinstance(observed, Observation):
         drops = await preflight.plan_drop(observer, subject.spec, observed, subject.tracked, force=force)
-    statements = plan_statements(simulated, decision, observed, force=force, drop_statements=drops)
+    build = partial(plan_statements, simulated, decision, observed, force=force, drop_statements=drops)
+    statements = await without_blocking(build, subject.spec, observed)
     steps = (
         await grants.with_suspension(observer, subject.spec, statements) if isinstance(decision, Update) else statements
     )

@@ -38,6 +38,12 @@ from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.hashes import field_hashes
 from freehold.snowflake.planner.state import ReconcileInput
 
+MAX_OUTPUT_LENGTH = 32 * 1024
+"""Maximum length of an output in the status, in characters. The longest real ones are certificates."""
+
+ItemDiffs = dict[str, tuple[FieldDiff, ...]]
+"""Cache of the differences between the lists of two specs, by field. Comparisons of the same specs can share it."""
+
 
 def diff_write_only_fields(
     kind: Kind, spec: SnowflakeSpec, tracked: Collection[str], unsent: Collection[str]
@@ -109,7 +115,9 @@ def unmanaged_values(kind: Kind, spec: SnowflakeSpec, observation: Observation) 
 def read_outputs(kind: Kind, observation: Observation) -> dict[str, str]:
     """Return the kind's status outputs from a deep observation."""
     values = {name: read(observation) for name, read in kind.status.outputs.items()}
-    return {name: str(value) for name, value in values.items() if value and not isinstance(value, Unknown)}
+    texts = {name: str(value) for name, value in values.items() if value and not isinstance(value, Unknown)}
+    # Other systems use the values, so a shortened one would be worse than none.
+    return {name: text for name, text in texts.items() if len(text) <= MAX_OUTPUT_LENGTH}
 
 
 def required_detail_queries(kind: Kind, spec: SnowflakeSpec, tracked: Collection[str]) -> frozenset[str]:
@@ -247,7 +255,7 @@ def fields_not_in_create(kind: Kind, spec: SnowflakeSpec) -> frozenset[str]:
 
 
 def changes_requiring_recreate(
-    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec
+    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec, known: ItemDiffs | None = None
 ) -> tuple[tuple[SpecField, object, object], ...]:
     """Return (field, old value, new value) for each spec change that requires recreating the object."""
     changes: list[tuple[SpecField, object, object]] = []
@@ -263,7 +271,7 @@ def changes_requiring_recreate(
         if before == after or field.attribute in resolved_fields:
             continue
         if prop.diff is not None:
-            changes.extend(_item_changes_requiring_recreate(field, old, new))
+            changes.extend(_item_changes_requiring_recreate(field, old, new, known))
             continue
         unmanaged = after is None and prop.reset.keep
         effective = prop.canonical(prop.effective_value(before)), prop.canonical(prop.effective_value(after))
@@ -279,40 +287,49 @@ def changes_requiring_recreate(
 
 
 def _item_changes_requiring_recreate(
-    field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec
+    field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec, known: ItemDiffs | None
 ) -> Iterator[tuple[SpecField, object, object]]:
-    for diff in _diff_items_between_specs(field, old, new):
+    for diff in _diff_items_between_specs(field, old, new, known):
         if diff.change is Change.RECREATE:
             yield replace(field, name=diff.name), diff.observed, diff.desired
 
 
-def _diff_items_between_specs(field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[FieldDiff]:
+def _diff_items_between_specs(
+    field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec, known: ItemDiffs | None
+) -> tuple[FieldDiff, ...]:
     """Diff a list field between two specs, treating the old spec as the observed state."""
+    known = {} if known is None else known
+    if field.name in known:
+        return known[field.name]
     before, prop = field.value(old), field.property
     tracked = frozenset(dict(tracked_values(field, before))) if before is not None else frozenset()
     observed = prop.codec.canonical(before if before is not None else ())
-    for item in prop.diff(new, observed, tracked) if prop.diff else ():
-        yield FieldDiff.from_item(field, item)
+    items = prop.diff(new, observed, tracked) if prop.diff else ()
+    return known.setdefault(field.name, tuple(FieldDiff.from_item(field, item) for item in items))
 
 
-def no_op_changes(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
+def no_op_changes(
+    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec, known: ItemDiffs | None = None
+) -> tuple[str, ...]:
     """Return a message for each spec change that will not result in a statement."""
     return tuple(
         diff.message_with_remedy
         for field in kind.fields
         if field.property.diff is not None and field.value(old) != field.value(new)
-        for diff in _diff_items_between_specs(field, old, new)
+        for diff in _diff_items_between_specs(field, old, new, known)
         if diff.change in (Change.DESTRUCTIVE, Change.REPORT_ONLY)
     )
 
 
-def change_costs(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[tuple[str, str], ...]:
+def change_costs(
+    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec, known: ItemDiffs | None = None
+) -> tuple[tuple[str, str], ...]:
     """Return (field, cost) for each spec change that is made in place and costs data or money."""
     diffs: list[FieldDiff] = []
     for field in (each for each in kind.fields if each.property.cost):
         prop = field.property
         if prop.diff is not None:
-            diffs += _diff_items_between_specs(field, old, new)
+            diffs += _diff_items_between_specs(field, old, new, known)
             continue
         before, after = prop.canonical(field.value(old)), prop.canonical(field.value(new))
         if before != after and not (after is None and prop.reset.keep):

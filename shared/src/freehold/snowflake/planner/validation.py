@@ -85,11 +85,13 @@ def _iter_values(path: str, value: object) -> Iterator[tuple[str, object]]:
         yield path, value
 
 
-def recreate_errors(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
+def recreate_errors(
+    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec, known: diff.ItemDiffs | None = None
+) -> tuple[str, ...]:
     """Return a message for each spec change that requires recreating the object."""
     return tuple(
         f"spec.{field.name} cannot be {_format_change(field.property.format_value, before, after)}"
-        for field, before, after in diff.changes_requiring_recreate(kind, old, new)
+        for field, before, after in diff.changes_requiring_recreate(kind, old, new, known)
     )
 
 

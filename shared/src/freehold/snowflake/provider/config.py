@@ -98,7 +98,7 @@ class LabelSelectorRequirement(Model):
     """Label key that the requirement applies to."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist"]
     """Relationship of the key to the values."""
-    values: Annotated[list[LabelValue], Field(max_length=1000)] | None = None
+    values: Annotated[list[LabelValue], Field(max_length=100)] | None = None
     """Values for the In and NotIn operators."""
 
 
@@ -107,7 +107,7 @@ class LabelSelector(Model):
 
     match_labels: Annotated[dict[Text, LabelValue], Field(max_length=50)] | None = None
     """Labels that must match exactly."""
-    match_expressions: Annotated[list[LabelSelectorRequirement], Field(max_length=50)] | None = None
+    match_expressions: Annotated[list[LabelSelectorRequirement], Field(max_length=20)] | None = None
     """Label requirements. All of them must be met."""
 
 

@@ -114,7 +114,7 @@ def diff_view_columns(
     compared = observed_columns if not declared else [each for each in observed_columns if each.name in declared]
     removed_names = set(names).difference(declared or names)
     for column in compared:
-        pair = ColumnPair(declared.get(column.name, ViewColumn(name=column.name)), column, tracked)
+        pair = ColumnPair(declared.get(column.name) or ViewColumn(name=column.name), column, tracked)
         yield from (diff_comment or _diff_comment)(pair)
         for item in column_policy_diff(pair):
             if _drops_argument(item, column.masking, removed_names):

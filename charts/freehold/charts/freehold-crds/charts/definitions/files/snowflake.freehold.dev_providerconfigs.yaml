@@ -300,14 +300,14 @@ spec:
                           items:
                             maxLength: 63
                             type: string
-                          maxItems: 1000
+                          maxItems: 100
                           type: array
                           description: Values for the In and NotIn operators.
                       required:
                       - key
                       - operator
                       type: object
-                    maxItems: 50
+                    maxItems: 20
                     type: array
                     description: Label requirements. All of them must be met.
                 type: object

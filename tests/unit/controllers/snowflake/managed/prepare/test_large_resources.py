@@ -1,0 +1,147 @@
+"""Tests that a large resource does not block the event loop, and that statuses and claims stay small."""
+
+from __future__ import annotations
+
+import sys
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from types import FrameType
+from typing import Any
+
+import orjson
+import pytest
+
+from freehold.api.annotations import FORCE_NEW_ANNOTATION
+from freehold.base.text_cache import clear_text_caches
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from tests.harness.fakes.reconciler import ACCOUNT
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+Spec = Mapping[str, Any]
+IN_SCHEMA = {"databaseName": "D", "schemaName": "PUBLIC", "name": "X"}
+ARGUMENTS = [{"name": "a", "type": "NUMBER"}]
+TERMS = 10
+"""The size n of a body."""
+
+SPECS: Mapping[str, Callable[[str], Spec]] = {
+    "View": lambda terms: {"statement": f"SELECT {terms} AS C"},
+    "MaskingPolicy": lambda terms: {"signature": ARGUMENTS, "body": f'"a" + {terms}'},
+    "Task": lambda terms: {"sqlStatement": f"SELECT {terms}"},
+}
+"""Returns the fields of a kind for an expression."""
+
+
+@pytest.fixture
+def rig() -> ReconcilerRig:
+    return ReconcilerRig(["CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R", "CREATE DATABASE D"])
+
+
+@pytest.fixture
+def small_limit(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make short bodies count as large. No result of a parser is kept, as with several large resources."""
+    monkeypatch.setattr("freehold.base.large_inputs.MAX_SMALL_KIB", 1)
+    monkeypatch.setattr("freehold.snowflake.model.codecs._MAX_READABLE_LENGTH", 1024)
+    monkeypatch.setattr("freehold.base.text_cache._MAX_LENGTH", -1)
+
+
+@contextmanager
+def _calls_on_this_thread() -> Iterator[Counter[str]]:
+    """Count the calls that each function of the library makes."""
+    calls = Counter[str]()
+
+    def count(frame: FrameType, event: str, _argument: object) -> None:
+        if event in ("call", "c_call") and frame.f_globals.get("__name__", "").startswith("freehold."):
+            calls[frame.f_code.co_qualname] += 1
+
+    clear_text_caches()
+    sys.setprofile(count)
+    try:
+        yield calls
+    finally:
+        sys.setprofile(None)
+
+
+def _terms(count: int, first: int = 1) -> str:
+    """Return an expression that is above the limit that `small_limit` sets."""
+    return f"{first} + LENGTH('{'x' * 1024}')" + " + ABS(1)" * count
+
+
+async def _life_cycle(rig: ReconcilerRig, kind: str, name: str, count: int) -> None:
+    def edit(spec: Spec, **fields: Any) -> None:
+        stored = rig.stored(key)
+        stored["spec"] = {**IN_SCHEMA, "name": name, **spec, **fields}
+        stored["metadata"]["generation"] += 1
+
+    key = rig.apply(kind, name.lower(), {**IN_SCHEMA, "name": name, **SPECS[kind](_terms(count))})
+    assert await rig.reconcile(key, key), rig.sync_error(key)
+    edit(SPECS[kind](_terms(count, 2)))
+    await rig.reconcile(key, read_only=True)
+    assert rig.stored(key)["status"]["plan"]
+    assert await rig.reconcile(key), rig.sync_error(key)
+    # Only the text that Snowflake returns is large now.
+    edit(SPECS[kind]("3"), managementPolicies={"observeOnly": True})
+    await rig.reconcile(key)
+    edit(SPECS[kind]("3"), managementPolicies={"adoptionPolicy": "adopt"}, deletionPolicy="Delete")
+    assert await rig.reconcile(key), rig.sync_error(key)
+    edit(SPECS[kind](_terms(count)), deletionPolicy="Delete")
+    assert await rig.reconcile(key), rig.sync_error(key)
+    assert await rig.reconcile(rig.delete(key))
+
+
+@pytest.mark.usefixtures("small_limit")
+@pytest.mark.parametrize("kind", SPECS)
+async def test_work_on_the_event_loop_does_not_grow_with_a_large_body(rig: ReconcilerRig, kind: str) -> None:
+    with _calls_on_this_thread() as small:
+        await _life_cycle(rig, kind, "X", TERMS)
+    with _calls_on_this_thread() as large:
+        await _life_cycle(rig, kind, "Y", 4 * TERMS)
+    assert not {name: (small[name], count) for name, count in large.items() if count > small[name] + TERMS}
+
+
+async def test_spec_is_not_checked_for_a_namespace_without_permission(rig: ReconcilerRig) -> None:
+    config = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
+    rig.kube.put(PROVIDER_CONFIG.path, "closed", "m", spec=config, status={"account": ACCOUNT.model_dump()})
+    spec = {**IN_SCHEMA, "statement": "SELECT (", "providerRef": {"name": "closed", "namespace": "m"}}
+    key = rig.apply("View", "v", spec)
+    with _calls_on_this_thread() as calls:
+        await rig.reconcile(key)
+    assert rig.sync_error(key).startswith("NamespaceNotAllowed")
+    assert not calls["validate_spec"]
+
+
+async def test_long_statement_is_shortened_in_the_plan(rig: ReconcilerRig) -> None:
+    key = rig.apply("View", "v", {**IN_SCHEMA, "statement": f"SELECT '{'x' * 900_000}' AS C"})
+    await rig.reconcile(key, read_only=True)
+    (statement,) = rig.stored(key)["status"]["plan"]
+    assert statement.startswith("CREATE VIEW")
+    assert len(statement) <= 16 * 1024
+
+
+async def test_long_plan_ends_with_the_number_of_omitted_statements(
+    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("freehold_controllers.common.status.MAX_PLAN_BYTES", 60)
+    target = {"objectType": "DATABASE", "objectName": "D"}
+    rig.sql("CREATE ROLE A")
+    spec = {"privileges": ["USAGE", "MONITOR", "MODIFY"], "accountRole": "A", "onAccountObject": target}
+    key = rig.apply("GrantPrivilegesToAccountRole", "g", spec)
+    await rig.reconcile(key, read_only=True)
+    assert rig.stored(key)["status"]["plan"][1:] == ["-- and 2 more statements"]
+
+
+async def test_long_annotation_is_not_copied_into_the_claim(rig: ReconcilerRig) -> None:
+    key = rig.apply("Database", "d", {"name": "X"}, annotations={FORCE_NEW_ANNOTATION: "x" * 250_000})
+    assert await rig.reconcile(key)
+    (claim,) = rig.claims
+    assert len(orjson.dumps(claim.spec)) < 2048
+
+
+async def test_fields_that_do_not_fit_in_the_status_are_not_sent(
+    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("freehold_controllers.snowflake.managed.status.MAX_TRACKED_KIB", 1)
+    columns = [{"name": f"{'C' * 200}{each}", "type": "NUMBER"} for each in range(12)]
+    key = rig.apply("Table", "t", {**IN_SCHEMA, "columns": columns})
+    assert not await rig.reconcile(key)
+    assert "status.trackedParameters" in rig.sync_error(key)

@@ -11,7 +11,7 @@ from typing import Any, Protocol
 
 from freehold.api.common import ResourceRef
 from freehold.api.resource import Domain, Resource, ResourceType
-from freehold.base.identity import Binding, Identity
+from freehold.base.identity import Identity
 from freehold.claims.model import ClaimedIdentity
 from freehold.kube.objects import Key, Object
 
@@ -45,7 +45,6 @@ class CustomKind:
             nothing.
         validate: Returns the errors in a spec that the schema cannot detect, one sentence each.
         denials: Maps (spec, policy) to messages for everything that the installation does not allow.
-        names: Returns the names in a spec that are checked against the ProviderConfig's allow-lists.
         validate_update: Maps the (old, new) resource to the reason the update is denied, or None.
         warnings: Returns messages for settings that are valid but probably wrong.
         format_identity: Formats an identity for messages. Defaults to kind, name and account.
@@ -59,7 +58,6 @@ class CustomKind:
     identities: Callable[[Any, Key, str], tuple[Identity, ...]] | None = None
     validate: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
     denials: Callable[[Any, StatementPolicy], tuple[str, ...]] = lambda _spec, _policy: ()
-    names: Callable[[Any], tuple[Binding, ...]] = lambda _spec: ()
     validate_update: Callable[[Object, Object], str | None] = lambda _old, _new: None
     warnings: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
     format_identity: Callable[[ClaimedIdentity], str] | None = None

@@ -16,6 +16,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.memory_kube import MemoryKube
+from tests.harness.permissions import ALLOW_EVERYTHING
 
 ACCOUNT = {"key": "AWS_EU_CENTRAL_1.AB12345", "name": "ACME.PROD", "region": "AWS_EU_CENTRAL_1", "locator": "AB12345"}
 DATABASE, SCHEMA = KINDS["Database"].resource.path, KINDS["Schema"].resource.path
@@ -40,7 +41,7 @@ class AdmissionEnv:
             PROVIDER_CONFIG.path,
             "default",
             "platform",
-            spec={"authenticationType": "KeyPair", "role": "LOADER", "allowedNamespaces": ["*"], **spec},
+            spec={"authenticationType": "KeyPair", "role": "LOADER", **ALLOW_EVERYTHING, **spec},
             status={"account": dict(ACCOUNT)} if verified else {},
         )
 

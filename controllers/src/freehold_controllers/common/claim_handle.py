@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Literal
 
+from freehold.api.access import AccessRule
 from freehold.base.identity import Identity, Name
 from freehold.claims import succession
 from freehold.claims.acquire import Acquired, acquire
@@ -28,7 +29,7 @@ from freehold.claims.store import ClaimStore
 from freehold.kube.objects import NAMESPACES
 
 _Record = OwnershipProof | CreateAttempt | Intent | Rename | ScriptProgress | Retention
-_FieldValue = _Record | bool | tuple[str, ...] | datetime | None
+_FieldValue = _Record | list[AccessRule] | bool | tuple[str, ...] | datetime | None
 
 
 class ClaimHandle:
@@ -97,6 +98,7 @@ class ClaimHandle:
         force_new: str | None = None,
         value_hash: str | None = None,
         running_for: timedelta | None = None,
+        unverified: bool = False,
     ) -> None:
         """Record proof of ownership, which settles all create attempts and clears the intent.
 
@@ -108,6 +110,7 @@ class ClaimHandle:
             force_new: The resource's force-new annotation. It is recorded as used only if the object was created.
             value_hash: For a binding, the hash of its value.
             running_for: Time for which a GRANT with a lost response may still be running.
+            unverified: See `OwnershipProof.unverified`.
         """
         previous = self.spec.create_attempt or CreateAttempt(attempt=1, outcome="succeeded")
         running_until = self._store.now() + running_for if running_for else previous.running_until
@@ -120,6 +123,7 @@ class ClaimHandle:
             role=role,
             time=now,
             provider=provider,
+            unverified=unverified or None,
             force_new=used_force_new,
             value_hashes=_add_hash(None, value_hash),
         )

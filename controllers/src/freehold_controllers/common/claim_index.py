@@ -40,6 +40,10 @@ class ClaimIndex:
         self._followers: dict[str, Follower] = {}
         self._renames: dict[Identity, ClaimSpec] = {}
         self._former: dict[str, Identity] = {}
+        self._names: set[str] = set()
+
+    def __contains__(self, name: str) -> bool:
+        return name in self._names
 
     def includes(self, claim: ClaimSpec) -> bool:
         """Return True if the claim's holder is of an indexed kind."""
@@ -56,6 +60,7 @@ class ClaimIndex:
                 self._followers.pop(claim.name, None)
                 self._renames.pop(identity, None)
                 self._former.pop(claim.name, None)
+                (self._names.add if claim is after else self._names.discard)(claim.name)
                 if claim is after and spec.previous_name:
                     self._former[claim.name] = identity.with_name(spec.previous_name)
                 if claim is after and (spec.rename or spec.renamed_to):

@@ -20,7 +20,7 @@ from freehold_controllers.runtime.watches import ReconcileRequest
 _DEPENDENT_ANNOTATIONS = (TRANSFER_ANNOTATION, ABANDON_DEPENDENTS, CONFIRMED_UNTIL)
 """Annotations that affect the dependents of the annotated object."""
 
-_CLAIM_FIELDS = ("released", "rename", "renamedTo", "previousName")
+_CLAIM_FIELDS = ("access", "released", "rename", "renamedTo", "previousName")
 """Fields of a claim, other than its holder, that affect its dependents."""
 
 

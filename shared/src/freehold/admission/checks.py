@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterator
 from contextlib import suppress
-from dataclasses import replace
 from difflib import get_close_matches
 from typing import Any
 
-from freehold.admission.claim import adds_claims
-from freehold.admission.result import Cause, Finding, Severity, error, missing_dependency, warning
-from freehold.admission.subject import InvalidIdentity, Policy, SnowflakeSubject, Subject
+from freehold.admission.result import Cause, Finding, error, missing_dependency, warning
+from freehold.admission.subject import InvalidIdentity, SnowflakeSubject, Subject
 from freehold.api.annotations import (
     ABANDON,
     CONFIRM_CHANGE,
@@ -21,54 +19,26 @@ from freehold.api.annotations import (
     USER_ANNOTATIONS,
 )
 from freehold.api.resource import FREEHOLD_GROUP, ResourceType
-from freehold.base.identifiers import InvalidName
 from freehold.catalog import registry
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import (
-    Provider,
-    Resolved,
     Unresolved,
     cross_schema_reference,
-    resolve_disclosed,
-    resolve_provider,
-    resolve_recipients,
 )
 from freehold.claims.model import Holder
 from freehold.claims.rules import transfer_target
 from freehold.custom_kind import CustomKind
-from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
-from freehold.kube.objects import NAMESPACES, Object
+from freehold.kube.objects import Object
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.kinds.registry import unsupported_fields
 from freehold.snowflake.model.references import find_references
-from freehold.snowflake.model.touched import TouchedObject, name_warnings
-from freehold.snowflake.planner import allowlists, diff, hashes, validation
-from freehold.snowflake.planner.allowlists import AccessDenial, AccessRequest
+from freehold.snowflake.model.touched import name_warnings
+from freehold.snowflake.planner import diff, hashes, validation
 from freehold.snowflake.planner.statements import render_errors
 
 _MAX_UNKNOWN_ANNOTATIONS = 10
 """Number of unknown annotations that get a warning. The search for a similar name is slow."""
-
-
-async def provider_usable(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
-    """Deny a namespace that may not use the ProviderConfig. `provider_allows` decides if an update keeps it."""
-    reference, namespace = subject.spec.provider_ref, subject.namespace
-    if reference.namespace in (None, namespace) or (subject.old and subject.old.spec.provider_ref == reference):
-        return
-
-    async def find_denial(get: ResourceGetter) -> AccessDenial | None:
-        if isinstance(provider := await resolve_provider(namespace, subject.spec, get), Unresolved):
-            return None
-        request = AccessRequest(subject.kind, namespace, {}, (), None)
-        denial = await access_denial(provider, request, get, subject.policy)
-        return denial if denial and denial.reason == "NamespaceNotAllowed" else None
-
-    # The cache may be stale, so a denial needs a live read.
-    if subject.cached_get and not await find_denial(subject.cached_get):
-        return
-    if denial := await find_denial(subject.get):
-        yield error(denial.reason, denial.message)
 
 
 def kind_enabled(subject: Subject[Any, Any]) -> Iterator[Finding]:
@@ -191,59 +161,6 @@ async def names_valid(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
         yield warning(resolution.message)
     else:
         yield error(Cause.IDENTITY_CHANGED, resolution.message)
-
-
-async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
-    """Deny a resource that the allow-lists of its ProviderConfig or the installation exclude."""
-    kind, spec, namespace, tolerable = subject.kind, subject.spec, subject.namespace, True
-    recipients: tuple[str, ...] | Unresolved = ()
-    disclosed: tuple[TouchedObject, ...] | Unresolved = ()
-    if isinstance(kind, CustomKind):
-        provider = await resolve_provider(namespace, spec, subject.get)
-        request = AccessRequest(kind, namespace, {}, kind.names(spec), spec.use_role)
-        if old := subject.old:
-            tolerable = (kind.names(old.spec), old.spec.use_role) == (request.names, request.role)
-    else:
-        resolution = await subject.resolve()
-        if isinstance(resolution, InvalidIdentity):
-            return
-        provider = resolution.provider if isinstance(resolution, Resolved) else resolution.provider or resolution
-        names = resolution.names if isinstance(resolution, Resolved) else ()
-        request = AccessRequest.from_spec(kind, namespace, {}, spec, names)
-        recipients = await resolve_recipients(kind, namespace, spec, subject.get)
-        if not isinstance(recipients, Unresolved):
-            request = replace(request, recipients=(*request.recipients, *recipients))
-        if isinstance(provider, Provider) and allowlists.restricts_containers(provider.spec):
-            try:
-                disclosed = await resolve_disclosed(kind, namespace, spec, subject.get)
-            except InvalidName as invalid:
-                yield error(Cause.INVALID, str(invalid), tolerable=True)
-                return
-            if not isinstance(disclosed, Unresolved):
-                request = replace(request, disclosed=disclosed)
-    if isinstance(provider, Unresolved):
-        # Not a denial: the ProviderConfig may follow in the same manifest, and denied resources are not applied again.
-        foreign = provider.ref.namespace != namespace
-        redacted = f"{provider.ref} is missing or unreadable" if foreign else ""
-        yield missing_dependency(str(provider), redacted=redacted)
-    elif denial := await access_denial(provider, request, subject.get, subject.policy):
-        # A denied resource must not take names from those who may use them.
-        tolerable = tolerable and subject.old is not None and not await adds_claims(subject)
-        yield error(denial.reason, denial.message, tolerable=tolerable)
-    elif missing := next((each for each in (recipients, disclosed) if isinstance(each, Unresolved)), None):
-        yield missing_dependency(str(missing))
-    else:
-        yield Finding(Severity.OK, (f"ProviderConfig {provider.namespace}/{provider.name} allows this resource",))
-
-
-async def access_denial(
-    provider: Provider, request: AccessRequest, get: ResourceGetter, policy: Policy
-) -> AccessDenial | None:
-    """Return the first allow-list violation, or None. Read namespace labels only if they are needed."""
-    if provider.spec.allowed_namespace_selector and (namespace := await get(NAMESPACES, "", request.namespace)):
-        request = replace(request, labels=namespace.labels)
-    key = (provider.namespace, provider.name)
-    return allowlists.check_access(provider.spec, key, request, allowed_privileged_roles=policy.privileged_roles)
 
 
 async def parents_exist(subject: SnowflakeSubject) -> AsyncIterator[Finding]:

@@ -9,8 +9,8 @@ from freehold.admission.result import Cause, Finding, error, warning
 from freehold.admission.subject import CustomSubject
 from freehold.api.resource import Domain
 from freehold.custom_kind import CustomKind
-from freehold.snowflake.planner import allowlists
 from freehold.snowflake.provider import config, login_policy
+from freehold.snowflake.tenancy import allowlists
 
 PROVIDER_KIND = CustomKind(resource=config.PROVIDER_CONFIG, domain=Domain.ACCOUNT)
 """ProviderConfig as a kind to check. It claims nothing."""

@@ -11,8 +11,8 @@ from collections.abc import AsyncIterator, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from freehold.admission.checks import access_denial
 from freehold.admission.claim import Claims, claimed_identities
+from freehold.admission.permissions import access_denial
 from freehold.admission.result import Cause, Finding, Severity, error, warning
 from freehold.admission.subject import SnowflakeSubject
 from freehold.api.annotations import FINALIZER
@@ -27,10 +27,10 @@ from freehold.claims.model import Claim, new_claim
 from freehold.claims.renames import NameChange, is_renamed_by, with_containers
 from freehold.claims.store import ClaimStore
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.allowlists import AccessRequest
 from freehold.snowflake.planner.decide_rename import check_rename_lockout
 from freehold.snowflake.planner.validation import recreate_errors
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.tenancy.request import AccessRequest
 
 
 async def object_exists(new: SnowflakeSubject, old: SnowflakeSubject, store: ClaimStore) -> bool:
@@ -140,7 +140,7 @@ async def previous_name_allowed(subject: SnowflakeSubject, claims: Claims) -> As
     if (claim := await claims.store.read(current.hash)) and claim.spec.ownership:
         return
     source = current.with_name(previous)
-    request = AccessRequest(subject.kind, subject.namespace, {}, (source.name,), subject.spec.use_role)
+    request = AccessRequest(subject.kind, subject.namespace, (source.name,), subject.spec.use_role)
     config = await subject.get(PROVIDER_CONFIG.path, provider.namespace, provider.name)
     if denial := await access_denial(provider, request, subject.get, subject.policy):
         yield error(denial.reason, f"spec.previousName: {denial.message}")

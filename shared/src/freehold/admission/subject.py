@@ -13,19 +13,22 @@ from freehold.api.common import ResourceRef
 from freehold.api.model import Model
 from freehold.api.resource import ResourceType
 from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Name
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import DeclaredKind
-from freehold.catalog.resolve import Resolved, Unresolved, resolve
+from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_provider, resolve_references
 from freehold.claims.model import Holder
 from freehold.custom_kind import CustomKind
 from freehold.kube.client import ResourceGetter
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import DatabaseMismatch
+from freehold.snowflake.model.references import DatabaseMismatch, find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.planner.diff import ItemDiffs
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.script import ScriptPolicy
+from freehold.snowflake.tenancy.request import AccessRequest
 
 K = TypeVar("K", bound=DeclaredKind)
 S = TypeVar("S", bound=Model)
@@ -81,6 +84,7 @@ class Subject(Generic[K, S]):
     parents: dict[Key, Object | None] = field(default_factory=dict)
     item_diffs: ItemDiffs = field(default_factory=dict, init=False)
     _resolution: Resolution | None = field(default=None, init=False)
+    _request: tuple[AccessRequest, dict[ResourceRef, Unresolved]] | None = field(default=None, init=False)
     _results: dict[object, tuple[str, ...]] = field(default_factory=dict, init=False)
 
     def replacing(self, stored: Object | None) -> Self:
@@ -126,6 +130,46 @@ class Subject(Generic[K, S]):
                 self._resolution = InvalidIdentity(str(error), isinstance(error, DatabaseMismatch))
         return self._resolution
 
+    async def provider(self: Subject[Any, Any]) -> Provider | Unresolved:
+        """Return the ProviderConfig of a resource whose kind has one."""
+        resolution = await self.resolve() if isinstance(self.kind, Kind) else None
+        if isinstance(resolution, Resolved):
+            return resolution.provider
+        if isinstance(resolution, Unresolved):
+            return resolution.provider or resolution
+        return await resolve_provider(self.namespace, self.spec, self.get)
+
+    async def request(self: Subject[Any, Any]) -> tuple[AccessRequest, dict[ResourceRef, Unresolved]]:
+        """Return everything that the resource needs permission for, and the references that cannot be resolved yet.
+
+        Raises:
+            InvalidName: A field or a referenced resource has an invalid name.
+        """
+        if self._request is None:
+            kind, spec, is_declared = self.kind, self.spec, isinstance(self.kind, Kind)
+            resolution = await self.resolve() if is_declared else None
+            references = [
+                each for each in find_references(spec, self.namespace) if each.kind not in self.policy.disabled_kinds
+            ]
+            resolved = await resolve_references(references, self.cached_get or self.get)
+            names = {ref.field: each for ref, each in resolved.items() if isinstance(each, Name)}
+            touched = touched_objects(spec, {path: each.parts for path, each in names.items()})
+            request = AccessRequest(
+                kind,
+                self.namespace,
+                resolution.names if isinstance(resolution, Resolved) else (),
+                spec.use_role,
+                tuple(
+                    replace(each, arguments=names[each.field].arguments) if each.field in names else each
+                    for each in touched
+                ),
+                spec,
+                self.resource.annotations,
+                is_declared and kind.reverts_on_delete(spec),
+            )
+            self._request = request, {ref: each for ref, each in resolved.items() if isinstance(each, Unresolved)}
+        return self._request
+
     async def refreshed(self: Subject[Any, Any]) -> Subject[Any, Any] | None:
         """Return a copy that does not use `cached_get`, or None if the cache did not affect the checks."""
         live = replace(self, cached_get=None, old=self.old and replace(self.old, cached_get=None))
@@ -134,7 +178,9 @@ class Subject(Generic[K, S]):
 
     async def resolves_unlike(self, other: Subject[Any, Any]) -> bool:
         """Return True if this subject has been resolved, and `other` resolves differently."""
-        return self._resolution is not None and self._resolution != await other.resolve()
+        if self._resolution is not None and self._resolution != await other.resolve():
+            return True
+        return self._request is not None and self._request[0].touched != (await other.request())[0].touched
 
 
 SnowflakeSubject = Subject[Kind, SnowflakeSpec]

@@ -13,7 +13,7 @@ from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Generic, TypeVar
 
-from freehold.admission import checks, claim, identity
+from freehold.admission import checks, claim, identity, permissions
 from freehold.admission import checks_custom as custom
 from freehold.admission import checks_postgres as postgres
 from freehold.admission.result import Finding, warning
@@ -66,7 +66,7 @@ class Check(Generic[R]):
         return self.run.__name__
 
 
-PERMISSION_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (Check(checks.provider_usable, SnowflakeSpec),)
+PERMISSION_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (Check(permissions.provider_usable, SnowflakeSpec),)
 """Checks that use no field but `providerRef`. They come first, so that a denied request causes little work."""
 
 SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
@@ -87,11 +87,14 @@ SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
 """Checks that read nothing."""
 
 REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
+    # These two come first, so that a forbidden reference reveals neither whether its target exists nor its name.
+    Check(permissions.provider_allows, SnowflakeSpec),
+    Check(permissions.references_allowed, Kind),
     Check(checks.names_valid, Kind),
-    Check(checks.provider_allows, SnowflakeSpec),
-    # After the allow-lists, so that a forbidden reference does not reveal whether its target exists.
+    Check(permissions.objects_allowed, SnowflakeSpec),
     Check(checks.parents_exist, Kind),
     Check(checks.references_in_schema, Kind),
+    Check(permissions.owners_consent, Kind),
     Check(postgres.class_exists, PostgresClusterSpec),
     Check(postgres.parent_usable, (PostgresClusterSpec, PostgresDatabaseSpec)),
     Check(postgres.cluster_fits_class, PostgresClusterSpec),

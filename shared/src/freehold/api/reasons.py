@@ -154,6 +154,15 @@ class Reason(StrEnum):
     """The ProviderConfig does not allow the schema. Remedy: Add it to `allowedSchemas`, in its exact case."""
     ROLE_NOT_ALLOWED = "RoleNotAllowed"
     """The ProviderConfig does not allow the role. Remedy: Add it to `allowedRoles`."""
+    OBJECT_NOT_ALLOWED = "ObjectNotAllowed"
+    """The ProviderConfig does not allow the user, warehouse, integration, share or other account-level object. Remedy:
+    Add it to the list that the message names."""
+    OPERATION_NOT_ALLOWED = "OperationNotAllowed"
+    """The ProviderConfig does not allow an operation such as adoption. Remedy: Add it to `allowedOperations`. For a
+    view, task or routine, set `useRole` instead."""
+    NOT_ALLOWED_BY_OWNER = "NotAllowedByOwner"
+    """The resource touches an object of another namespace. Remedy: Ask its owner to add your namespace and the verb in
+    the message to `spec.access`."""
     PRIVILEGED_ROLE_NOT_ALLOWED = "PrivilegedRoleNotAllowed"
     """The resource uses, grants, or grants to a role such as ACCOUNTADMIN. Remedy: Use another role, or add it to the
     chart value `allowedPrivilegedRoles`."""

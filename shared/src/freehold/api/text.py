@@ -73,6 +73,7 @@ class Names:
         within: Returns the containers that precede the parsed parts. It receives the whole spec.
         listed: The string is a comma-separated list of names.
         privilege: The privilege that the role needs on the object, if it is not the usual one for the type.
+        arguments: The argument types of a function whose signature Snowflake prescribes.
         preparation: A statement that only the object's owner can run and that may be needed first. `{}` is the name.
     """
 
@@ -82,6 +83,7 @@ class Names:
     within: Callable[[Any], tuple[str | None, ...]] | None = None
     listed: bool = False
     privilege: str | None = None
+    arguments: tuple[str, ...] | None = None
     preparation: str | None = None
 
     def __post_init__(self) -> None:

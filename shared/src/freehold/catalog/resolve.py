@@ -6,10 +6,10 @@ that is invalid in Snowflake raises `InvalidName`.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 from functools import partial
-from typing import TypeVar
+from typing import TypeVar, cast
 
 from pydantic import ValidationError
 
@@ -32,13 +32,6 @@ from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.model.touched import (
-    TouchedObject,
-    disclosed_types,
-    discloses,
-    names_recipients,
-    touched_objects,
-)
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
 
 T = TypeVar("T")
@@ -46,12 +39,17 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class Provider:
-    """The ProviderConfig of a resource. `account` is None until a login has verified it."""
+    """The ProviderConfig of a resource. `account` is None until a login has verified it.
+
+    `role` is its session role, and `privileged_roles` are the roles that inherit it or a privileged role.
+    """
 
     namespace: str
     name: str
     spec: ProviderConfigSpec
     account: Account | None
+    role: str | None = None
+    privileged_roles: frozenset[str] = frozenset()
 
     @classmethod
     def from_object(cls, obj: Object) -> Provider:
@@ -59,7 +57,8 @@ class Provider:
         status_account = obj.status.get("account")
         account = Account(key=status_account["key"], name=status_account["name"]) if status_account else None
         # Cache this model, since many resources share it. Parents are too numerous, and their models too large.
-        return cls(obj.namespace, obj.name, obj.parsed(ProviderConfigSpec), account)
+        spec, privileged = obj.parsed(ProviderConfigSpec), frozenset(obj.status.get("privilegedRoles") or ())
+        return cls(obj.namespace, obj.name, spec, account, spec.role or obj.status.get("role"), privileged)
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,41 +131,25 @@ async def cross_schema_reference(kind: Kind, namespace: str, spec: SnowflakeSpec
     return None
 
 
-async def resolve_recipients(
-    kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter
-) -> tuple[str, ...] | Unresolved:
-    """Resolve the account roles that the fields of an object give access to. These fields have the verb `grantTo`."""
-    if kind.has_bindings or not names_recipients(kind.spec):
-        return ()
-    touched = await _resolve_touched({"ROLE"}, namespace, spec, get)
-    if isinstance(touched, Unresolved):
-        return touched
-    return tuple(each.name[0] for each in touched if (each.type, each.verb) == ("ROLE", "grantTo"))
+async def resolve_references(
+    references: Sequence[ResourceRef], get: ResourceGetter
+) -> dict[ResourceRef, Name | Unresolved]:
+    """Resolve the name of the object behind each reference. Each resource is resolved once."""
 
+    async def resolve_one(ref: ResourceRef) -> Name | Unresolved:
+        try:
+            (name,) = await _resolve_names(KINDS[ref.kind], ref.namespace, await _get_spec(ref, get), get)
+        except _ResolveError as error:
+            return Unresolved(
+                error.ref if error.ref == ref else replace(error.ref, via=(ref, *error.ref.via)), error.problem
+            )
+        return cast("Name", name)
 
-async def resolve_disclosed(
-    kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter
-) -> tuple[TouchedObject, ...] | Unresolved:
-    """Resolve the other objects whose contents a resource can send out of the account. See `discloses`."""
-    if not (types := disclosed_types(kind.spec)):
-        return ()
-    touched = await _resolve_touched(types, namespace, spec, get)
-    return touched if isinstance(touched, Unresolved) else tuple(each for each in touched if discloses(each.declared))
-
-
-async def _resolve_touched(
-    types: Collection[str], namespace: str, spec: SnowflakeSpec, get: ResourceGetter
-) -> tuple[TouchedObject, ...] | Unresolved:
-    """Return the objects that a spec names. Only references to the given object types are resolved."""
-    names: dict[str, tuple[str, ...]] = {}
-    try:
-        for ref in (each for each in find_references(spec, namespace) if KINDS[each.kind].object_type in types):
-            other = KINDS[ref.kind]
-            (name,) = await _resolve_names(other, ref.namespace, await _get_spec(ref, get), get)
-            names[ref.field] = other.target_for(name).parts
-    except _ResolveError as error:
-        return Unresolved(error.ref, error.problem)
-    return touched_objects(spec, names)
+    results: dict[tuple[str, str, str], Name | Unresolved] = {}
+    for each in references:
+        if (key := (each.kind, each.namespace, each.name)) not in results:
+            results[key] = await resolve_one(each)
+    return {each: results[each.kind, each.namespace, each.name] for each in references}
 
 
 async def resolve_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Provider | Unresolved:

@@ -13,6 +13,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from freehold.api.access import AccessRules
 from freehold.api.model import Model
 from freehold.api.resource import AGE, FREEHOLD_GROUP, VERSION, PrinterColumn, Resource, ResourceType, Rule
 from freehold.base.identity import Identity, digest
@@ -123,8 +124,12 @@ class OwnershipProof(Model):
     time: datetime
     """Time of the creation or adoption, on the clock of Snowflake or the API server."""
     provider: str | None = None
-    """ProviderConfig that allowed the creation or adoption, as namespace/name. The object can always be dropped with
-    this ProviderConfig and role, even if the allow-lists have changed since.
+    """ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that was made with it can always
+    be revoked with it, even if the allow-lists have changed since.
+    """
+    unverified: bool | None = None
+    """True if a namespace adopted the object with its own credentials, whose role does not own it. Such a claim has no
+    effect on other namespaces, except that it reserves the name.
     """
     uid: str | None = None
     """UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects that had the same
@@ -255,6 +260,8 @@ class ClaimSpec(Model):
     """The resource that owns the object."""
     ownership: OwnershipProof | None = None
     """Proof of ownership. Unset until the object is created or adopted."""
+    access: AccessRules | None = None
+    """Copy of the holder's spec.access. It stays in effect while the claim is Released."""
     create_attempt: CreateAttempt | None = None
     """The latest attempt to create the object."""
     intent: Intent | None = None
@@ -304,6 +311,11 @@ class ClaimSpec(Model):
     def held(self) -> bool:
         """True if the claim is in its holder's care. A Released claim or a pointer is only during a rename."""
         return self.rename is not None or not (self.released or self.renamed_to)
+
+    @property
+    def is_verified(self) -> bool:
+        """True if the holder has proven enough to speak for the object toward other namespaces."""
+        return self.ownership is not None and not self.ownership.unverified
 
     @property
     def phase(self) -> Literal["Pending", "Bound", "Released", "Renamed"]:

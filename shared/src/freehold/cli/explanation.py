@@ -30,7 +30,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
-_POLICY = Policy(privileged_roles=PRIVILEGED_ROLES, conflict_detail=OwnerDetail.FULL)
+ANY_INSTALLATION = Policy(privileged_roles=PRIVILEGED_ROLES, conflict_detail=OwnerDetail.FULL)
 """The installation's flags cannot be read from here.
 
 Privileged roles are allowed, so that the claim checks still run. A user who can read claims can see their holders.
@@ -119,7 +119,7 @@ async def explain_change(
 ) -> tuple[AdmissionFinding, ...]:
     """Return the rows for replacing `stored` with `resource`. `stored` is None if the resource is new."""
     try:
-        subject = Subject(kind, resource, resource.parsed(kind.resource.spec), store.get, _POLICY)
+        subject = Subject(kind, resource, resource.parsed(kind.resource.spec), store.get, ANY_INSTALLATION)
         return tuple(dict.fromkeys([each async for each in _explain(store, subject, stored)]))
     except ValueError as error:
         return tuple(AdmissionFinding(CheckResult.DENIED, each) for each in error_messages(error))

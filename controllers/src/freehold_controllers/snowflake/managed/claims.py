@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
+from freehold.admission.owners import declared_access
 from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
@@ -26,7 +27,8 @@ from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder, new_claim
 from freehold.claims.rules import GRACE_PERIOD, find_stale_claims
 from freehold.claims.store import parse_claim
 from freehold.claims.succession import Requester, Succession
-from freehold.kube.objects import NAMESPACES, Key
+from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.observer.retained import object_identity
 from freehold_controllers.common.claim_handle import ClaimHandle
@@ -150,6 +152,33 @@ async def acquire_claims(
         # A ceded claim that this resource holds is still declared.
         tuple(each for each in stale if each.name not in ceded),
     )
+
+
+async def record_access(
+    deps: Dependencies, cached: CachedRead, resource: Object, handles: Sequence[ClaimHandle]
+) -> None:
+    """Copy `spec.access` to the claims of a resource, where the checks of other namespaces read it."""
+    access = declared_access(resource)
+    for handle in () if deps.read_only else handles:
+        if handle.spec.access != access:
+            await cached.confirm()
+            await handle.update(access=access)
+
+
+async def outdated_access(deps: Dependencies, resource: Object) -> list[ClaimHandle]:
+    """Return the claims of a resource whose `access` may differ from its spec, for a reconcile that has failed.
+
+    Consent must be given and withdrawn even while the owner is paused or cannot log in.
+    """
+    kind, claims = KINDS[resource.kind], deps.reflectors[CLAIM.kind].store
+    holder = Holder.of(kind.resource.path, resource)
+    handles = []
+    for name in () if kind.has_bindings else deps.claim_index.held_by(holder):
+        stored = claims.get(("", name))
+        if (stored.spec.get("access") if stored else None) != resource.spec.get("access"):
+            claim = await deps.store.read(name)
+            handles += [ClaimHandle(deps.store, claim)] if claim and claim.spec.holder.is_same(holder) else []
+    return handles
 
 
 async def acquire_one(deps: Dependencies, managed: Claimant, requested: Claim) -> Claim:

@@ -21,7 +21,7 @@ from freehold.base.locks import LocalLocks, Locks
 from freehold.base.text import truncate_middle
 from freehold.catalog import registry
 from freehold.catalog.resolve import requester_of
-from freehold.claims.model import Holder
+from freehold.claims.model import CLAIM, Holder
 from freehold.claims.succession import Requester
 from freehold.kube.client import ResourceGetter, live_getter
 from freehold.kube.informer import Reflector
@@ -200,11 +200,27 @@ class Dependencies(CommonDependencies):
     def getter_for(self, dependent: Key) -> ResourceGetter:
         """Return a getter that reads from the cache and enqueues `dependent` when the object changes.
 
-        The getter falls back to a live read on a cache miss. It raises `ReconcileError` for a disabled kind.
+        The getter falls back to a live read on a cache miss. It raises `ReconcileError` for a disabled kind. It repeats
+        its answers, so that the names which passed the permission checks are those that the statements use.
         """
-        fallback = live_getter(self.kube)
+        fallback, answers = live_getter(self.kube), dict[Key, Object | None]()
 
         async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
+            if (key := Key(path.kind, namespace, name)) not in answers:
+                answers[key] = await (read_claim(name) if path == CLAIM.path else read(path, namespace, name))
+            return answers[key]
+
+        async def read_claim(name: str) -> Object | None:
+            # Most named objects are unclaimed or the namespace's own. They need neither a request nor a watch.
+            claims = self.reflectors[CLAIM.kind]
+            if claims.complete and name not in self.claim_index:
+                return None
+            claim = claims.store.get(("", name)) or await fallback(CLAIM.path, "", name)
+            if claim and claim.spec["holder"]["namespace"] != dependent.namespace:
+                self.tracker.track(dependent, claim.key)
+            return claim
+
+        async def read(path: ResourceType, namespace: str, name: str) -> Object | None:
             if path.kind in self.disabled:
                 message = registry.disabled_reference_message(path.kind, namespace, name)
                 raise ReconcileError(Reason.NOT_SUPPORTED, message, condition=REFERENCES_RESOLVED)

@@ -279,6 +279,9 @@ async def record_ownership(
     may_run = client.kind.is_grant and has_pending_create(handle.spec) and not answered
     value_hash = value_hash or hashes.observed_value_hash(client.kind, observed)
     now, provider = await client.now(), client.settings.provider
+    # Any role can adopt an object that it sees. A shared ProviderConfig has allowed that, and a team's own has not.
+    own_login = provider.partition("/")[0] == handle.spec.holder.namespace
+    doubtful = origin == "adopted" and own_login and client.target.binding is None
     await handle.record_ownership(
         origin,
         observed.created_on,
@@ -288,6 +291,7 @@ async def record_ownership(
         force_new=force_new,
         value_hash=value_hash,
         running_for=client.max_duration if may_run else None,
+        unverified=doubtful and not await observer.is_owner(client, observed),
     )
 
 

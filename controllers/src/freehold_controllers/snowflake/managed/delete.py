@@ -11,7 +11,8 @@ A DROP is sent only if it passes three checks, in this order:
 account. `drop` in `drop.py` then sends the statement. For a grant, `grants/revocation.py` first spares what other
 claims cover.
 
-Deletion does not depend on references, the original permissions or the rest of the spec, because these may be gone.
+Deletion does not depend on references or the rest of the spec, because these may be gone. A namespace that has lost its
+permission still revokes the grants that it made, and keeps everything else.
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
+from freehold.admission.permissions import uses_same_login, with_deletion_denials
 from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
@@ -35,7 +37,6 @@ from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeStatus
-from freehold.snowflake.planner.allowlists import AccessRequest
 from freehold.snowflake.planner.decide_deletion import (
     also_revoked,
     check_children,
@@ -55,6 +56,7 @@ from freehold.snowflake.planner.state import (
     TransferTarget,
 )
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -104,7 +106,7 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
 
 async def settle_rename(deps: Dependencies, managed: ManagedResource, held: Iterable[Claim]) -> bool:
     """Call `rename.settle` with only the deletion spec. Return False if none of the live claims records a rename."""
-    # The claim with the proof names the ProviderConfig that may be used whatever the allow-lists say now.
+    # The claim with the proof names the ProviderConfig that may observe whatever the allow-lists say now.
     claim = max((each for each in held if each.spec.rename), key=lambda each: bool(each.spec.ownership), default=None)
     if claim is not None:
         await rename.settle(
@@ -138,6 +140,9 @@ async def remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Cl
     )
     inputs = with_withdrawal(await drop.apply_deletion_settings(deps, managed, inputs), managed.object)
     decision = decide_deletion(inputs, None)
+    if isinstance(decision, Observe):
+        inputs = await with_deletion_denials(inputs, managed.object, deps.getter_for(managed.key), deps.policy)
+        decision = decide_deletion(inputs, None)
     if isinstance(decision, Observe) and (moved := await _follow_column(deps, managed, claim)):
         await remove_claimed(deps, managed, moved)
         return
@@ -395,23 +400,16 @@ async def _revoke_side_effects(client: ExternalClient, managed: ManagedResource,
 
 
 async def _check_drop_permission(deps: Dependencies, managed: ManagedResource, handle: ClaimHandle) -> None:
-    """Check the allow-lists, unless the drop uses the ProviderConfig and role that created or adopted the object.
+    """Check the allow-lists for a login other than the one that created or adopted the object.
 
     The webhook does not validate a resource that is being deleted. Its providerRef could name any ProviderConfig, and
-    its spec could newly request that ownership revert to Freehold's role.
+    its spec could newly request that ownership revert to Freehold's role. Otherwise `decide_deletion` decides.
     """
-    proof, role = handle.spec.ownership, managed.spec.use_role
-    reverts_on_delete = managed.kind.reverts_on_delete(managed.spec)
-    if proof and proof.provider == "/".join(managed.provider) and role in (None, proof.role) and not reverts_on_delete:
+    namespace, reverts = managed.object.namespace, managed.kind.reverts_on_delete(managed.spec)
+    if uses_same_login(namespace, managed.spec, handle.spec) and not reverts:
         return
-    usage = AccessRequest(
-        managed.kind,
-        managed.object.namespace,
-        {},
-        (handle.spec.identity.identity.name,),
-        role,
-        reverts_on_delete=reverts_on_delete,
-    )
+    names = (handle.spec.identity.identity.name,)
+    usage = AccessRequest(managed.kind, namespace, names, managed.spec.use_role, reverts_on_delete=reverts)
     await prepare.check_permission(deps, managed.key, managed.spec, usage)
 
 

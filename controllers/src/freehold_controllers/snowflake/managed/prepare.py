@@ -8,7 +8,7 @@ from typing import cast
 
 from pydantic import ValidationError
 
-from freehold.admission import checks
+from freehold.admission.permissions import access_denial
 from freehold.admission.result import Cause
 from freehold.admission.subject import Subject
 from freehold.admission.validate import permission_error, reference_error
@@ -31,7 +31,7 @@ from freehold.snowflake.model.references import (
 )
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner import allowlists
+from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, ConditionUpdate, ConditionUpdates
@@ -197,13 +197,13 @@ async def check_provider_usable(deps: Dependencies, kind: DeclaredKind, resource
         raise ReconcileError(Reason(finding.cause), finding.message)
 
 
-async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolved:
+async def resolve_names(deps: Dependencies, managed: ManagedResource, get: ResourceGetter) -> Resolved:
     """Run the reference checks of admission, and return the names of the resource's objects.
 
     Raises:
         ReconcileError: A name is invalid, a dependency is missing, or the ProviderConfig denies the request.
     """
-    subject = Subject(managed.kind, managed.object, managed.spec, deps.getter_for(managed.key), deps.policy)
+    subject = Subject(managed.kind, managed.object, managed.spec, get, deps.policy)
     if finding := await reference_error(subject):
         if Cause.DEPENDENCY in (finding.cause, finding.reason):
             raise unresolved_error(finding.message)
@@ -212,9 +212,7 @@ async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolve
     return cast("Resolved", await subject.resolve())
 
 
-async def check_permission(
-    deps: Dependencies, dependent: Key, spec: SnowflakeSpec, usage: allowlists.AccessRequest
-) -> None:
+async def check_permission(deps: Dependencies, dependent: Key, spec: SnowflakeSpec, usage: AccessRequest) -> None:
     """Check the allow-lists for an object that the spec may no longer declare.
 
     Raise `ReconcileError` on a denial or a missing ProviderConfig. `dependent` is enqueued when that may change.
@@ -223,7 +221,7 @@ async def check_permission(
     provider = await resolve_provider(dependent.namespace, spec, get)
     if isinstance(provider, Unresolved):
         raise ReconcileError(Reason.DEPENDENCY_NOT_READY, str(provider), keeps_ready=True)
-    if denial := await checks.access_denial(provider, usage, get, deps.policy):
+    if denial := await access_denial(provider, usage, get, deps.policy):
         raise ReconcileError(Reason(denial.reason), denial.message)
 
 

@@ -85,7 +85,9 @@ from freehold_controllers.snowflake.managed.claims import (
     cached_settled_claims,
     check_ownership_recorded,
     holds_nothing,
+    outdated_access,
     read_container_claim,
+    record_access,
     release_claims,
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
@@ -216,6 +218,8 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
 
     async def after_failure(self, ctx: ReconcileContext, blocked: Blocked) -> Blocked:
         deps, resource = self._deps, ctx.writer.resource
+        if not resource.deleting:
+            await record_access(deps, ctx.cached, resource, await outdated_access(deps, resource))
         if resource.deleting or not await removed.find_removed(deps, resource):
             return blocked
         await ctx.cached.confirm()
@@ -273,8 +277,8 @@ async def reconcile(ctx: ReconcileContext) -> None:
 
     # 3. Prepare before claiming, so that a waiting resource does not block others. Names and permissions come before
     # references, so that a denied resource cannot probe what exists.
-    resolved = await prepare.resolve_names(deps, managed)
     get = deps.getter_for(managed.key)
+    resolved = await prepare.resolve_names(deps, managed, get)
     prepared = await prepare.resolve_dependencies(managed, login.account.name, get, deps.secrets, writer.tracked or ())
     managed = replace(managed, spec=prepared.spec)
     writer.references = prepare.reference_conditions(managed)
@@ -301,6 +305,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
     for handle in () if deps.read_only else held.handles:
         # The spec declares the binding again, so a later removal gets a new grace period.
         await handle.update(withdrawn_at=None)
+    await record_access(deps, ctx.cached, managed.object, held.handles)
     if await changes.await_revocations(deps, managed.object, identities):
         ctx.not_before = math.inf
     if inherited := await _inherit_tracked_fields(ctx, held.handles):

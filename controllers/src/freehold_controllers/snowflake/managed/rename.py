@@ -45,7 +45,6 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer.dry_run import dry_run_rename
-from freehold.snowflake.planner.allowlists import AccessRequest
 from freehold.snowflake.planner.decide import Decision
 from freehold.snowflake.planner.decide_deletion import grace_period
 from freehold.snowflake.planner.decide_rename import (
@@ -66,6 +65,7 @@ from freehold.snowflake.planner.state import (
     visibility_hint,
 )
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.claim_moves import follow_pointers
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -118,7 +118,7 @@ async def rename(
     new = await new_client.observe_or_absence("shallow")
     if source is None and isinstance(new, Observation):
         return held
-    request = AccessRequest(managed.kind, managed.object.namespace, {}, (old.name,), managed.spec.use_role)
+    request = AccessRequest(managed.kind, managed.object.namespace, (old.name,), managed.spec.use_role)
     await prepare.check_permission(deps, managed.key, managed.spec, request)
     raise_if_blocked(check_rename_lockout(old, deps.reflectors[PROVIDER_CONFIG.kind].store.values()))
     await check_not_renaming(deps, managed, old, nested=True)

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from graphlib import CycleError, TopologicalSorter
 
+from freehold.admission.permissions import with_deletion_denials
 from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION, is_force_destroy
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
@@ -28,6 +29,7 @@ from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_
 from freehold.claims.rules import find_stale_claims
 from freehold.claims.store import ClaimStore
 from freehold.claims.succession import pass_on
+from freehold.cli.explanation import ANY_INSTALLATION
 from freehold.cli.plan.grants import plan_scope
 from freehold.cli.plan.login import LoginResolver, PlanLogin
 from freehold.cli.plan.manifests import check_admission, overlay_manifests
@@ -431,6 +433,7 @@ class SnowflakePlanner:
                 ReconcileInput(kind, spec, target, claim.spec, login.role, tracked), resource, resolved
             )
             reconcile_input = with_withdrawal(reconcile_input, resource)
+            reconcile_input = await with_deletion_denials(reconcile_input, resource, self.get, ANY_INSTALLATION)
             if entry := await _plan_deletion(
                 resource.key, observer, reconcile_input, login, claim_store(self.kube, self.get), force=force
             ):

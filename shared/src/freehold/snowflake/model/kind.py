@@ -13,6 +13,7 @@ from datetime import timedelta
 from functools import cached_property, partial
 from typing import Any, ClassVar, Generic, Literal, TypeVar
 
+from freehold.api.access import Operation
 from freehold.api.reasons import Reason
 from freehold.api.resource import (
     AGE,
@@ -118,8 +119,11 @@ class Kind(ABC):
             canonical form from the spec, and the default for None. A change requires recreation.
         prerequisite: Checks the object that a new one is built on.
         lockout: Blocks statements that would lock Freehold out.
-        affects_all_users: Returns True if a resource with these names can log in as, change or restrict any user of the
-            account. A ProviderConfig that restricts its tenants must then list the kind in allowedKinds.
+        operation: The entry of allowedOperations that another namespace needs for the kind. A kind with SQL in its
+            spec needs RunSQL without declaring it. Declare it for code in other places, such as on a stage.
+        operation_if: Returns False for a spec that does not need `operation`.
+        only_expressions: The SQL in the spec consists of expressions on the object's own columns, so it needs RunSQL
+            only if it can read something else.
         orphan_by_default: An unset deletionPolicy means Orphan, although the kind holds no data. Set it if recreation
             loses state, such as a generated identity, or if a binding protects something.
 
@@ -138,7 +142,9 @@ class Kind(ABC):
     write_only: Mapping[str, tuple[Callable[[Any], object], object]]
     prerequisite: Prerequisite[Any] | None
     lockout: Lockout | None = None
-    affects_all_users: Callable[[Sequence[Name | Binding]], bool] = lambda _names: False
+    operation: Operation | None = None
+    operation_if: Callable[[Any], bool] | None = None
+    only_expressions: bool = False
     orphan_by_default: bool = False
 
     has_bindings: ClassVar[bool] = False

@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
+from freehold.api.access import AccessRules
 from freehold.api.common import _ATOMIC_MAP, Name, OwnName, ProviderReference, Reference, Status
 from freehold.api.model import Model
 from freehold.api.resource import Rule, at_most_one, exactly_one, only_when
@@ -57,6 +58,15 @@ class SnowflakeSpec(Model):
     """Policies for adoption, drift, observation and updates."""
 
 
+class ObjectSpec(SnowflakeSpec):
+    """Base spec of the kinds that manage an object, as opposed to a grant or an attachment."""
+
+    access: AccessRules | None = None
+    """Allows other namespaces to use this object, and the objects in it that have no rules of their own. If unset, the
+    rules of its schema or database apply. Without any rules, other namespaces are denied.
+    """
+
+
 class RenamableSpec(SnowflakeSpec):
     """Base spec of the kinds that Snowflake can rename."""
 
@@ -105,7 +115,7 @@ def own_schema(spec: Any) -> tuple[str | None, ...]:
     return spec.database_name, spec.schema_name
 
 
-class InSchemaSpec(SnowflakeSpec):
+class InSchemaSpec(ObjectSpec):
     """Base spec of a schema object."""
 
     database_name: Annotated[Name, Names("DATABASE", "createIn")] | None = identifying()

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any
 
-from freehold.api.common import ReferenceWithKind
+from freehold.api.common import ReferenceWithKind, ResourceRef
 from freehold.api.model import Model, nested_model
 from freehold.api.text import Content, Declaration, Names, NamesByKey, Position, Verb, declarations
 from freehold.base.identifiers import needs_quotes, qualified, quote
@@ -26,6 +26,7 @@ class TouchedObject:
             allows a partial name, as in `@STAGE/code.zip`.
         field: Path of the field in the spec, such as `columns[0].sequenceRef`.
         declared: The declaration of the field.
+        arguments: Argument types of a function or procedure, if they are known.
     """
 
     type: str
@@ -33,6 +34,7 @@ class TouchedObject:
     verb: Verb
     field: str
     declared: Names | None = None
+    arguments: tuple[str, ...] | None = None
 
 
 def touched_objects(spec: Model, names: Mapping[str, tuple[str, ...]]) -> tuple[TouchedObject, ...]:
@@ -41,8 +43,31 @@ def touched_objects(spec: Model, names: Mapping[str, tuple[str, ...]]) -> tuple[
     The result omits the resource's own object, the account, objects that only SQL text mentions, and names that depend
     on a reference that is not in `names`, which is keyed by `ResourceRef.field`.
     """
-    resolved = with_resolved_names(spec, names)
+    resolved = with_resolved_names(spec, names) if names else spec
     return tuple(_in_model(resolved, "", resolved, names))
+
+
+def reference_verbs(spec: Model, references: Collection[ResourceRef]) -> dict[str, Verb]:
+    """Return the verb of each of the references in a spec, by field. They need not be resolved."""
+    fields = {each.field: () for each in references}
+    touched = _in_model(spec, "", None, fields) if fields else ()
+    return {each.field: each.verb for each in touched}
+
+
+@cache
+def accepts_sql(model: type[Model]) -> bool:
+    """Return True if the model has a field for SQL or other code, at any depth."""
+    return bool(_attributes_with(model, _is_sql))
+
+
+def sql_texts(model: Model, prefix: str = "") -> Iterator[tuple[str, str]]:
+    """Yield the path and the value of each field with SQL or other code, at any depth."""
+    for attribute, alias in _attributes_with(type(model), _is_sql):
+        for path, value in iter_items(f"{prefix}{alias}", getattr(model, attribute)):
+            if isinstance(value, Model):
+                yield from sql_texts(value, f"{path}.")
+            elif isinstance(value, str):
+                yield path, value
 
 
 def name_warnings(spec: Model) -> tuple[str, ...]:
@@ -69,7 +94,7 @@ def written_names(
 ) -> Iterator[tuple[tuple[type[Model], str], str, str, tuple[str, ...]]]:
     """Yield (field, path, text, exact name parts) for each name in a model. Invalid names are skipped."""
     cls = type(model)
-    for attribute, alias in _naming_fields(cls):
+    for attribute, alias in _attributes_with(cls, _is_any_name):
         if (field_value := getattr(model, attribute)) is None:
             continue
         for path, value in iter_items(f"{prefix}{alias}", field_value):
@@ -83,21 +108,6 @@ def written_names(
                     with suppress(ValueError):
                         for parts in replace(declared, within=None).names_in(text, model):
                             yield (cls, attribute), text_path, text, parts
-
-
-@cache
-def _naming_fields(model: type[Model]) -> tuple[tuple[str, str | None], ...]:
-    """Return (attribute, manifest name) of each field that can contain a name. Long lists have many other fields."""
-    return tuple(
-        (attribute, info.alias)
-        for attribute, info in model.model_fields.items()
-        if nested_model(info.annotation)
-        or any(
-            isinstance(each, Names | NamesByKey) or each in (Content.OWN_NAME, Content.PART_NAME)
-            for declared in declarations(info).values()
-            for each in declared
-        )
-    )
 
 
 @cache
@@ -115,30 +125,28 @@ def name_attributes(model: type[Model]) -> Mapping[str, str]:
     }
 
 
+def _is_sql(declared: Declaration | None) -> bool:
+    return declared is Content.SQL
+
+
+def _is_name(declared: Declaration | None) -> bool:
+    return isinstance(declared, Names | NamesByKey)
+
+
+def _is_any_name(declared: Declaration | None) -> bool:
+    return _is_name(declared) or declared in (Content.OWN_NAME, Content.PART_NAME)
+
+
 @cache
-def names_recipients(model: type[Model]) -> bool:
-    """Return True if a field of the model, other than a nested one, is declared with the verb `grantTo`."""
-    declared = (_declaration(model, attribute, "value") for attribute in model.model_fields)
-    return any(isinstance(each, Names) and each.verb == "grantTo" for each in declared)
-
-
-def discloses(declared: Declaration | None) -> bool:
-    """Return True if a field lets its resource send the contents of the named object out of the account.
-
-    Code and integrations can send a secret to any host. A database that is attached to a group is replicated.
-    """
-    return isinstance(declared, Names) and (
-        declared.type == "SECRET" or (declared.type, declared.verb) == ("DATABASE", "attachTo")
+def _attributes_with(model: type[Model], test: Callable[[Declaration | None], bool]) -> tuple[tuple[str, str], ...]:
+    """Return (attribute, manifest name) of each field with such a declaration at any depth, or a reference to one."""
+    references = name_attributes(model)
+    return tuple(
+        (attribute, info.alias or attribute)
+        for attribute, info in model.model_fields.items()
+        if any(test(_declaration(model, references.get(attribute, attribute), each)) for each in ("value", "key"))
+        or ((nested := nested_model(info.annotation)) and _attributes_with(nested, test))
     )
-
-
-@cache
-def disclosed_types(model: type[Model]) -> frozenset[str]:
-    """Return the object types that the fields of a model disclose, at any depth. See `discloses`."""
-    declared = (_declaration(model, attribute, "value") for attribute in model.model_fields)
-    nested = filter(None, (nested_model(info.annotation) for info in model.model_fields.values()))
-    own = frozenset(str(each.type) for each in declared if isinstance(each, Names) and discloses(each))
-    return own.union(*map(disclosed_types, nested))
 
 
 @cache
@@ -146,12 +154,15 @@ def _declaration(model: type[Model], attribute: str, position: Position) -> Decl
     return next(iter(declarations(model.model_fields[attribute]).get(position, ())), None)
 
 
-def _in_model(model: Model, prefix: str, spec: Model, names: Mapping[str, tuple[str, ...]]) -> Iterator[TouchedObject]:
+def _in_model(
+    model: Model, prefix: str, spec: Model | None, names: Mapping[str, tuple[str, ...]]
+) -> Iterator[TouchedObject]:
+    """Yield the objects in a model, which is part of `spec`. Without `spec`, yield only those of references."""
     cls = type(model)
     items = {
-        attribute: tuple(iter_items(f"{prefix}{cls.model_fields[attribute].alias}", value))
-        for attribute, value in model
-        if value is not None
+        attribute: tuple(iter_items(f"{prefix}{alias}", value))
+        for attribute, alias in _attributes_with(cls, _is_name)
+        if (value := getattr(model, attribute)) is not None
     }
     references = name_attributes(cls)
     replaced = {name for each, name in references.items() if any(path in names for path, _ in items.get(each, ()))}
@@ -160,14 +171,16 @@ def _in_model(model: Model, prefix: str, spec: Model, names: Mapping[str, tuple[
             if attribute in references:
                 declared = _declaration(cls, references[attribute], "value")
                 if path in names and isinstance(declared, Names) and (object_type := declared.type_in(model)):
-                    yield TouchedObject(object_type, names[path], declared.verb, path, declared)
+                    yield TouchedObject(object_type, names[path], declared.verb, path, declared, declared.arguments)
             elif isinstance(value, Model):
                 yield from _in_model(value, f"{path}.", spec, names)
-            else:
+            elif spec is not None:
                 for text_path, text, declared in _strings(cls, attribute, path, value):
                     if isinstance(declared, Names) and (object_type := declared.type_in(model)):
                         for name in declared.names_in(text, spec):
-                            yield TouchedObject(object_type, name, declared.verb, text_path, declared)
+                            yield TouchedObject(
+                                object_type, name, declared.verb, text_path, declared, declared.arguments
+                            )
 
 
 def _strings(

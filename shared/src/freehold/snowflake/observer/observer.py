@@ -291,6 +291,14 @@ async def with_inherited_owner(observer: Observer, observed: Observation, *, cre
     return replace(observed, owner_inherited=owner is not None and await inherits_role(observer, owner))
 
 
+async def is_owner(observer: Observer, observed: Observation) -> bool:
+    """Return True if our role owns an object or inherits its owner."""
+    observed = await with_owner(observer, observed)
+    if observed.owner in (None, observer.role):
+        return observed.owner is not None
+    return await inherits_role(observer, _role_name(observer, observed.row.get("owner_role_type"), observed.owner))
+
+
 async def _query_if_visible(observer: Observer, query: Sql) -> Sequence[Row]:
     """Return the rows of a query, or none if its object is absent or the role may not see it."""
     try:

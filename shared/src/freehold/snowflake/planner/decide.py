@@ -109,7 +109,7 @@ def after_binding(subject: ReconcileInput, observed: ObservedState) -> Reconcile
         # The previous holder may have recreated the object without recording the result. Any recorded attempt also
         # makes the resource observe first, so that no CREATE is sent for an object that is known to exist.
         attempt = claim.create_attempt if replaced or has_pending_create(claim) else None
-        fresh = ClaimSpec(identity=claim.identity, holder=claim.holder, create_attempt=attempt)
+        fresh = ClaimSpec(identity=claim.identity, holder=claim.holder, access=claim.access, create_attempt=attempt)
         return replace(subject, claim=fresh)
     return replace(subject, claim=claim.model_copy(update={"released": None}))
 

@@ -73,6 +73,11 @@ def decide_deletion(
         return _decide_transfer(subject, subject.transfer_target)
     if reason := _requested_retention_reason(subject):
         return retain(subject, reason)
+    if subject.lost_permission and not _removes_own_access(subject, claim):
+        # A resource that still exists keeps reporting the privilege.
+        if subject.withdrawn:
+            return Blocked(Reason.PRIVILEGE_NOT_REVOKED, subject.lost_permission)
+        return Release(True, f"{subject} is retained in Snowflake because {subject.lost_permission}")
     kept = _default_retention_reason(subject)
     if kept and subject.kind.drop.disable is None:
         return retain(subject, kept)
@@ -82,11 +87,20 @@ def decide_deletion(
             Reason.DELETE_BLOCKED,
             f"{subject} is not {verb} because {subject.invalid_annotation}. Correct or remove the annotation.",
         )
+    if subject.annotation_denial and not kept:
+        return Blocked(Reason.OPERATION_NOT_ALLOWED, subject.annotation_denial)
     if spec.paused:
         return Blocked(Reason.DELETE_BLOCKED, f"{subject} is not {verb} while spec.paused is true. Set it to false.")
     if subject.in_flight == "CREATE OR ALTER":
         return blocked_in_flight(subject)
     return Observe() if observed is None else _decide_drop(subject, claim, observed)
+
+
+def _removes_own_access(subject: ReconcileInput, claim: ClaimSpec) -> bool:
+    """Return True if the deletion only revokes a grant or disables a user that the resource has made."""
+    kind, made = subject.kind, claim.ownership is not None and claim.ownership.origin == "created"
+    revokes = kind.is_grant and kind.can_drop(subject.target)
+    return made and (revokes or kind.drop.disable is not None)
 
 
 def _decide_drop(
@@ -307,6 +321,8 @@ def has_default_policy(subject: ReconcileInput) -> bool:
 
 
 def _default_retention_reason(subject: ReconcileInput) -> str | None:
+    if subject.lost_permission and subject.kind.drop.disable:
+        return subject.lost_permission.removesuffix(".")
     if has_default_policy(subject) and subject.kind.default_deletion_policy == "Orphan":
         return f"deletionPolicy is not set and the default for kind {subject.kind.name} is Orphan"
     return _adoption_retention_reason(subject)

@@ -76,6 +76,8 @@ class ReconcileInput:
         abandoned: An annotation requests that the object be left in Snowflake.
         invalid_annotation: Error message for a malformed annotation that may be meant to retain the object.
         provider_deletion_policy: The ProviderConfig's `deletion.default`, or None.
+        lost_permission: The denial of an object that the ProviderConfig allowed when it was created or adopted.
+        annotation_denial: The denial of the force-destroy annotation.
         force_destroy: The resource has the force-destroy annotation.
         in_flight: A statement that may still be running, because no response was received.
         transfer_target: The resource that receives the object when this one is deleted.
@@ -103,6 +105,8 @@ class ReconcileInput:
     abandoned: bool = False
     invalid_annotation: str | None = None
     provider_deletion_policy: Literal["Delete", "Orphan"] | None = None
+    lost_permission: str | None = None
+    annotation_denial: str | None = None
     force_destroy: bool = False
     in_flight: Literal["CREATE", "DROP", "CREATE OR ALTER"] | None = None
     transfer_target: TransferTarget | None = None

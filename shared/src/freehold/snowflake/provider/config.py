@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field, StringConstraints
 
+from freehold.api.access import Allowlist, LabelSelector, Operation
 from freehold.api.annotations import CONFIRMED_UNTIL
 from freehold.api.common import Name, Status
 from freehold.api.markers import immutable
@@ -23,7 +24,7 @@ from freehold.api.resource import (
     Rule,
     duration_within,
 )
-from freehold.api.text import Names, Text
+from freehold.api.text import Names, OneOf, Text
 from freehold.snowflake.model.composite_fields import PARAMETER_NAMES
 from freehold.snowflake.provider import authentication
 from freehold.snowflake.provider.authentication import (
@@ -35,7 +36,7 @@ from freehold.snowflake.provider.authentication import (
     WorkloadIdentity,
 )
 
-Allowlist = Annotated[list[Annotated[Text, StringConstraints(min_length=1, max_length=513)]], Field(max_length=1000)]
+OperationName = Annotated[str, OneOf([each.value for each in Operation])]
 Duration = Annotated[Text, StringConstraints(pattern=r"^[0-9]+(s|m|h)$", max_length=7)]
 
 _SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600}
@@ -87,33 +88,10 @@ class DeletionSettings(Model):
     """
 
 
-LabelKey = Annotated[Text, StringConstraints(max_length=317)]
-LabelValue = Annotated[Text, StringConstraints(max_length=63)]
-
-
-class LabelSelectorRequirement(Model):
-    """A label selector requirement."""
-
-    key: LabelKey
-    """Label key that the requirement applies to."""
-    operator: Literal["In", "NotIn", "Exists", "DoesNotExist"]
-    """Relationship of the key to the values."""
-    values: Annotated[list[LabelValue], Field(max_length=100)] | None = None
-    """Values for the In and NotIn operators."""
-
-
-class LabelSelector(Model):
-    """A Kubernetes label selector."""
-
-    match_labels: Annotated[dict[Text, LabelValue], Field(max_length=50)] | None = None
-    """Labels that must match exactly."""
-    match_expressions: Annotated[list[LabelSelectorRequirement], Field(max_length=20)] | None = None
-    """Label requirements. All of them must be met."""
-
-
 class ProviderConfigSpec(Model):
-    """A connection to a Snowflake account, with its credentials and the allowed namespaces, databases, schemas and
-    roles.
+    """A connection to a Snowflake account, with its credentials and the permissions of the namespaces that use it. In
+    an allow-list, names are case-sensitive and * stands for any characters. Unless stated otherwise, an empty list
+    allows everything to the ProviderConfig's own namespace, and nothing to other namespaces.
     """
 
     account: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = immutable()
@@ -151,28 +129,49 @@ class ProviderConfigSpec(Model):
     workload_identity: WorkloadIdentity | None = None
     """Workload identity settings. The installation must have a workload identity and allow this namespace to use it."""
     allowed_namespaces: Allowlist | None = None
-    """Namespaces whose resources may use this ProviderConfig. If empty, only its own namespace is allowed. "*" allows
-    all namespaces.
-    """
+    """Other namespaces whose resources may use this ProviderConfig. They get only what the other lists allow."""
     allowed_namespace_selector: LabelSelector | None = None
     """Selects additional namespaces that may use this ProviderConfig."""
+    allowed_kinds: Allowlist | None = None
+    """Kinds that may use this ProviderConfig. If empty, only the other lists limit the kinds, in every namespace."""
+    allowed_ref_namespaces: Allowlist | None = None
+    """Namespaces that resources may reference in addition to their own. The owner of an object must allow that too."""
     allowed_databases: Allowlist | None = None
-    """Databases that resources may use. Case-sensitive. Empty or "*" allows all databases."""
+    """Databases that resources may manage or name, such as SALES or SALES_*."""
     allowed_schemas: Allowlist | None = None
-    """Schemas that resources may use, as SCHEMA (in any allowed database) or DATABASE.SCHEMA. Empty or "*" allows all
-    schemas.
+    """Schemas that resources may manage or name, as DATABASE.SCHEMA, or as SCHEMA in any allowed database. Managing a
+    database or its database roles, and granting more than USAGE on it, requires all of its schemas, as in SALES.*.
     """
     allowed_roles: Allowlist | None = None
-    """Account roles that resources may set in useRole, declare, assign, grant to, or make an owner. If empty, useRole
-    is limited to spec.role and the other uses are unrestricted. "*" allows all roles. Resources in other namespaces may
-    assign spec.role or grant to it only if it is listed.
+    """Account roles that resources may manage, name or set in useRole. If empty, useRole is limited to spec.role in
+    every namespace.
     """
-    allowed_kinds: Allowlist | None = None
-    """Kinds that may use this ProviderConfig. Empty or "*" allows all kinds. If databases, schemas or roles are
-    restricted, kinds that affect all users, such as SAML2Integration, must be listed by name.
+    allowed_users: Allowlist | None = None
+    """Users that resources may manage or name, for example to assign a role to them."""
+    allowed_warehouses: Allowlist | None = None
+    """Warehouses that resources may manage or name."""
+    allowed_integrations: Allowlist | None = None
+    """Integrations of any type that resources may name. Managing one also requires an entry in allowedOperations."""
+    allowed_shares: Allowlist | None = None
+    """Outbound shares that resources may manage or name."""
+    allowed_accounts: Allowlist | None = None
+    """Accounts that may consume a share or receive a replica, as ORGANIZATION.ACCOUNT in uppercase."""
+    allowed_inbound_shares: Allowlist | None = None
+    """Shares, as ORGANIZATION.ACCOUNT.SHARE, and listings from which resources may create a database."""
+    allowed_replica_sources: Allowlist | None = None
+    """Primary databases, failover groups and connections that resources may replicate, as ORGANIZATION.ACCOUNT.NAME."""
+    allowed_account_objects: Allowlist | None = None
+    """All other account-level objects that resources may manage or name: compute pools, resource monitors, network
+    policies, external volumes, failover groups, connections and applications.
     """
-    allowed_ref_namespaces: Allowlist | None = None
-    """Namespaces that resources may reference in addition to their own. Empty or "*" allows all namespaces."""
+    allowed_operations: list[OperationName] | None = Field(default=None, max_length=20)
+    """Operations that can reach beyond the allowed objects. Adopt takes over existing objects. ForceDestroy allows the
+    force-destroy annotation, and force-new for data. TransferOwnership allows GrantOwnership. RunSQL allows views,
+    tasks, routines and other code without a useRole, and SQLStatements. GrantOnAccount grants account privileges.
+    SetAccountParameters, ManageSecurityPolicies, ManageSecurityIntegrations, ManageExternalAccess and
+    ManageReplication allow the kinds of that area. UsePrivilegedAccess allows control of existing users, and of roles
+    that inherit spec.role or a system role.
+    """
     proxy: Proxy | None = None
     """HTTP proxy for connections to Snowflake and the OAuth token endpoint."""
     rate_limit: RateLimitSettings | None = None

@@ -42,7 +42,7 @@ from freehold.snowflake.model.property import (
     Change,
 )
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.spec import ObjectSpec
 from freehold.snowflake.model.suspension import Command, Suspension
 
 _Family = Annotated[Text, Field(pattern=r"^[A-Z][A-Z0-9_]*$", max_length=64)]
@@ -71,7 +71,7 @@ def _suspension_cost(_old: object, _new: object) -> str:
     return "a running pool is suspended briefly, which stops its services and jobs"
 
 
-class ComputePoolSpec(SnowflakeSpec):
+class ComputePoolSpec(ObjectSpec):
     """A compute pool: virtual machines that run services, jobs, notebooks and apps."""
 
     name: OwnName = identifying(required=True, pattern=r"^[A-Z_][A-Z0-9_$]*$")

@@ -9,6 +9,7 @@ from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field
 
+from freehold.api.access import Operation
 from freehold.api.common import Reference, ReferenceWithKind
 from freehold.api.model import Model
 from freehold.api.resource import Domain, at_most_one, exactly_one, only_when, with_cel_rules
@@ -138,6 +139,7 @@ class NotebookSpec(RenamableSpec, InSchemaSpec):
 
 NOTEBOOK = ObjectKind(
     spec=NotebookSpec,
+    operation=Operation.RUN_SQL,
     domain=Domain.SCHEMA,
     type=ObjectType("NOTEBOOK", Scope.SCHEMA),
     holds_data=True,

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Annotated, Any
 
+from freehold.api.access import Operation
 from freehold.api.common import Reference
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
 from freehold.api.text import Names, Text
@@ -193,6 +194,7 @@ def _warnings(spec: StreamlitSpec) -> tuple[str, ...]:
 
 STREAMLIT = ObjectKind(
     spec=StreamlitSpec,
+    operation=Operation.RUN_SQL,
     domain=Domain.SCHEMA,
     type=ObjectType("STREAMLIT", Scope.SCHEMA),
     # Edits made in Snowsight are stored only in the app.

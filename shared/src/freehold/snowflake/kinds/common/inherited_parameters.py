@@ -15,13 +15,13 @@ from freehold.snowflake.model.capabilities import DropBlocker
 from freehold.snowflake.model.codecs import Choice, Collation, Identifier, IdentifierLiteral
 from freehold.snowflake.model.fields import parameter, ref
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.spec import RenamableSpec
+from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.sql import datatypes, securables
 
 LogLevel = Literal["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"]
 
 
-class ContainerSpec(RenamableSpec):
+class ContainerSpec(RenamableSpec, ObjectSpec):
     """Parameters of a database or schema. An unset parameter is inherited and not managed."""
 
     data_retention_time_in_days: int | None = parameter("DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90)

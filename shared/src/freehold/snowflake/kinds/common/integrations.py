@@ -16,7 +16,7 @@ from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation
 from freehold.snowflake.model.property import KEEP
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.spec import ObjectSpec, SnowflakeSpec
 
 S = TypeVar("S", bound=SnowflakeSpec)
 
@@ -34,7 +34,7 @@ class IntegrationKind(ObjectKind[S]):
     show: ShowOptions = field(default=ShowOptions(paginated=False))
 
 
-class IntegrationSpec(SnowflakeSpec):
+class IntegrationSpec(ObjectSpec):
     """Fields of every integration."""
 
     name: OwnName = object_name()

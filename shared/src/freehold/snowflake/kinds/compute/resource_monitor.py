@@ -23,7 +23,7 @@ from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import KEEP, TO_NULL, set_to
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.spec import ObjectSpec
 
 IMMEDIATELY = "IMMEDIATELY"
 
@@ -132,7 +132,7 @@ def _check_no_comma(name: str) -> None:
         raise ValueError(f"user name {name!r} contains a comma, which Snowflake uses as a separator; rename the user")
 
 
-class ResourceMonitorSpec(SnowflakeSpec):
+class ResourceMonitorSpec(ObjectSpec):
     """A Snowflake resource monitor. It limits the credit usage of warehouses or the account and takes action at given
     thresholds.
     """

@@ -25,7 +25,7 @@ from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, column
 from freehold.snowflake.model.property import KEEP, IgnoredError, Reset, Target, set_to
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import RenamableSpec
+from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.model.suspension import Command, Suspension
 
@@ -232,7 +232,7 @@ _RESET_GENERATION = Reset(
 )
 
 
-class WarehouseSpec(RenamableSpec):
+class WarehouseSpec(RenamableSpec, ObjectSpec):
     """A Snowflake virtual warehouse: a cluster of compute resources that runs queries."""
 
     name: OwnName = object_name()

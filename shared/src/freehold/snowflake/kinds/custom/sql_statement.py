@@ -28,7 +28,7 @@ from freehold.api.resource import (
     Rule,
 )
 from freehold.api.text import Names, SqlText, Text
-from freehold.base.identity import Binding, Identity, Name, digest
+from freehold.base.identity import Identity, Name, digest
 from freehold.custom_kind import CustomKind, StatementPolicy
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -136,16 +136,6 @@ def statement_timeout(spec: SQLStatementSpec) -> timedelta | None:
 def execute_hash(spec: SQLStatementSpec) -> str:
     """Return the hash of spec.execute, which is also the value that freehold.dev/force-new must have."""
     return digest(spec.execute)
-
-
-def context_objects(spec: SQLStatementSpec) -> tuple[Binding, ...]:
-    """Return the database or schema of the session context, for checks against the ProviderConfig's allow-lists."""
-    context = spec.context or ScriptContext()
-    if context.database is None:
-        return ()
-    if context.schema_ is None:
-        return (Binding(("DATABASE", Name((context.database,)))),)
-    return (Binding(("SCHEMA", Name((context.database, context.schema_)))),)
 
 
 def execute_changed_message(spec: SQLStatementSpec) -> str:
@@ -263,7 +253,6 @@ SQL_STATEMENT = CustomKind(
     domain=Domain.SCHEMA,
     validate=_validate,
     denials=_denials,
-    names=context_objects,
     validate_update=_update_denial,
     warnings=_warnings,
     privileged=True,

@@ -20,7 +20,7 @@ from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.spec import ObjectSpec
 
 _MAX_LISTED_ACCOUNTS = 3
 """Maximum number of consumer accounts that SHOW SHARES lists per share."""
@@ -85,7 +85,7 @@ def _account_diff(
     )
 
 
-class ShareSpec(SnowflakeSpec):
+class ShareSpec(ObjectSpec):
     """A Snowflake share, which gives other accounts read access to objects. Add objects with GrantPrivilegesToShare
     resources.
     """

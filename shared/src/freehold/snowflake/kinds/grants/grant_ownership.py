@@ -9,6 +9,7 @@ from typing import Annotated, Literal
 
 from pydantic import ConfigDict
 
+from freehold.api.access import Operation
 from freehold.api.common import Name, Reference, ReferenceWithKind
 from freehold.api.resource import Domain, Rule, exactly_one, only_when, with_cel_rules
 from freehold.api.text import Names, OneOf
@@ -291,6 +292,7 @@ def _warnings(spec: GrantOwnershipSpec) -> tuple[str, ...]:
 
 GRANT_OWNERSHIP = BindingKind(
     spec=GrantOwnershipSpec,
+    operation=Operation.TRANSFER_OWNERSHIP,
     domain=Domain.ACCOUNT,
     namespace="GRANT",
     short_names=("gown",),

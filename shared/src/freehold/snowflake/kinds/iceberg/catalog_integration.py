@@ -12,6 +12,7 @@ from typing import Annotated, Any, Literal, Unpack
 
 from pydantic import ConfigDict, Field
 
+from freehold.api.access import Operation
 from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
 from freehold.api.resource import Rule, only_when, required_exactly_when, with_cel_rules
@@ -217,6 +218,7 @@ _SOURCES = ("GLUE", "OBJECT_STORE", "POLARIS", "ICEBERG_REST")
 
 CATALOG_INTEGRATION = IntegrationKind(
     spec=CatalogIntegrationSpec,
+    operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("CATALOG"),
     orphan_by_default=True,
     recreation_cost="its grants are lost, and Snowflake generates a new external ID, which a trust policy must name",

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import datetime
 
+from freehold.api.access import Operation
 from freehold.api.common import OwnName
 from freehold.api.resource import Domain
 from freehold.api.text import Text
@@ -31,10 +32,10 @@ from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, Observation
 from freehold.snowflake.model.property import ClausePosition, set_to
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.spec import ObjectSpec
 
 
-class ExternalVolumeSpec(SnowflakeSpec):
+class ExternalVolumeSpec(ObjectSpec):
     """A Snowflake external volume: the cloud storage of Iceberg tables. Snowflake reports no creation time for it, so
     the time of its OWNERSHIP grant proves ownership. After a transfer of ownership, the volume is neither changed nor
     dropped until it is adopted again.
@@ -79,6 +80,7 @@ def _validate(spec: ExternalVolumeSpec) -> Iterator[str]:
 
 EXTERNAL_VOLUME = ObjectKind(
     spec=ExternalVolumeSpec,
+    operation=Operation.MANAGE_EXTERNAL_ACCESS,
     domain=Domain.ACCOUNT,
     type=ObjectType("EXTERNAL VOLUME", Scope.ACCOUNT),
     holds_data=False,

@@ -364,6 +364,7 @@ _RULES = (
 
 ICEBERG_TABLE = ObjectKind(
     spec=IcebergTableSpec,
+    only_expressions=True,
     domain=Domain.SCHEMA,
     type=ObjectType("ICEBERG TABLE", Scope.SCHEMA, namespace="TABLE"),
     holds_data=True,

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, TypeVar
 
+from freehold.api.access import Operation
 from freehold.api.resource import Rule
 from freehold.snowflake.kinds.common.integrations import (
     IntegrationKind,
@@ -76,6 +77,7 @@ def storage_integration(
     fixed_provider = "" if "storage_provider" in spec.model_fields else f" STORAGE_PROVIDER = '{provider}'"
     return IntegrationKind(
         spec=spec,
+        operation=Operation.MANAGE_EXTERNAL_ACCESS,
         type=integration_type("STORAGE"),
         orphan_by_default=True,
         recreation_cost="its stages stop working until their storage integration is set again",

@@ -11,6 +11,7 @@ from typing import Annotated, Literal, get_args
 
 from pydantic import ConfigDict, Field
 
+from freehold.api.access import Operation
 from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
 from freehold.api.resource import at_most_one, only_when, required_exactly_when, with_cel_rules
@@ -206,6 +207,7 @@ _SECRET_FIELDS = ("allowedAuthenticationSecrets", "allowedAuthenticationSecretRe
 
 API_INTEGRATION = IntegrationKind(
     spec=APIIntegrationSpec,
+    operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("API"),
     orphan_by_default=True,
     recreation_cost="its external functions and Git repositories stop working, and it gets a new AWS external ID",

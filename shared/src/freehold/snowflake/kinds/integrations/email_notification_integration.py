@@ -11,6 +11,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from freehold.api.access import Operation
 from freehold.api.resource import Rule
 from freehold.api.text import Text
 from freehold.snowflake.kinds.common.integrations import (
@@ -53,6 +54,7 @@ def _warnings(spec: EmailNotificationIntegrationSpec) -> Iterator[str]:
 
 EMAIL_NOTIFICATION_INTEGRATION = IntegrationKind(
     spec=EmailNotificationIntegrationSpec,
+    operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("NOTIFICATION"),
     short_names=("eni",),
     create=CreateOptions(after_name="TYPE = EMAIL"),

@@ -9,6 +9,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Literal
 
+from freehold.api.access import Operation
 from freehold.api.resource import Rule, required_exactly_when
 from freehold.api.text import Text
 from freehold.base import sql
@@ -103,6 +104,7 @@ _FIELDS_BY_FORM = (
 
 QUEUE_NOTIFICATION_INTEGRATION = IntegrationKind(
     spec=QueueNotificationIntegrationSpec,
+    operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("NOTIFICATION"),
     orphan_by_default=True,
     recreation_cost="the pipes, stages and tasks that use it no longer receive or send notifications",

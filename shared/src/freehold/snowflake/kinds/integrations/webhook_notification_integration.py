@@ -14,6 +14,7 @@ from typing import Annotated, Any
 
 from pydantic import Field
 
+from freehold.api.access import Operation
 from freehold.api.common import Reference
 from freehold.api.resource import Rule, at_most_one
 from freehold.api.text import Names, Text
@@ -111,6 +112,7 @@ def _warnings(spec: WebhookNotificationIntegrationSpec) -> Iterator[str]:
 
 WEBHOOK_NOTIFICATION_INTEGRATION = IntegrationKind(
     spec=WebhookNotificationIntegrationSpec,
+    operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("NOTIFICATION"),
     short_names=("wni",),
     create=CreateOptions(after_name="TYPE = WEBHOOK"),

@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import ConfigDict, StringConstraints
 
+from freehold.api.access import Operation
 from freehold.api.common import Name, Reference, SecretKeyReference
 from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one, only_when, with_cel_rules
@@ -221,6 +222,9 @@ _HAS_NOTIFICATIONS = "has(self.directory.notificationIntegration) || has(self.di
 
 EXTERNAL_STAGE = ObjectKind(
     spec=ExternalStageSpec,
+    operation=Operation.MANAGE_EXTERNAL_ACCESS,
+    # An integration limits the locations. Without one, the stage can write to any bucket.
+    operation_if=lambda spec: not (spec.storage_integration or spec.storage_integration_ref),
     domain=Domain.SCHEMA,
     type=STAGE,
     # Dropping an external stage does not delete its files.

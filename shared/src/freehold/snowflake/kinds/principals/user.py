@@ -59,7 +59,7 @@ from freehold.snowflake.model.observation import (
 from freehold.snowflake.model.property import IgnoredError, Reset, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.secrets import from_secret, secret
-from freehold.snowflake.model.spec import RenamableSpec
+from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.provider.config import Duration, parse_duration
 
@@ -102,7 +102,7 @@ def _namespace_type(spec: UserSpec) -> str:
     return "DATABASE" if len(split_exact(spec.default_namespace or "")) == 1 else "SCHEMA"
 
 
-class UserSpec(RenamableSpec):
+class UserSpec(RenamableSpec, ObjectSpec):
     """A Snowflake user: a person or service that logs in. Use AccountRoleAssignment resources to grant it roles."""
 
     name: OwnName = object_name()

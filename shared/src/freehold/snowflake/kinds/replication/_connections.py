@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Annotated, TypeVar
 
+from freehold.api.access import Operation
 from freehold.api.resource import Domain
 from freehold.api.text import Content, Text
 from freehold.snowflake.kinds.replication._linked import FAILOVER, is_local, observe_is_primary, promotion
@@ -13,10 +14,10 @@ from freehold.snowflake.model.fields import comment, identifying
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, column
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.spec import ObjectSpec
 
 
-class ConnectionSpec(SnowflakeSpec):
+class ConnectionSpec(ObjectSpec):
     """Fields of every connection."""
 
     name: Annotated[str, Content.OWN_NAME] = identifying(required=True, max_length=255, pattern="^[A-Z][A-Z0-9_]*$")
@@ -45,6 +46,7 @@ def connection_kind(
     new_row = {"is_primary": "true", "failover_allowed_to_accounts": "", "organization_name": "", "account_name": ""}
     return ObjectKind(
         spec=spec,
+        operation=Operation.MANAGE_REPLICATION,
         domain=Domain.ACCOUNT,
         type=ObjectType("CONNECTION", Scope.ACCOUNT, creator_role="ACCOUNTADMIN"),
         holds_data=False,

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Annotated, Any, Literal
 
+from freehold.api.access import Operation
 from freehold.api.common import Name, OwnName, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one, only_when
 from freehold.api.text import Names, Text
@@ -50,7 +51,7 @@ from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row
 from freehold.snowflake.model.property import KEEP, ItemDiff, Target
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import RenamableSpec
+from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff
 
 _MAX_MEMBERS = 1_000
@@ -247,7 +248,7 @@ def _review(target: Target, spec: Any, diffs: tuple[FieldDiff, ...], _login: Cur
 # --- Kind ---
 
 
-class FailoverGroupSpec(RenamableSpec):
+class FailoverGroupSpec(RenamableSpec, ObjectSpec):
     """A Snowflake failover group: objects that are replicated to other accounts and fail over together. It is a primary
     group, or with asReplicaOf a secondary one. It requires Business Critical Edition.
     """
@@ -370,6 +371,7 @@ _PRIMARY_FIELDS = (
 
 FAILOVER_GROUP = ObjectKind(
     spec=FailoverGroupSpec,
+    operation=Operation.MANAGE_REPLICATION,
     domain=Domain.ACCOUNT,
     type=ObjectType("FAILOVER GROUP", Scope.ACCOUNT),
     # Without its secondary group, a replica becomes writable. A new group then overwrites these changes.

@@ -39,7 +39,9 @@ ContextFunction = Literal[
     "CURRENT_TIMESTAMP", "CURRENT_TRANSACTION", "CURRENT_USER", "CURRENT_VERSION", "CURRENT_WAREHOUSE", "LAST_QUERY_ID",
     "LAST_TRANSACTION", "LOCALTIME", "LOCALTIMESTAMP",
 ]  # fmt: skip
-Translator = Annotated[str, Field(min_length=1, max_length=1024), Names("FUNCTION", "use", split_exact)]
+Translator = Annotated[
+    str, Field(min_length=1, max_length=1024), Names("FUNCTION", "use", split_exact, arguments=("OBJECT",))
+]
 
 
 class Header(Model):

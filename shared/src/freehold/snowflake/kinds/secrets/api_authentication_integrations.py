@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any, Literal, TypeVar
 
+from freehold.api.access import Operation
 from freehold.api.common import SecretKeyReference
 from freehold.api.text import Text
 from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, adopts_only
@@ -101,6 +102,7 @@ def _declare(spec: type[S], grant: str) -> ObjectKind[S]:
     accepted = {expected} if grant == "JWT_BEARER" else {expected, f"{_TYPE} with OAUTH_GRANT unset"}
     return IntegrationKind(
         spec=spec,
+        operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
         type=SECURITY_INTEGRATION,
         create=CreateOptions(after_name=f"TYPE = {_TYPE} AUTH_TYPE = OAUTH2 OAUTH_GRANT = {grant}"),
         adoption=adopts_only(_type_and_grant, accepted.__contains__, expected, queries=(DESCRIBE,)),

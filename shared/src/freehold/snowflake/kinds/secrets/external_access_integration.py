@@ -6,6 +6,7 @@ from typing import Annotated, Any
 
 from pydantic import StringConstraints
 
+from freehold.api.access import Operation
 from freehold.api.common import Name, Reference
 from freehold.api.resource import at_most_one, exactly_one
 from freehold.api.text import Names, Text
@@ -89,6 +90,7 @@ class ExternalAccessIntegrationSpec(IntegrationSpec):
 
 EXTERNAL_ACCESS_INTEGRATION = IntegrationKind(
     spec=ExternalAccessIntegrationSpec,
+    operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("EXTERNAL ACCESS"),
     short_names=("eai",),
     alter=AlterOptions(separator=" "),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Annotated, Literal, TypeVar
 
+from freehold.api.access import Operation
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
 from freehold.api.text import Names
@@ -43,10 +44,6 @@ def target_clause(binding: Binding) -> Sql:
     holder = bindings.parse_attachment_target(binding)
     keyword = sql.keywords(holder.type)
     return sql.join((keyword, sql.name_sql(holder.name))) if holder.name else keyword
-
-
-def _targets_account(names: Iterable[object]) -> bool:
-    return any(isinstance(each, Binding) and not bindings.parse_attachment_target(each).name for each in names)
 
 
 def attachment_kind(
@@ -89,5 +86,5 @@ def attachment_kind(
         ),
         warnings=warnings,
         lockout=lockout,
-        affects_all_users=_targets_account,
+        operation=Operation.MANAGE_SECURITY_POLICIES,
     )

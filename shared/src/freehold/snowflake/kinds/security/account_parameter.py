@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Annotated, Any
 
+from freehold.api.access import Operation
 from freehold.api.resource import Domain
 from freehold.api.text import Names, OneOf
 from freehold.base import sql
@@ -300,5 +301,5 @@ ACCOUNT_PARAMETER = BindingKind(
     ),
     validate=_validate,
     lockout=Lockout(review=_review),
-    affects_all_users=lambda _names: True,
+    operation=Operation.SET_ACCOUNT_PARAMETERS,
 )

@@ -10,6 +10,7 @@ from typing import Annotated, Any
 import orjson
 from pydantic import StringConstraints
 
+from freehold.api.access import Operation
 from freehold.api.common import OwnName, Reference
 from freehold.api.resource import Domain, at_most_one
 from freehold.api.text import Names, Text
@@ -23,7 +24,7 @@ from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Target, set_to
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import RenamableSpec
+from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 
 _MAX_ADDRESSES, _MAX_RULES = 2_000, 500
 
@@ -116,7 +117,7 @@ Address = Annotated[Text, StringConstraints(min_length=7, max_length=18)]
 RuleName = Annotated[str, StringConstraints(min_length=1, max_length=1024), Names("NETWORK RULE", "use", split_exact)]
 
 
-class NetworkPolicySpec(RenamableSpec):
+class NetworkPolicySpec(RenamableSpec, ObjectSpec):
     """A Snowflake network policy. Once attached to the account or a user, it restricts the network origins from which
     users can log in.
     """
@@ -161,6 +162,7 @@ def _warnings(spec: NetworkPolicySpec) -> Iterator[str]:
 
 NETWORK_POLICY = ObjectKind(
     spec=NetworkPolicySpec,
+    operation=Operation.MANAGE_SECURITY_POLICIES,
     domain=Domain.ACCOUNT,
     type=ObjectType("NETWORK POLICY", Scope.ACCOUNT),
     holds_data=False,

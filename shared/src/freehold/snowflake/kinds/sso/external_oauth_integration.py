@@ -10,6 +10,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
+from freehold.api.access import Operation
 from freehold.api.common import Reference
 from freehold.api.resource import Rule, at_most_one, exactly_one
 from freehold.api.text import Text
@@ -143,7 +144,7 @@ def _review(target: Target, spec: Any, diffs: tuple[FieldDiff, ...], login: Curr
 EXTERNAL_OAUTH_INTEGRATION = IntegrationKind(
     spec=ExternalOAuthIntegrationSpec,
     type=SECURITY_INTEGRATION,
-    affects_all_users=lambda _names: True,
+    operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
     create=CreateOptions(after_name="TYPE = EXTERNAL_OAUTH", unique_fields=("issuer",)),
     alter=AlterOptions(discriminator="externalOAuthType"),
     adoption=adopts_only(column("type"), lambda type_: type_.startswith("EXTERNAL_OAUTH - "), "EXTERNAL_OAUTH"),

@@ -8,6 +8,7 @@ from __future__ import annotations
 import operator
 from typing import Any, Literal
 
+from freehold.api.access import Operation
 from freehold.api.common import Reference
 from freehold.api.resource import Rule, at_most_one
 from freehold.api.text import Text
@@ -74,6 +75,7 @@ class OAuthIntegrationForCustomClientsSpec(SnowflakeOAuthSpec):
 
 OAUTH_INTEGRATION_FOR_CUSTOM_CLIENTS = IntegrationKind(
     spec=OAuthIntegrationForCustomClientsSpec,
+    operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
     type=SECURITY_INTEGRATION,
     orphan_by_default=True,
     recreation_cost=_snowflake_oauth.RECREATION_COST,

@@ -8,6 +8,7 @@ from __future__ import annotations
 import operator
 from typing import Literal, get_args
 
+from freehold.api.access import Operation
 from freehold.api.common import Reference
 from freehold.api.resource import Rule
 from freehold.snowflake.kinds.common.integrations import IntegrationKind, adopts_only
@@ -44,6 +45,7 @@ class OAuthIntegrationForPartnerApplicationsSpec(SnowflakeOAuthSpec):
 
 OAUTH_INTEGRATION_FOR_PARTNER_APPLICATIONS = IntegrationKind(
     spec=OAuthIntegrationForPartnerApplicationsSpec,
+    operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
     type=SECURITY_INTEGRATION,
     orphan_by_default=True,
     recreation_cost=_snowflake_oauth.RECREATION_COST,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Literal
 
+from freehold.api.access import Operation
 from freehold.api.text import Text
 from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, adopts_only
 from freehold.snowflake.kinds.common.public_keys import check_certificate
@@ -100,7 +101,7 @@ SAML2_INTEGRATION = IntegrationKind(
     # It also stays enabled, because a retained authentication policy may allow no other way to log in.
     orphan_by_default=True,
     recreation_cost="Snowflake generates a new certificate, which the identity provider must be given",
-    affects_all_users=lambda _names: True,
+    operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
     status=StatusOptions(
         outputs={
             "snowflakeIssuerURL": describe_property("SAML2_SNOWFLAKE_ISSUER_URL"),

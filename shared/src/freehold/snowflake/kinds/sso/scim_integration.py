@@ -6,6 +6,7 @@ import operator
 from datetime import timedelta
 from typing import Literal
 
+from freehold.api.access import Operation
 from freehold.api.common import Reference
 from freehold.api.resource import Rule, at_most_one, exactly_one
 from freehold.api.text import Text
@@ -51,7 +52,7 @@ SCIM_INTEGRATION = IntegrationKind(
     type=SECURITY_INTEGRATION,
     orphan_by_default=True,
     recreation_cost="its access tokens become invalid, so the identity provider needs a new one",
-    affects_all_users=lambda _names: True,
+    operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
     status=StatusOptions(
         secret_outputs={
             # A token is valid for six months, also after another one has been generated.

@@ -386,6 +386,7 @@ def _validate(spec: ExternalTableSpec) -> Iterator[str]:
 
 EXTERNAL_TABLE = ObjectKind(
     spec=ExternalTableSpec,
+    only_expressions=True,
     domain=Domain.SCHEMA,
     type=ObjectType("EXTERNAL TABLE", Scope.SCHEMA, namespace="TABLE"),
     holds_data=True,

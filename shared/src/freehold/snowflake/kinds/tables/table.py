@@ -247,6 +247,7 @@ def _is_from_another_table(row: Row) -> bool:
 
 TABLE = ObjectKind(
     spec=TableSpec,
+    only_expressions=True,
     domain=Domain.SCHEMA,
     type=ObjectType("TABLE", Scope.SCHEMA),
     holds_data=True,

@@ -140,8 +140,12 @@ spec:
                     type: string
                   provider:
                     type: string
-                    description: ProviderConfig that allowed the creation or adoption, as namespace/name. The object can always
-                      be dropped with this ProviderConfig and role, even if the allow-lists have changed since.
+                    description: ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that was
+                      made with it can always be revoked with it, even if the allow-lists have changed since.
+                  unverified:
+                    type: boolean
+                    description: True if a namespace adopted the object with its own credentials, whose role does not own
+                      it. Such a claim has no effect on other namespaces, except that it reserves the name.
                   uid:
                     type: string
                     description: UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects
@@ -192,6 +196,85 @@ spec:
                 - role
                 - time
                 type: object
+              access:
+                items:
+                  description: Allows other namespaces to do something with an object.
+                  properties:
+                    namespaces:
+                      items:
+                        maxLength: 63
+                        pattern: ^[a-z0-9*][-a-z0-9*]*$
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      description: Names of the namespaces. In a name, * stands for any characters.
+                    namespaceSelector:
+                      description: Selects additional namespaces by their labels.
+                      properties:
+                        matchLabels:
+                          maxProperties: 10
+                          type: object
+                          description: Labels that must match exactly.
+                          additionalProperties:
+                            maxLength: 63
+                            type: string
+                        matchExpressions:
+                          items:
+                            description: A label selector requirement.
+                            properties:
+                              key:
+                                description: Label key that the requirement applies to.
+                                maxLength: 317
+                                type: string
+                              operator:
+                                description: Relationship of the key to the values.
+                                enum:
+                                - In
+                                - NotIn
+                                - Exists
+                                - DoesNotExist
+                                type: string
+                              values:
+                                items:
+                                  maxLength: 63
+                                  type: string
+                                maxItems: 100
+                                type: array
+                                description: Values for the In and NotIn operators.
+                            required:
+                            - key
+                            - operator
+                            type: object
+                          maxItems: 10
+                          type: array
+                          description: Label requirements. All of them must be met.
+                      type: object
+                    verbs:
+                      description: Allowed actions. createIn creates objects in a database or schema. grantOn grants privileges
+                        on the object, or grants the role. grantTo makes it a grantee. attachTo adds a policy, tag, key or
+                        child task to it. use names it in another object. observe reads it with an observe-only resource.
+                      items:
+                        enum:
+                        - createIn
+                        - grantOn
+                        - grantTo
+                        - attachTo
+                        - use
+                        - observe
+                        type: string
+                      maxItems: 6
+                      minItems: 1
+                      type: array
+                  required:
+                  - verbs
+                  type: object
+                  x-kubernetes-validations:
+                  - message: namespaces or namespaceSelector must be set
+                    rule: has(self.namespaces) || has(self.namespaceSelector)
+                maxItems: 20
+                type: array
+                description: Copy of the holder's spec.access. It stays in effect while the claim is Released.
               createAttempt:
                 description: The latest attempt to create the object.
                 properties:

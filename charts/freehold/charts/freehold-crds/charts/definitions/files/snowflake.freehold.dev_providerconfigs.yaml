@@ -51,10 +51,12 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A connection to a Snowflake account, with its credentials and the allowed namespaces, databases, schemas
-          and
+        description: 'A connection to a Snowflake account, with its credentials and the permissions of the namespaces that
+          use it. In
 
-          roles.'
+          an allow-list, names are case-sensitive and * stands for any characters. Unless stated otherwise, an empty list
+
+          allows everything to the ProviderConfig''s own namespace, and nothing to other namespaces.'
         required:
         - spec
         properties:
@@ -65,8 +67,9 @@ spec:
           metadata:
             type: object
           spec:
-            description: A connection to a Snowflake account, with its credentials and the allowed namespaces, databases,
-              schemas and roles.
+            description: A connection to a Snowflake account, with its credentials and the permissions of the namespaces that
+              use it. In an allow-list, names are case-sensitive and * stands for any characters. Unless stated otherwise,
+              an empty list allows everything to the ProviderConfig's own namespace, and nothing to other namespaces.
             properties:
               account:
                 maxLength: 255
@@ -265,16 +268,20 @@ spec:
                 items:
                   maxLength: 513
                   minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
                   type: string
                 maxItems: 1000
                 type: array
-                description: Namespaces whose resources may use this ProviderConfig. If empty, only its own namespace is allowed.
-                  "*" allows all namespaces.
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Other namespaces whose resources may use this ProviderConfig. They get only what the other lists
+                  allow.
               allowedNamespaceSelector:
                 description: Selects additional namespaces that may use this ProviderConfig.
                 properties:
                   matchLabels:
-                    maxProperties: 50
+                    maxProperties: 10
                     type: object
                     description: Labels that must match exactly.
                     additionalProperties:
@@ -307,54 +314,195 @@ spec:
                       - key
                       - operator
                       type: object
-                    maxItems: 20
+                    maxItems: 10
                     type: array
                     description: Label requirements. All of them must be met.
                 type: object
-              allowedDatabases:
-                items:
-                  maxLength: 513
-                  minLength: 1
-                  type: string
-                maxItems: 1000
-                type: array
-                description: Databases that resources may use. Case-sensitive. Empty or "*" allows all databases.
-              allowedSchemas:
-                items:
-                  maxLength: 513
-                  minLength: 1
-                  type: string
-                maxItems: 1000
-                type: array
-                description: Schemas that resources may use, as SCHEMA (in any allowed database) or DATABASE.SCHEMA. Empty
-                  or "*" allows all schemas.
-              allowedRoles:
-                items:
-                  maxLength: 513
-                  minLength: 1
-                  type: string
-                maxItems: 1000
-                type: array
-                description: Account roles that resources may set in useRole, declare, assign, grant to, or make an owner.
-                  If empty, useRole is limited to spec.role and the other uses are unrestricted. "*" allows all roles. Resources
-                  in other namespaces may assign spec.role or grant to it only if it is listed.
               allowedKinds:
                 items:
                   maxLength: 513
                   minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
                   type: string
                 maxItems: 1000
                 type: array
-                description: Kinds that may use this ProviderConfig. Empty or "*" allows all kinds. If databases, schemas
-                  or roles are restricted, kinds that affect all users, such as SAML2Integration, must be listed by name.
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Kinds that may use this ProviderConfig. If empty, only the other lists limit the kinds, in every
+                  namespace.
               allowedRefNamespaces:
                 items:
                   maxLength: 513
                   minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
                   type: string
                 maxItems: 1000
                 type: array
-                description: Namespaces that resources may reference in addition to their own. Empty or "*" allows all namespaces.
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Namespaces that resources may reference in addition to their own. The owner of an object must
+                  allow that too.
+              allowedDatabases:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Databases that resources may manage or name, such as SALES or SALES_*.
+              allowedSchemas:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Schemas that resources may manage or name, as DATABASE.SCHEMA, or as SCHEMA in any allowed database.
+                  Managing a database or its database roles, and granting more than USAGE on it, requires all of its schemas,
+                  as in SALES.*.
+              allowedRoles:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Account roles that resources may manage, name or set in useRole. If empty, useRole is limited
+                  to spec.role in every namespace.
+              allowedUsers:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Users that resources may manage or name, for example to assign a role to them.
+              allowedWarehouses:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Warehouses that resources may manage or name.
+              allowedIntegrations:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Integrations of any type that resources may name. Managing one also requires an entry in allowedOperations.
+              allowedShares:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Outbound shares that resources may manage or name.
+              allowedAccounts:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Accounts that may consume a share or receive a replica, as ORGANIZATION.ACCOUNT in uppercase.
+              allowedInboundShares:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Shares, as ORGANIZATION.ACCOUNT.SHARE, and listings from which resources may create a database.
+              allowedReplicaSources:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: Primary databases, failover groups and connections that resources may replicate, as ORGANIZATION.ACCOUNT.NAME.
+              allowedAccountObjects:
+                items:
+                  maxLength: 513
+                  minLength: 1
+                  pattern: ^[^*]*(\*[^*]*){0,2}$
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - message: at most 32 entries may contain *
+                  rule: self.filter(entry, entry.contains('*')).size() <= 32
+                description: 'All other account-level objects that resources may manage or name: compute pools, resource monitors,
+                  network policies, external volumes, failover groups, connections and applications.'
+              allowedOperations:
+                items:
+                  enum:
+                  - Adopt
+                  - ForceDestroy
+                  - TransferOwnership
+                  - RunSQL
+                  - GrantOnAccount
+                  - SetAccountParameters
+                  - ManageSecurityPolicies
+                  - ManageSecurityIntegrations
+                  - ManageExternalAccess
+                  - ManageReplication
+                  - UsePrivilegedAccess
+                  type: string
+                maxItems: 20
+                type: array
+                description: Operations that can reach beyond the allowed objects. Adopt takes over existing objects. ForceDestroy
+                  allows the force-destroy annotation, and force-new for data. TransferOwnership allows GrantOwnership. RunSQL
+                  allows views, tasks, routines and other code without a useRole, and SQLStatements. GrantOnAccount grants
+                  account privileges. SetAccountParameters, ManageSecurityPolicies, ManageSecurityIntegrations, ManageExternalAccess
+                  and ManageReplication allow the kinds of that area. UsePrivilegedAccess allows control of existing users,
+                  and of roles that inherit spec.role or a system role.
               proxy:
                 description: HTTP proxy for connections to Snowflake and the OAuth token endpoint.
                 properties:

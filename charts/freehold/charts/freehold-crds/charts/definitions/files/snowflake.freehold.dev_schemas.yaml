@@ -141,6 +141,86 @@ spec:
                   adoptionPolicy: fail-if-exists
                   driftPolicy: correct
                   observeOnly: false
+              access:
+                items:
+                  description: Allows other namespaces to do something with an object.
+                  properties:
+                    namespaces:
+                      items:
+                        maxLength: 63
+                        pattern: ^[a-z0-9*][-a-z0-9*]*$
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      description: Names of the namespaces. In a name, * stands for any characters.
+                    namespaceSelector:
+                      description: Selects additional namespaces by their labels.
+                      properties:
+                        matchLabels:
+                          maxProperties: 10
+                          type: object
+                          description: Labels that must match exactly.
+                          additionalProperties:
+                            maxLength: 63
+                            type: string
+                        matchExpressions:
+                          items:
+                            description: A label selector requirement.
+                            properties:
+                              key:
+                                description: Label key that the requirement applies to.
+                                maxLength: 317
+                                type: string
+                              operator:
+                                description: Relationship of the key to the values.
+                                enum:
+                                - In
+                                - NotIn
+                                - Exists
+                                - DoesNotExist
+                                type: string
+                              values:
+                                items:
+                                  maxLength: 63
+                                  type: string
+                                maxItems: 100
+                                type: array
+                                description: Values for the In and NotIn operators.
+                            required:
+                            - key
+                            - operator
+                            type: object
+                          maxItems: 10
+                          type: array
+                          description: Label requirements. All of them must be met.
+                      type: object
+                    verbs:
+                      description: Allowed actions. createIn creates objects in a database or schema. grantOn grants privileges
+                        on the object, or grants the role. grantTo makes it a grantee. attachTo adds a policy, tag, key or
+                        child task to it. use names it in another object. observe reads it with an observe-only resource.
+                      items:
+                        enum:
+                        - createIn
+                        - grantOn
+                        - grantTo
+                        - attachTo
+                        - use
+                        - observe
+                        type: string
+                      maxItems: 6
+                      minItems: 1
+                      type: array
+                  required:
+                  - verbs
+                  type: object
+                  x-kubernetes-validations:
+                  - message: namespaces or namespaceSelector must be set
+                    rule: has(self.namespaces) || has(self.namespaceSelector)
+                maxItems: 20
+                type: array
+                description: Allows other namespaces to use this object, and the objects in it that have no rules of their
+                  own. If unset, the rules of its schema or database apply. Without any rules, other namespaces are denied.
               previousName:
                 maxLength: 255
                 minLength: 1

@@ -1,0 +1,142 @@
+"""Reads of the claims that decide about consent. `freehold.snowflake.tenancy.consent` has the rule."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+
+from pydantic import TypeAdapter
+
+from freehold.api.access import AccessRule
+from freehold.api.resource import ResourceType
+from freehold.api.text import Verb
+from freehold.base.concurrency import run_concurrently
+from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.claims.rules import transfer_target
+from freehold.claims.succession import namespace_target
+from freehold.kube.client import ResourceGetter
+from freehold.kube.errors import Forbidden
+from freehold.kube.objects import NAMESPACES, Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.touched import TouchedObject
+from freehold.snowflake.tenancy import consent
+from freehold.snowflake.tenancy.consent import Consent, Owner
+
+_RULES: TypeAdapter[list[AccessRule] | None] = TypeAdapter(list[AccessRule] | None)
+
+
+def declared_access(resource: Object) -> list[AccessRule] | None:
+    """Return the `spec.access` of a resource, even if the rest of its spec is invalid."""
+    return _RULES.validate_python(resource.spec.get("access"))
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The consent to one action.
+
+    Attributes:
+        claim: The claim that refuses.
+        may_follow: It is refused now, but resources that were applied already, or may be next, would change that.
+        contested: It is not refused, but another namespace is about to own the object and has not allowed it.
+    """
+
+    consent: Consent
+    claim: ClaimSpec | None = None
+    may_follow: bool = False
+    contested: bool = False
+
+
+class OwnerLookup:
+    """Asks the owners in one account on behalf of one namespace. Each resource is read at most once."""
+
+    def __init__(self, get: ResourceGetter, account: str, namespace: str) -> None:
+        self._get, self._account, self._namespace = get, account, namespace
+        self._read: dict[tuple[str, str, str], Object | None] = {}
+
+    async def prefetch(self, actions: Sequence[TouchedObject]) -> None:
+        """Read the claims on the objects themselves concurrently."""
+        if len(actions) > 1:
+            names = {next(consent.identities_to_ask(self._account, each)).hash for each in actions}
+            await run_concurrently([partial(self._once, CLAIM.path, "", each) for each in sorted(names)])
+
+    async def ask(self, touched: TouchedObject) -> Answer:
+        """Return the consent to the verb of a touched object."""
+        claims = await self._claims(touched)
+        if claims is None:
+            return Answer(Consent.GIVEN)
+        counted = [each for each in claims if each.is_verified]
+        owners = [Owner(await self._is_own(each), each.access) for each in counted]
+        answer = await self.decide(owners, touched.verb)
+        if answer is not Consent.REFUSED and len(counted) == len(claims):
+            return Answer(answer)
+        # The slower path also reads the holders, whose specs may be ahead of their claims.
+        expected = [await self._expected_owner(each) for each in claims]
+        later = await self.decide(expected, touched.verb)
+        if answer is not Consent.REFUSED:
+            # The object may exist already, before its proof of ownership is recorded.
+            creating = next((each for each in claims if each.in_flight and not each.ownership), None)
+            if creating and later is Consent.REFUSED:
+                return Answer(Consent.REFUSED, creating, may_follow=True)
+            return Answer(answer, contested=later is Consent.REFUSED)
+        if expected[claims.index(counted[0])].is_requester:
+            # The owner is transferring the object to this namespace.
+            return Answer(Consent.GIVEN)
+        is_unclaimed = claims[0].identity.identity.parts != touched.name
+        may_create = is_unclaimed and await self.decide(expected, "createIn") is Consent.GIVEN
+        refusing = next((each for each in counted if each.access is not None), counted[0])
+        refusing = counted[0] if await self._is_own(refusing) else refusing
+        return Answer(answer, refusing, may_follow=later is Consent.GIVEN or may_create)
+
+    async def decide(self, owners: Sequence[Owner], verb: Verb) -> Consent:
+        """Apply the rule. The labels of the namespace are read only if a rule selects by them."""
+        selects = any(rule.namespace_selector for each in owners for rule in each.access or ())
+        namespace = await self._once(NAMESPACES, "", self._namespace) if selects else None
+        labels: Mapping[str, str] = namespace.labels if namespace else {}
+        return consent.decide(owners, self._namespace, labels, verb)
+
+    async def _claims(self, touched: TouchedObject) -> list[ClaimSpec] | None:
+        """Return the claims on an object and its containers, nearest first, or None if the nearest is our own."""
+        claims: list[ClaimSpec] = []
+        for identity in consent.identities_to_ask(self._account, touched):
+            stored = await self._once(CLAIM.path, "", identity.hash)
+            if stored is None or "renamedTo" in stored.spec:
+                continue
+            claim = ClaimSpec.model_validate(stored.spec)
+            if not claims and claim.is_verified and await self._is_own(claim):
+                return None
+            claims.append(claim)
+        return claims
+
+    async def _is_own(self, claim: ClaimSpec) -> bool:
+        """Return True if a claim is of the namespace, and not of an earlier one with the same name."""
+        if claim.holder.namespace != self._namespace or claim.released is None:
+            return claim.holder.namespace == self._namespace
+        current = await self._once(NAMESPACES, "", self._namespace)
+        return claim.released.namespace_uid == (current.uid if current else "")
+
+    async def _expected_owner(self, claim: ClaimSpec) -> Owner:
+        """Return the owner of an object once its holder has been reconciled, or has transferred it."""
+        if await self._is_own(claim):
+            return Owner(is_requester=True, access=claim.access)
+        holder, kind = claim.holder, KINDS.get(claim.holder.kind)
+        resource = namespace = None
+        # Another release may reconcile that namespace.
+        with suppress(Forbidden):
+            namespace = await self._once(NAMESPACES, "", holder.namespace)
+            if kind and not claim.released:
+                resource = await self._once(kind.resource.path, holder.namespace, holder.name)
+        target = transfer_target(holder, resource.annotations) if resource else None
+        receivers = (
+            target and target.namespace,
+            namespace_target(namespace),
+            claim.released and claim.released.transfer_to,
+        )
+        return Owner(self._namespace in receivers, declared_access(resource) if resource else claim.access)
+
+    async def _once(self, path: ResourceType, namespace: str, name: str) -> Object | None:
+        key = (path.kind, namespace, name)
+        if key not in self._read:
+            self._read[key] = await self._get(path, namespace, name)
+        return self._read[key]

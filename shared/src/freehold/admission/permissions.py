@@ -1,0 +1,275 @@
+"""Admission checks for the permissions of a resource: its ProviderConfig's allow-lists and the consent of owners.
+
+The order matters. A check reveals something about other namespaces only after the checks before it have passed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from freehold.admission.claim import adds_claims
+from freehold.admission.owners import Answer, OwnerLookup
+from freehold.admission.result import Cause, Finding, Severity, error, missing_dependency, warning
+from freehold.admission.subject import InvalidIdentity, Policy, SnowflakeSubject, Subject
+from freehold.api.common import ResourceRef
+from freehold.api.reasons import Reason
+from freehold.api.text import Verb
+from freehold.base.identifiers import InvalidName, qualified
+from freehold.catalog.conflicts import OwnerDetail
+from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_provider
+from freehold.claims.model import ClaimSpec
+from freehold.kube.client import ResourceGetter
+from freehold.kube.objects import NAMESPACES, Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import find_references
+from freehold.snowflake.model.spec import ObjectSpec, SnowflakeSpec
+from freehold.snowflake.model.touched import TouchedObject, reference_verbs
+from freehold.snowflake.planner.state import ReconcileInput
+from freehold.snowflake.tenancy import consent
+from freehold.snowflake.tenancy.allowlists import AccessDenial, Permissions
+from freehold.snowflake.tenancy.consent import Consent
+from freehold.snowflake.tenancy.request import AccessRequest, field_path
+
+_APPLY_FIRST = "Apply that change first. With Flux, it needs a separate commit."
+
+
+def permissions_of(provider: Provider, namespace: str, policy: Policy) -> Permissions:
+    """Return the permissions that a ProviderConfig gives to a namespace."""
+    key = (provider.namespace, provider.name)
+    return Permissions(provider.spec, key, namespace, provider.role, provider.privileged_roles, policy.privileged_roles)
+
+
+async def access_denial(
+    provider: Provider, request: AccessRequest, get: ResourceGetter, policy: Policy
+) -> AccessDenial | None:
+    """Return the first allow-list violation of a request without a spec, or None."""
+    permissions = permissions_of(provider, request.namespace, policy)
+    labels = await _labels(permissions, get)
+    return permissions.check_use(request.kind.name, (), labels) or permissions.check(request)
+
+
+async def _labels(permissions: Permissions, get: ResourceGetter) -> Mapping[str, str]:
+    """Return the labels of the namespace. They are read only if the ProviderConfig selects by them."""
+    selects = permissions.is_shared and permissions.spec.allowed_namespace_selector
+    namespace = await get(NAMESPACES, "", permissions.namespace) if selects else None
+    return namespace.labels if namespace else {}
+
+
+def uses_same_login(namespace: str, spec: SnowflakeSpec, claim: ClaimSpec) -> bool:
+    """Return True if a spec has the ProviderConfig and role that created or adopted the claimed object."""
+    provider, proof = f"{spec.provider_ref.namespace or namespace}/{spec.provider_ref.name}", claim.ownership
+    return proof is not None and proof.provider == provider and spec.use_role in (None, proof.role)
+
+
+async def with_deletion_denials(
+    inputs: ReconcileInput, resource: Object, get: ResourceGetter, policy: Policy
+) -> ReconcileInput:
+    """Add the result of the allow-lists to the input for a deletion. Removing what was added needs no consent.
+
+    Another ProviderConfig or role than the claim records, or a return of ownership, must be checked by the caller.
+    """
+    claim, kind, spec = inputs.claim, inputs.kind, inputs.spec
+    provider = await resolve_provider(resource.namespace, spec, get)
+    if claim is None or isinstance(provider, Unresolved):
+        return inputs
+    request = AccessRequest(kind, resource.namespace, (claim.identity.identity.name,), spec.use_role)
+    if denial := await access_denial(provider, request, get, policy):
+        return replace(
+            inputs, lost_permission=denial.message if uses_same_login(resource.namespace, spec, claim) else None
+        )
+    annotated = replace(request, annotations=resource.annotations)
+    denial = await access_denial(provider, annotated, get, policy) if inputs.force_destroy else None
+    return replace(inputs, annotation_denial=denial.message if denial else None)
+
+
+async def _denied(subject: Subject[Any, Any], reason: Reason, message: str) -> Finding:
+    """Return a denial. If an update is tolerated, no further check runs, so that it learns and claims nothing."""
+    old = subject.old
+    if old is None:
+        tolerable = False
+    elif isinstance(subject.kind, Kind):
+        # A denied resource must not take names from those who may use them.
+        tolerable = not await adds_claims(subject)
+    else:
+        tolerable = old.spec.use_role == subject.spec.use_role and not await adds_claims(subject)
+    return replace(error(reason, message, tolerable=tolerable), final=True)
+
+
+async def provider_usable(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
+    """Deny a namespace that may not use the ProviderConfig. `provider_allows` decides if an update keeps it."""
+    reference, namespace = subject.spec.provider_ref, subject.namespace
+    if reference.namespace in (None, namespace) or (subject.old and subject.old.spec.provider_ref == reference):
+        return
+
+    async def find_denial(get: ResourceGetter) -> AccessDenial | None:
+        if isinstance(provider := await resolve_provider(namespace, subject.spec, get), Unresolved):
+            return None
+        permissions = permissions_of(provider, namespace, subject.policy)
+        return permissions.check_namespace(await _labels(permissions, get))
+
+    # The cache may be stale, so a denial needs a live read.
+    if subject.cached_get and not await find_denial(subject.cached_get):
+        return
+    if denial := await find_denial(subject.get):
+        yield error(denial.reason, denial.message)
+
+
+async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
+    """Deny a namespace, a kind or a reference to a namespace that the ProviderConfig excludes."""
+    provider = await subject.provider()
+    if isinstance(provider, Unresolved):
+        # Not a denial: the ProviderConfig may follow in the same manifest, and denied resources are not applied again.
+        foreign = provider.ref.namespace != subject.namespace
+        redacted = f"{provider.ref} is missing or unreadable" if foreign else ""
+        yield missing_dependency(str(provider), redacted=redacted)
+        return
+    permissions = permissions_of(provider, subject.namespace, subject.policy)
+    references = [each async for each, _ in _foreign_references(subject)]
+    if denial := permissions.check_use(subject.kind.name, references, await _labels(permissions, subject.get)):
+        yield await _denied(subject, denial.reason, denial.message)
+
+
+async def _foreign_references(subject: Subject[Any, Any]) -> AsyncIterator[tuple[ResourceRef, Verb | None]]:
+    """Yield each reference to another namespace with its verb.
+
+    Those that a referenced resource of the same namespace needs for its name are included, without a verb.
+    """
+    namespace, get = subject.namespace, subject.cached_get or subject.get
+    references = find_references(subject.spec, namespace) if isinstance(subject.kind, Kind) else ()
+    foreign = [each for each in references if each.namespace != namespace]
+    verbs = reference_verbs(subject.spec, foreign)
+    for each in foreign:
+        yield each, "observe" if subject.spec.management_policies.observe_only else verbs.get(each.field, "use")
+    pending = {(each.kind, each.name): each.field for each in references if each.namespace == namespace}
+    while pending:
+        (kind, name), field = pending.popitem()
+        is_inside = KINDS[kind].scope.value > 1 and kind not in subject.policy.disabled_kinds
+        resource = await get(KINDS[kind].resource.path, namespace, name) if is_inside else None
+        for parent in ("Database", "Schema") if resource else ():
+            if reference := resource and resource.spec.get(f"{parent.lower()}Ref"):
+                if (other := reference.get("namespace") or namespace) == namespace:
+                    pending[parent, reference["name"]] = field
+                else:
+                    yield ResourceRef(parent, other, reference["name"], field), None
+
+
+async def references_allowed(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
+    """Deny a reference to another namespace that its owner has not allowed, without revealing whether it exists.
+
+    A shared ProviderConfig has listed that namespace, so there a resource may also follow in the same apply.
+    """
+    provider = await subject.provider()
+    references = dict.fromkeys([each async for each in _foreign_references(subject)])
+    if not references or isinstance(provider, Unresolved):
+        return
+    if provider.account is None:
+        name = f"{provider.namespace}/{provider.name}"
+        yield missing_dependency(f"ProviderConfig {name} has not logged in to its account yet")
+        return
+    owners = OwnerLookup(subject.get, provider.account.key, subject.namespace)
+    for reference, verb in references:
+        # A parent's reference was allowed for the parent, whose object is in that container.
+        answer = await _reference_answer(subject, owners, reference, verb or "createIn")
+        if answer.consent is Consent.UNCLAIMED and provider.namespace != subject.namespace:
+            continue
+        if answer.consent is not Consent.GIVEN:
+            needed = verb or "createIn"
+            message = (
+                f"spec.{reference.field}: {reference.display_name} does not exist, or its spec.access does not allow "
+                f"{needed} to namespace {subject.namespace}."
+            )
+            if answer.may_follow:
+                yield missing_dependency(f"{message.removesuffix('.')} yet")
+            else:
+                remedy = f"Ask the team of namespace {reference.namespace} to add it. {_APPLY_FIRST}"
+                yield await _denied(subject, Reason.NOT_ALLOWED_BY_OWNER, f"{message} {remedy}")
+            return
+
+
+async def _reference_answer(subject: SnowflakeSubject, owners: OwnerLookup, ref: ResourceRef, verb: Verb) -> Answer:
+    """Return the consent to a reference. The referenced resource itself decides if its object is unclaimed."""
+    kind, unknown = KINDS[ref.kind], Answer(Consent.UNCLAIMED)
+    if ref.kind in subject.policy.disabled_kinds or not (resource := await subject.read(kind.resource.path, ref)):
+        return unknown
+    try:
+        spec = kind.spec.model_validate(resource.spec)
+        resolved = await resolve(kind, ref.namespace, spec, subject.cached_get or subject.get)
+    except ValueError:
+        return unknown
+    answer = unknown
+    if isinstance(resolved, Resolved) and (own := AccessRequest(kind, ref.namespace, resolved.names).own_object):
+        answer = await owners.ask(replace(own, verb=verb))
+    if answer.consent is Consent.UNCLAIMED and isinstance(spec, ObjectSpec) and spec.access is not None:
+        return Answer(await owners.decide([consent.Owner(is_requester=False, access=spec.access)], verb))
+    return answer
+
+
+async def objects_allowed(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
+    """Deny an object, a role or an operation that the ProviderConfig or the installation excludes."""
+    provider = await subject.provider()
+    if isinstance(provider, Unresolved):
+        return
+    try:
+        request, missing = await subject.request()
+    except InvalidName as invalid:
+        yield replace(error(Cause.INVALID, str(invalid), tolerable=True), final=True)
+        return
+    permissions = permissions_of(provider, subject.namespace, subject.policy)
+    if denial := permissions.check(request):
+        yield await _denied(subject, denial.reason, denial.message)
+        return
+    if missing:
+        # Even without lists, the installation restricts the roles that receive something.
+        verbs = reference_verbs(subject.spec, list(missing))
+        for reference, unresolved in missing.items():
+            if permissions.restricts_objects or verbs.get(reference.field) == "grantTo":
+                yield missing_dependency(str(unresolved))
+                return
+    yield Finding(Severity.OK, (f"ProviderConfig {provider.namespace}/{provider.name} allows this resource",))
+
+
+async def owners_consent(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
+    """Deny touching an object of another namespace without the consent of its owner."""
+    resolved = await subject.resolve()
+    if isinstance(resolved, InvalidIdentity | Unresolved) or resolved.provider.account is None:
+        return
+    request, _ = await subject.request()
+    owners = OwnerLookup(subject.get, resolved.provider.account.key, subject.namespace)
+    actions = list(consent.actions(request, resolved.provider.role))
+    await owners.prefetch(actions)
+    waiting = None
+    for touched in actions:
+        answer = await owners.ask(touched)
+        if answer.consent is Consent.REFUSED:
+            message = _refusal(subject, touched, answer)
+            if not answer.may_follow:
+                remedy = f"Ask its owner to add the namespace and the verb to spec.access. {_APPLY_FIRST}"
+                yield await _denied(subject, Reason.NOT_ALLOWED_BY_OWNER, f"{message}. {remedy}")
+                return
+            waiting = waiting or missing_dependency(f"{message} yet. Waiting for a change to its owner or spec.access")
+        elif answer.contested:
+            yield warning(
+                f"{field_path(touched)}: another namespace has declared {_describe(touched)} or its container. Once it "
+                f"manages the object, its spec.access must allow {touched.verb} to namespace {subject.namespace}"
+            )
+    if waiting:
+        yield waiting
+
+
+def _describe(touched: TouchedObject) -> str:
+    return f"{touched.type.lower()} {qualified(touched.name)}"
+
+
+def _refusal(subject: SnowflakeSubject, touched: TouchedObject, answer: Answer) -> str:
+    claim, owner = answer.claim, "another namespace"
+    if claim and subject.policy.conflict_detail is OwnerDetail.FULL:
+        owner = str(claim.holder)
+    place = claim.identity.fqn if claim else ""
+    relation = "belongs to" if place.startswith(qualified(touched.name)) else f"is in {place}, which belongs to"
+    return (
+        f"{field_path(touched)}: {_describe(touched)} {relation} {owner}, whose spec.access does not allow "
+        f"{touched.verb} to namespace {subject.namespace}"
+    )

@@ -1,0 +1,77 @@
+"""Consent of an object's owner to the actions of other namespaces, whichever ProviderConfig they use.
+
+The claims on the object and on its containers decide, nearest first. Claims on the contents of a container are not
+asked. Only a claim with a verified proof of ownership counts, so that declaring a name vetoes nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from enum import Enum, auto
+
+from freehold.api.access import AccessRule
+from freehold.api.text import Verb
+from freehold.base.identity import Identity, Name, containers_of
+from freehold.snowflake.model.touched import TouchedObject
+from freehold.snowflake.sql.securables import SECURABLES
+from freehold.snowflake.tenancy.request import ADOPTION_FIELD, AccessRequest
+
+
+class Consent(Enum):
+    """The answer of the claims on an object and its containers."""
+
+    GIVEN = auto()
+    REFUSED = auto()
+    UNCLAIMED = auto()
+    """Only the allow-lists apply."""
+
+
+@dataclass(frozen=True, slots=True)
+class Owner:
+    """The namespace that has claimed an object. `is_requester` is True if it is the one that asks."""
+
+    is_requester: bool
+    access: Sequence[AccessRule] | None = None
+
+
+def decide(owners: Sequence[Owner], namespace: str, labels: Mapping[str, str], verb: Verb) -> Consent:
+    """Return the consent to a verb for a namespace, given the owners of an object and its containers, nearest first."""
+    if not owners:
+        return Consent.UNCLAIMED
+    rules = next((each.access for each in owners if each.access is not None), ())
+    given = owners[0].is_requester or any(each.allows(namespace, labels, verb) for each in rules)
+    return Consent.GIVEN if given else Consent.REFUSED
+
+
+def actions(request: AccessRequest, provider_role: str | None) -> Iterator[TouchedObject]:
+    """Yield the objects whose owners must consent to a request, each with the verb to ask for."""
+    if request.role and request.role != provider_role:
+        yield TouchedObject("ROLE", (request.role,), "use", "useRole")
+    # Objects of other accounts have no claims here.
+    objects = [each for each in request.objects if each.type in SECURABLES]
+    others = [each for each in objects if each.verb != "createIn"]
+    if request.observes:
+        yield from (replace(each, verb="observe") for each in (*filter(None, [request.own_object]), *others))
+        return
+    # The nearest container decides, so the owner of a schema need not ask the owner of the database.
+    if container := max((each for each in objects if each.verb == "createIn"), key=_depth, default=None):
+        yield container
+        if request.adopts:
+            # The adopter of an object that was there before can grant on it.
+            yield replace(container, verb="grantOn", field=ADOPTION_FIELD)
+    yield from others
+
+
+def _depth(touched: TouchedObject) -> int:
+    return len(touched.name)
+
+
+def identities_to_ask(account: str, touched: TouchedObject) -> Iterator[Identity]:
+    """Yield the identities whose claims decide about an object, nearest first."""
+    name = Name(touched.name, touched.arguments)
+    yield Identity(account, touched.type, name)
+    if touched.type == "STAGE":
+        # A repository can be named wherever a stage can.
+        yield from (Identity(account, each, name) for each in ("GIT REPOSITORY", "IMAGE REPOSITORY"))
+    yield from reversed(containers_of(account, touched.name))

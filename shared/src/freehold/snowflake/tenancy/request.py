@@ -1,0 +1,216 @@
+"""Everything that a resource needs permission for: the objects that it touches, and its operations."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from itertools import pairwise
+
+from freehold.api.access import WILDCARD, Operation
+from freehold.api.annotations import FORCE_DESTROY, FORCE_NEW_ANNOTATION, is_force_destroy
+from freehold.api.text import Verb
+from freehold.base.identifiers import qualified, unquote
+from freehold.base.identity import Binding, Name, namespace_class_of
+from freehold.custom_kind import CustomKind
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import TouchedObject, accepts_sql, sql_texts
+from freehold.snowflake.sql import expressions
+from freehold.snowflake.sql.securables import SECURABLES, SecurableScope
+
+ADOPTION_FIELD = "managementPolicies.adoptionPolicy"
+
+_DEPTHS = {SecurableScope.ACCOUNT: 1, SecurableScope.DATABASE: 2, SecurableScope.SCHEMA: 3}
+_PARTS_OF_TABLES = frozenset({"COLUMN", "PRIMARY KEY", "UNIQUE", "FOREIGN KEY"})
+_BUILT_IN_TYPES = frozenset({"DATA METRIC FUNCTION", "ARTIFACT REPOSITORY"})
+"""Types of which the database SNOWFLAKE has objects that every role may use."""
+_USER_STAGE = ("~",)
+_MAX_EXPRESSION_CHARACTERS = 100_000
+"""Longer expressions are not parsed, and count as code."""
+
+
+@dataclass(frozen=True, slots=True)
+class RequiredOperation:
+    """An operation of a resource. `cause` names the field or annotation, and `description` the action."""
+
+    operation: Operation
+    cause: str
+    description: str
+    alternative: str = ""
+
+
+@dataclass(frozen=True)
+class AccessRequest:
+    """The access that a resource requests through a ProviderConfig.
+
+    Attributes:
+        names: The object or bindings that the resource manages. Empty if they are unknown.
+        role: The resource's useRole.
+        touched: The objects that the fields of the spec name. Empty for a deletion, which depends only on `names`.
+        spec: None for a deletion.
+        reverts_on_delete: The acting role becomes the owner of an object when the resource is deleted.
+    """
+
+    kind: Kind | CustomKind
+    namespace: str
+    names: tuple[Name | Binding, ...] = ()
+    role: str | None = None
+    touched: tuple[TouchedObject, ...] = ()
+    spec: SnowflakeSpec | None = None
+    annotations: Mapping[str, str] = field(default_factory=dict)
+    reverts_on_delete: bool = False
+
+    @property
+    def observes(self) -> bool:
+        """True if the resource is observe-only."""
+        return self.spec is not None and self.spec.management_policies.observe_only
+
+    @property
+    def adopts(self) -> bool:
+        """True if the resource may take over an object that exists already."""
+        return self.spec is not None and self.spec.management_policies.adoption_policy == "adopt" and not self.observes
+
+    @cached_property
+    def own_object(self) -> TouchedObject | None:
+        """The object that the resource manages, or None for bindings. It has the verb of a change, `attachTo`."""
+        name = next((each for each in self.names if isinstance(each, Name)), None)
+        if name is None:
+            return None
+        path = "name" if self.spec else ""
+        return TouchedObject(self.kind.object_class, name.parts, "attachTo", path, arguments=name.arguments)
+
+    @cached_property
+    def objects(self) -> tuple[TouchedObject, ...]:
+        """The other objects, once for each verb, with complete names and their namespace class as their type.
+
+        They come from both the fields and the bindings, so an error in a declaration cannot hide a bound object.
+        `useRole` is omitted.
+        """
+        containers = self.own_object.name[:-1] if self.own_object else ()
+        declared = (_completed(each, containers) for each in self.touched if _needs_permission(each))
+        bound = (each for name in self.names if isinstance(name, Binding) for each in _bound_objects(self.kind, name))
+        found: dict[tuple[object, ...], TouchedObject] = {}
+        for each in (*declared, *bound):
+            first = found.setdefault(key := (each.type, each.name, each.verb), each)
+            if each.arguments is not None:
+                found[key] = replace(first, arguments=each.arguments)
+        return tuple(found.values())
+
+    @property
+    def inherited_by_all_databases(self) -> str:
+        """A description of the binding if every database of the account inherits it, or an empty string."""
+        for first, last in self._binding_keywords():
+            if " IN ACCOUNT " in first or (first, last) == ("TAG", "ON ACCOUNT"):
+                return "a tag on the account" if first == "TAG" else "a grant in the account"
+        return ""
+
+    def operations(self, provider_role: str | None) -> Iterator[RequiredOperation]:
+        """Yield the operations of the resource, except for its use of privileged roles."""
+        kind = self.kind
+        if not isinstance(kind, Kind):
+            if accepts_sql(kind.resource.spec):
+                # A script can change its own role, so useRole does not limit it.
+                yield RequiredOperation(Operation.RUN_SQL, f"kind {kind.name}", "running a script")
+            return
+        # A deletion has no spec to meet a condition.
+        applies = kind.operation_if is None or (self.spec is not None and kind.operation_if(self.spec))
+        if kind.operation and kind.operation is not Operation.RUN_SQL and applies:
+            yield RequiredOperation(kind.operation, f"kind {kind.name}", f"managing {self._target}")
+        if self.inherited_by_all_databases or any(" ON ACCOUNT " in first for first, _ in self._binding_keywords()):
+            yield RequiredOperation(Operation.GRANT_ON_ACCOUNT, "spec", str(self.names[0]))
+        if self.observes:
+            return
+        if self.adopts:
+            yield RequiredOperation(Operation.ADOPT, f"spec.{ADOPTION_FIELD}", f"adopting {self._target}")
+        if is_force_destroy(self.annotations) and not kind.is_grant:
+            description = f"dropping {self._target} with its contents"
+            yield RequiredOperation(Operation.FORCE_DESTROY, FORCE_DESTROY, description, "Remove the annotation")
+        if self.spec and FORCE_NEW_ANNOTATION in self.annotations and kind.holds_data:
+            description = f"dropping the data of {self._target}"
+            yield RequiredOperation(Operation.FORCE_DESTROY, FORCE_NEW_ANNOTATION, description, "Remove the annotation")
+        if self.spec and self.role in (None, provider_role) and (cause := _code_field(kind, self.spec)):
+            description = f"running the code of {self._target} as the ProviderConfig's own role"
+            yield RequiredOperation(Operation.RUN_SQL, cause, description, "Set spec.useRole to a role of your team")
+        yield from self._privileged_operations(kind)
+
+    def _privileged_operations(self, kind: Kind) -> Iterator[RequiredOperation]:
+        """Yield the operations that can lead to a login as an existing user, or to the files of Freehold's user."""
+        privileged = Operation.USE_PRIVILEGED_ACCESS
+        if self.adopts and kind.object_class == "USER":
+            yield RequiredOperation(privileged, f"spec.{ADOPTION_FIELD}", f"adopting {self._target}")
+        monitors = all(first == "MONITOR ON USER" for first, _ in self._binding_keywords())
+        for each in self.objects:
+            if (each.type, each.verb) == ("USER", "grantOn") and not monitors:
+                yield RequiredOperation(privileged, field_path(each), f"controlling user {qualified(each.name)}")
+        for each in self.touched:
+            if (each.type, each.name) == ("STAGE", _USER_STAGE):
+                yield RequiredOperation(privileged, field_path(each), "using the stage of the ProviderConfig's user")
+
+    @property
+    def _target(self) -> str:
+        return str(self.names[0]) if self.names else f"this {self.kind.name}"
+
+    def _binding_keywords(self) -> Iterator[tuple[str, object]]:
+        return ((str(each.elements[0]), each.elements[-1]) for each in self.names if isinstance(each, Binding))
+
+    @property
+    def grants_only_usage(self) -> bool:
+        """True if the only privilege is USAGE on a database, which gives no access to its schemas."""
+        return bool(self.names) and all(str(each).startswith('USAGE ON DATABASE "') for each in self.names)
+
+
+def field_path(touched: TouchedObject) -> str:
+    """Return the field that names an object, as written in messages."""
+    return f"spec.{touched.field}" if touched.field else ""
+
+
+def depth_of(touched: TouchedObject) -> int:
+    """Return the number of parts in the full name of an object: 1 in the account, 2 in a database, 3 in a schema."""
+    securable = SECURABLES.get(touched.type)
+    return _DEPTHS[securable.scope] if securable else len(touched.name)
+
+
+def _needs_permission(touched: TouchedObject) -> bool:
+    built_in = touched.type in _BUILT_IN_TYPES and touched.name[0] == "SNOWFLAKE" and touched.verb == "use"
+    public = (touched.type, touched.name) == ("ROLE", ("PUBLIC",)) and touched.verb in ("use", "observe")
+    user_stage = (touched.type, touched.name) == ("STAGE", _USER_STAGE)
+    return not (built_in or public or user_stage or touched.field == "useRole")
+
+
+def _object_class(object_type: str) -> str:
+    if object_type.endswith(" INTEGRATION"):
+        return "INTEGRATION"
+    return "FAILOVER GROUP" if object_type == "REPLICATION GROUP" else namespace_class_of(object_type)
+
+
+def _completed(touched: TouchedObject, containers: Collection[str]) -> TouchedObject:
+    """Complete a partial name with the resource's own containers. Without them, it may be in any database."""
+    object_class, name = _object_class(touched.type), touched.name
+    if object_class == "STAGE" and name[-1].startswith("%"):
+        # Every table has a stage of this name.
+        object_class, name = "TABLE", (*name[:-1], unquote(name[-1][1:]) or name[-1])
+    touched = replace(touched, type=object_class, name=name)
+    missing = depth_of(touched) - len(name)
+    return replace(touched, name=(*(*containers, WILDCARD, WILDCARD)[:missing], *name)) if missing > 0 else touched
+
+
+def _bound_objects(kind: Kind | CustomKind, binding: Binding) -> Iterable[TouchedObject]:
+    for keywords, name in pairwise(binding.elements):
+        if isinstance(keywords, str) and isinstance(name, Name) and keywords not in _PARTS_OF_TABLES:
+            verb: Verb = "grantOn" if isinstance(kind, Kind) and kind.is_grant else "attachTo"
+            verb = "grantTo" if " TO " in f" {keywords}" else "use" if keywords == "TAG" else verb
+            yield TouchedObject(_object_class(namespace_class_of(keywords)), name.parts, verb, "", None, name.arguments)
+
+
+def _code_field(kind: Kind, spec: SnowflakeSpec) -> str:
+    """Return the field with code that would run with the rights of the object's owner, or an empty string."""
+    if not kind.only_expressions:
+        runs_code = kind.operation is Operation.RUN_SQL or accepts_sql(kind.spec)
+        return next((f"spec.{path}" for path, _ in sql_texts(spec)), "spec") if runs_code else ""
+    characters = 0
+    for path, text in sql_texts(spec):
+        characters += len(text)
+        if characters > _MAX_EXPRESSION_CHARACTERS or not expressions.reads_only_its_row(text):
+            return f"spec.{path}"
+    return ""

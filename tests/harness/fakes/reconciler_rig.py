@@ -21,6 +21,7 @@ from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_moves import PointerFollower
 from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_devstack.snowflake.engine.engine import Engine
@@ -134,6 +135,7 @@ class ReconcilerRig:
             dependencies = build_dependencies(
                 self.kube, client, lambda: 0.0, self.events, read_only=read_only, secrets=self.secrets
             )
+            dependencies = self.adjust(dependencies)
             caches = {
                 kind: FrozenReflector(self.kube, dependencies.reflectors[kind].path) for kind in self.cached_kinds
             }
@@ -154,6 +156,10 @@ class ReconcilerRig:
             for batch in [keys] if concurrently else zip(keys):
                 await asyncio.gather(*map(reconcile_once, batch))
         return self._written
+
+    def adjust(self, dependencies: Dependencies) -> Dependencies:
+        """Return the dependencies of the controller. A subclass may change them."""
+        return dependencies
 
     async def follow_pointers(self) -> None:
         """Move the claims that have no holder and delete unused pointers, as one round in each controller does."""

@@ -6,31 +6,50 @@ from typing import Any
 
 import pytest
 
+from freehold.api.access import Operation, matches
 from freehold.base.identifiers import split
 from freehold.base.identity import Binding, Name
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.allowlists import (
-    AccessDenial,
-    AccessRequest,
-    check_access,
-    provider_warnings,
-)
+from freehold.snowflake.model.references import find_references
+from freehold.snowflake.model.touched import TouchedObject, touched_objects
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.sql.bindings import (
     ACCOUNT,
+    BindingPart,
     all_in,
     assignment,
     attachment,
     future_in,
     grant,
+    inherited_in,
     object_part,
     ownership,
     tag_value,
 )
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
-from tests.harness.fakes import stub_kinds
+from freehold.snowflake.tenancy.allowlists import AccessDenial, Permissions, provider_warnings
+from freehold.snowflake.tenancy.request import AccessRequest
+from tests.harness.permissions import ALLOW_EVERYTHING
 
 OWN, OTHER = "platform", "team-a"
+
+
+OPEN_LISTS = {
+    key: each for key, each in ALLOW_EVERYTHING.items() if key not in ("allowedNamespaces", "allowedOperations")
+}
+
+
+def check(
+    fields: dict[str, Any],
+    request: AccessRequest,
+    labels: dict[str, str] | None = None,
+    allowed: tuple[str, ...] = (),
+) -> AccessDenial | None:
+    """Return the denial by a ProviderConfig in the namespace `platform`, whose role defaults to LOADER, or None."""
+    provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **fields})
+    permissions = Permissions(provider, (OWN, "default"), request.namespace, provider.role, (), allowed)
+    references = find_references(request.spec, request.namespace) if request.spec else ()
+    return permissions.check_use(request.kind.name, references, labels or {}) or permissions.check(request)
 
 
 def denial_reason(
@@ -41,10 +60,7 @@ def denial_reason(
     labels: dict[str, str] | None = None,
     role: str | None = None,
 ) -> str | None:
-    """Return the denial reason from a ProviderConfig in the namespace `platform` with the role LOADER, or None."""
-    provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **allowlists})
-    usage = AccessRequest(KINDS[kind], namespace, labels or {}, (Name(parts or ("DB", "S")),), role)
-    denied = check_access(provider, (OWN, "default"), usage)
+    denied = check(allowlists, AccessRequest(KINDS[kind], namespace, (Name(parts or ("DB", "S")),), role), labels)
     return denied.reason if denied else None
 
 
@@ -61,6 +77,7 @@ def test_namespace_may_always_use_own_provider(allowed: list[str] | None) -> Non
         ({"allowedNamespaces": ["team-b"]}, {}, False),
         ({"allowedNamespaces": ["team-b", OTHER]}, {}, True),
         ({"allowedNamespaces": ["*"]}, {}, True),
+        ({"allowedNamespaces": ["team-*"]}, {}, True),
         ({"allowedNamespaceSelector": {"matchLabels": {"tenant": "yes"}}}, {"tenant": "yes", "x": "y"}, True),
         ({"allowedNamespaceSelector": {"matchLabels": {"tenant": "yes"}}}, {"tenant": "no"}, False),
         ({"allowedNamespaceSelector": {"matchLabels": {"tenant": "yes"}}}, {}, False),
@@ -71,13 +88,12 @@ def test_namespace_may_always_use_own_provider(allowed: list[str] | None) -> Non
 def test_other_namespaces_must_be_listed_or_selected(
     allowlists: dict[str, Any], labels: dict[str, str], *, permitted: bool
 ) -> None:
-    assert (denial_reason(allowlists, namespace=OTHER, labels=labels) is None) is permitted
-    if not permitted:
-        assert denial_reason(allowlists, namespace=OTHER, labels=labels) == "NamespaceNotAllowed"
+    reason = denial_reason(OPEN_LISTS | allowlists, namespace=OTHER, labels=labels)
+    assert reason == (None if permitted else "NamespaceNotAllowed")
 
 
 @pytest.mark.parametrize(
-    ("operator", "values", "value", "matches"),
+    ("operator", "values", "value", "selected"),
     [
         ("In", ["a", "b"], "a", True),
         ("In", ["a", "b"], "c", False),
@@ -92,19 +108,19 @@ def test_other_namespaces_must_be_listed_or_selected(
     ],
 )
 def test_selector_requirements_match_as_in_kubernetes(
-    operator: str, values: list[str] | None, value: str | None, *, matches: bool
+    operator: str, values: list[str] | None, value: str | None, *, selected: bool
 ) -> None:
     requirement = {"key": "tenant", "operator": operator, "values": values}
     labels = {} if value is None else {"tenant": value}
     selector = {"allowedNamespaceSelector": {"matchExpressions": [requirement]}}
-    assert (denial_reason(selector, namespace=OTHER, labels=labels) is None) is matches
+    assert (denial_reason(OPEN_LISTS | selector, namespace=OTHER, labels=labels) is None) is selected
 
 
 @pytest.mark.parametrize(
     ("allowed", "namespace", "expected"),
     [
-        (None, "team-b", None),
-        ([], "team-b", None),
+        (None, "team-b", "RefNamespaceNotAllowed"),
+        ([], "team-b", "RefNamespaceNotAllowed"),
         (["*"], "team-b", None),
         (["team-b"], "team-b", None),
         (["team-c"], "team-b", "RefNamespaceNotAllowed"),
@@ -116,13 +132,11 @@ def test_selector_requirements_match_as_in_kubernetes(
 def test_references_are_limited_to_own_and_listed_namespaces(
     allowed: list[str] | None, namespace: str | None, expected: str | None
 ) -> None:
-    fields = {"authenticationType": "KeyPair", "allowedNamespaces": ["*"], "allowedRefNamespaces": allowed}
-    provider = ProviderConfigSpec.model_validate(fields)
     kind = KINDS["Schema"]
     spec = kind.spec.model_validate({"name": "S", "databaseRef": {"name": "db", "namespace": namespace}})
-    denied = check_access(provider, (OWN, "default"), AccessRequest.from_spec(kind, OTHER, {}, spec))
+    denied = check({"allowedNamespaces": ["*"], "allowedRefNamespaces": allowed}, AccessRequest(kind, OTHER, spec=spec))
     assert (denied and denied.reason) == expected
-    assert denied is None or f"namespace {namespace} in spec.databaseRef" in denied.message
+    assert denied is None or f"spec.databaseRef: namespace {namespace} " in denied.message
 
 
 @pytest.mark.parametrize(
@@ -144,12 +158,21 @@ def test_references_are_limited_to_own_and_listed_namespaces(
         ({"allowedSchemas": ["DB.S"]}, "Schema", ("OTHER", "S"), "SchemaNotAllowed"),
         ({"allowedSchemas": ["DB.S"]}, "Schema", ("OTHER", "DB.S"), "SchemaNotAllowed"),
         ({"allowedSchemas": ['"a.b"']}, "Schema", ("DB", "a.b"), None),
-        ({"allowedSchemas": ["S"]}, "Database", ("DB",), None),
+        ({"allowedSchemas": ["S"]}, "Database", ("DB",), "SchemaNotAllowed"),
+        ({"allowedSchemas": ["DB.S*"]}, "Database", ("DB",), "SchemaNotAllowed"),
+        ({"allowedSchemas": ["D*.*"]}, "Database", ("DB",), None),
+        ({"allowedSchemas": ["DB.*"]}, "Schema", ("DB.X", "S"), "SchemaNotAllowed"),
+        ({"allowedSchemas": ["DB*"]}, "Schema", ("DB", "S"), "SchemaNotAllowed"),
+        ({"allowedSchemas": ["*_DEV"]}, "Schema", ("DB", "S_DEV"), None),
+        ({"allowedDatabases": ["SALES_*"]}, "Database", ("SALES_EU",), None),
+        ({"allowedDatabases": ["SALES_*"]}, "Database", ("SALES",), "DatabaseNotAllowed"),
+        ({"allowedKinds": ["Stream*"]}, "StreamOnTable", ("DB", "S", "T"), None),
+        ({"allowedWarehouses": ["A"]}, "Warehouse", ("B",), "ObjectNotAllowed"),
         ({"allowedSchemas": ["s"]}, "Schema", ("DB", "S"), "SchemaNotAllowed"),
         ({"allowedSchemas": ["S"], "allowedDatabases": ["DB"]}, "Schema", ("X", "S"), "DatabaseNotAllowed"),
     ],
 )
-def test_kind_database_and_schema_allowlists_match_exact_names(
+def test_kind_database_and_schema_allowlists_match_names_and_patterns(
     allowlists: dict[str, Any], kind: str, parts: tuple[str, ...], expected: str | None
 ) -> None:
     assert denial_reason(allowlists, kind, *parts) == expected
@@ -175,12 +198,7 @@ def test_roles_other_than_provider_role_must_be_listed(
 
 
 def test_denial_names_subject_and_provider_but_not_allowlist_entries() -> None:
-    provider = ProviderConfigSpec.model_validate(
-        {"authenticationType": "KeyPair", "allowedNamespaces": ["secret-team"]}
-    )
-    denied = check_access(
-        provider, (OWN, "default"), AccessRequest(KINDS["Warehouse"], OTHER, {}, (Name(("WH",)),), None)
-    )
+    denied = check({"allowedNamespaces": ["secret-team"]}, AccessRequest(KINDS["Warehouse"], OTHER, (Name(("WH",)),)))
     assert denied is not None
     assert "namespace team-a" in denied.message
     assert "allowedNamespaces of ProviderConfig platform/default" in denied.message
@@ -191,11 +209,8 @@ def binding_denial(
     binding: Binding, allowlists: dict[str, Any] | None = None, *, allowed: tuple[str, ...] = (), namespace: str = OWN
 ) -> AccessDenial | None:
     """Return the denial for a resource that manages the binding, or None."""
-    provider = ProviderConfigSpec.model_validate(
-        {"authenticationType": "KeyPair", "role": "LOADER", **(allowlists or {})}
-    )
-    usage = AccessRequest(stub_kinds.GRANT, namespace, {}, (binding,), None)
-    return check_access(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
+    kind = KINDS["GrantPrivilegesToAccountRole"]
+    return check(allowlists or {}, AccessRequest(kind, namespace, (binding,)), allowed=allowed)
 
 
 TABLE, ROLE = object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R")
@@ -208,11 +223,11 @@ TABLE, ROLE = object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R")
         (grant("USAGE", object_part("SCHEMA", "DB", "S"), ROLE), "DB", "S"),
         (grant("USAGE", object_part("DATABASE", "DB"), ROLE), "DB", None),
         (grant("SELECT", all_in("TABLES", object_part("SCHEMA", "DB", "S")), ROLE), "DB", "S"),
-        (grant("SELECT", future_in("TABLES", object_part("DATABASE", "DB")), ROLE), "DB", None),
+        (grant("SELECT", future_in("TABLES", object_part("DATABASE", "DB")), ROLE), "DB", "*"),
         (grant("USAGE", object_part("FUNCTION", "DB", "S", "F", arguments=("NUMBER",)), ROLE), "DB", "S"),
-        (grant("USAGE", object_part("WAREHOUSE", "DB"), object_part("DATABASE ROLE", "DB", "R")), "DB", None),
+        (grant("USAGE", object_part("WAREHOUSE", "DB"), object_part("DATABASE ROLE", "DB", "R")), "DB", "*"),
         (grant("USAGE", object_part("WAREHOUSE", "WH"), ROLE), None, None),
-        (assignment(object_part("DATABASE ROLE", "DB", "A"), ROLE), "DB", None),
+        (assignment(object_part("DATABASE ROLE", "DB", "A"), ROLE), "DB", "*"),
         (ownership(TABLE), "DB", "S"),
         (tag_value(("DB", "S", "G"), object_part("WAREHOUSE", "W")), "DB", "S"),
         (attachment("NETWORK POLICY", object_part("USER", "DB")), None, None),
@@ -221,10 +236,10 @@ TABLE, ROLE = object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R")
 def test_binding_requires_allowed_database_and_schema(
     binding: Binding, database: str | None, schema: str | None
 ) -> None:
-    assert binding_denial(binding, {"allowedDatabases": ["DB"], "allowedSchemas": ["DB.S"]}) is None
+    assert binding_denial(binding, {"allowedDatabases": ["DB"], "allowedSchemas": [f"DB.{schema}"]}) is None
     for field, container in (("allowedDatabases", database), ("allowedSchemas", schema)):
         denied = binding_denial(binding, {field: ["ELSEWHERE"]})
-        assert (denied.field if denied else None) == (field if container else None)
+        assert (denied.rule if denied else None) == (field if container else None)
 
 
 LOADER = object_part("ROLE", "LOADER")
@@ -240,12 +255,12 @@ LOADER = object_part("ROLE", "LOADER")
     ],
 )
 def test_tenants_cannot_grant_or_grant_to_provider_role_unless_listed(binding: Binding) -> None:
-    shared: dict[str, Any] = {"allowedNamespaces": [OTHER]}
+    shared = {**ALLOW_EVERYTHING, "allowedOperations": ["GrantOnAccount"]}
     denied = binding_denial(binding, shared, namespace=OTHER)
     assert denied is not None
-    assert denied.reason == "RoleNotAllowed"
-    assert binding_denial(binding, {**shared, "allowedRoles": ["X"]}, namespace=OTHER) is not None
-    assert binding_denial(binding, {**shared, "allowedRoles": ["LOADER", "X"]}, namespace=OTHER) is None
+    assert "add UsePrivilegedAccess" in denied.message
+    assert binding_denial(binding, {**ALLOW_EVERYTHING, "allowedRoles": ["X"]}, namespace=OTHER) is not None
+    assert binding_denial(binding, {**ALLOW_EVERYTHING, "allowedRoles": ["LOADER", "X"]}, namespace=OTHER) is None
     assert binding_denial(binding) is None
 
 
@@ -271,7 +286,7 @@ def test_roles_in_bindings_must_be_listed_if_allowlist_is_set(binding: Binding) 
     for listed in (["X"], ["r"], ["LOADER"]):
         denied = binding_denial(binding, {"allowedRoles": listed})
         assert denied is not None
-        assert (denied.reason, denied.field) == ("RoleNotAllowed", "allowedRoles")
+        assert (denied.reason, denied.rule) == ("RoleNotAllowed", "allowedRoles")
         assert 'role "R"' in denied.message
 
 
@@ -286,10 +301,10 @@ def test_binding_without_account_role_ignores_role_allowlist() -> None:
 
 def test_new_owner_must_be_listed() -> None:
     binding = ownership(object_part("TABLE", "DB", "S", "T"))
-    usage = AccessRequest(stub_kinds.OWNERSHIP, OWN, {}, (binding,), None, ("ANALYST",))
+    owner = TouchedObject("ROLE", ("ANALYST",), "grantTo", "accountRole")
+    usage = AccessRequest(KINDS["GrantOwnership"], OWN, (binding,), touched=(owner,))
     for listed, is_denied in ((["X"], True), (["ANALYST"], False), (None, False)):
-        fields = {"authenticationType": "KeyPair", "allowedRoles": listed}
-        denied = check_access(ProviderConfigSpec.model_validate(fields), (OWN, "default"), usage)
+        denied = check({"allowedRoles": listed}, usage)
         assert (denied is not None) is is_denied
 
 
@@ -371,27 +386,27 @@ def test_tenant_cannot_allow_privileged_role(
     own: str, role: str | None, allowed: tuple[str, ...], *, is_denied: bool
 ) -> None:
     """A tenant controls allowedRoles in its ProviderConfig, but not the installation's settings."""
-    provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": own, "allowedRoles": ["*"]})
-    usage = AccessRequest(KINDS["Warehouse"], OWN, {}, (Name(("WH",)),), role)
-    denied = check_access(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
+    usage = AccessRequest(KINDS["Warehouse"], OWN, (Name(("WH",)),), role)
+    denied = check({"role": own, "allowedRoles": ["*"]}, usage, allowed=allowed)
     assert (denied is not None) is is_denied
 
 
 @pytest.mark.parametrize(("owner", "is_denied"), [("ACCOUNTADMIN", True), ("ANALYST", False)])
 def test_ownership_transfer_to_privileged_role_is_denied(owner: str, *, is_denied: bool) -> None:
     """Objects that run with owner's rights would gain the role's privileges."""
-    spec = stub_kinds.OWNERSHIP.spec.model_validate({"tableName": "DB.S.T", "roleName": owner})
+    kind = KINDS["GrantOwnership"]
+    spec = kind.spec.model_validate({"objectType": "TABLE", "objectName": "DB.S.T", "accountRole": owner})
     binding = ownership(object_part("TABLE", *split("DB.S.T")))
-    usage = AccessRequest(stub_kinds.OWNERSHIP, OWN, {}, (binding,), None, stub_kinds.OWNERSHIP.recipients(spec))
-    denied = check_access(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair"}), (OWN, "default"), usage)
+    denied = check({}, AccessRequest(kind, OWN, (binding,), touched=touched_objects(spec, {}), spec=spec))
     assert (denied is not None) is is_denied
 
 
 @pytest.mark.parametrize(
     ("spec", "expected"),
     [
-        ({"role": "LOADER", "allowedNamespaces": ["*"]}, ()),
-        ({"allowedRoles": ["*"], "allowedNamespaces": ["a"]}, ()),
+        ({"role": "LOADER", "allowedNamespaces": ["a"], "allowedWarehouses": ["W"]}, ()),
+        ({"allowedNamespaces": ["a"]}, ("no object is allowed to them",)),
+        ({"allowedNamespaces": ["a"], "allowedDatabases": ["D"]}, ("add D.*",)),
         ({"role": "ACCOUNTADMIN"}, ('spec.role: "ACCOUNTADMIN" is privileged',)),
         ({"role": "R", "allowedRoles": ["*"], "allowedNamespaces": ["*"]}, ("every namespace can use every role",)),
     ],
@@ -403,29 +418,68 @@ def test_permissive_provider_produces_warning(spec: dict[str, Any], expected: tu
 
 
 @pytest.mark.parametrize(
-    ("kind", "name", "affects_all"),
+    ("kind", "name", "operation"),
     [
-        *((f"{each}Integration", Name(("I",)), True) for each in ("SAML2", "ExternalOAuth", "SCIM")),
-        ("AccountParameter", Binding(("WEEK_START OF ACCOUNT",)), True),
         *(
-            (f"{each}PolicyAttachment", attachment(f"{each.upper()} POLICY", holder), holder is ACCOUNT)
+            (f"{each}Integration", Name(("I",)), "ManageSecurityIntegrations")
+            for each in ("SAML2", "ExternalOAuth", "SCIM")
+        ),
+        ("AccountParameter", Binding(("WEEK_START OF ACCOUNT",)), "SetAccountParameters"),
+        *(
+            (f"{each}PolicyAttachment", attachment(f"{each.upper()} POLICY", holder), "ManageSecurityPolicies")
             for each in ("Network", "Authentication", "Password", "Session")
             for holder in (ACCOUNT, object_part("USER", "U"))
         ),
     ],
 )
-def test_restricted_provider_must_list_kinds_that_affect_all_users(
-    kind: str, name: Name | Binding, *, affects_all: bool
-) -> None:
-    def reason(namespace: str, **lists: list[str]) -> str | None:
-        spec = {"authenticationType": "KeyPair", "allowedNamespaces": [OTHER], **lists}
-        request = AccessRequest(KINDS[kind], namespace, {}, (name,), None)
-        denied = check_access(ProviderConfigSpec.model_validate(spec), (OWN, "default"), request)
+def test_kinds_that_affect_logins_need_their_operation(kind: str, name: Name | Binding, operation: str) -> None:
+    def reason(namespace: str, operations: list[str]) -> str | None:
+        fields = {**ALLOW_EVERYTHING, "allowedOperations": operations}
+        denied = check(fields, AccessRequest(KINDS[kind], namespace, (name,)))
         return denied.reason if denied else None
 
-    expected = "KindNotAllowed" if affects_all else None
-    assert (reason(OWN), reason(OTHER, allowedRoles=["*"]), reason(OTHER)) == (None, None, expected)
-    for field in ("allowedDatabases", "allowedSchemas", "allowedRoles"):
-        restriction = {field: ["X"]}
-        assert reason(OWN, **restriction) == reason(OWN, **restriction, allowedKinds=["*"]) == expected
-        assert reason(OTHER, **restriction, allowedKinds=[kind]) is None
+    others = [each.value for each in Operation if each != operation]
+    assert reason(OWN, []) == reason(OWN, [operation]) == reason(OTHER, [operation]) is None
+    assert reason(OTHER, []) == reason(OTHER, others) == reason(OWN, others) == "OperationNotAllowed"
+
+
+@pytest.mark.parametrize("kind", ["Database", "Warehouse", "User", "AccountRole", "Share", "ComputePool"])
+def test_empty_list_allows_everything_only_to_the_own_namespace(kind: str) -> None:
+    assert denial_reason({"allowedNamespaces": [OTHER]}, kind, "X") is None
+    assert denial_reason({"allowedNamespaces": [OTHER]}, kind, "X", namespace=OTHER) is not None
+
+
+def test_team_role_may_be_granted_to_sysadmin_but_not_the_reverse() -> None:
+    fields, sysadmin = {**ALLOW_EVERYTHING, "allowedOperations": []}, object_part("ROLE", "SYSADMIN")
+    assert binding_denial(assignment(ROLE, sysadmin), fields, namespace=OTHER) is None
+    assert binding_denial(assignment(sysadmin, ROLE), fields, namespace=OTHER) is not None
+
+
+@pytest.mark.parametrize(
+    ("pattern", "name", "expected"),
+    [
+        ("A", "A", True), ("A", "AB", False), ("*", "", True), ("A*", "A", True), ("A*", "BA", False),
+        ("*A", "BA", True), ("A*A", "A", False), ("A*A", "AA", True), ("*B*", "ABC", True), ("A*B*B", "AB", False),
+        ("A*B*B", "ABB", True), ("A?", "AB", False), ("[A]", "A", False),
+    ],
+)  # fmt: skip
+def test_only_the_asterisk_is_special_in_a_pattern(pattern: str, name: str, *, expected: bool) -> None:
+    assert matches(pattern, name) is expected
+
+
+@pytest.mark.parametrize(
+    ("lists", "reason"),
+    [({}, None), ({"allowedDatabases": ["DB"]}, "DatabaseNotAllowed"), ({"allowedSchemas": ["S"]}, "SchemaNotAllowed")],
+)
+def test_account_tag_requires_access_to_all_databases_and_schemas(lists: dict[str, Any], reason: str | None) -> None:
+    denied = check(lists, AccessRequest(KINDS["TagAssociation"], OWN, (tag_value(("DB", "S", "T"), ACCOUNT),)))
+    assert (denied.reason if denied else None) == reason
+
+
+@pytest.mark.parametrize(
+    ("container", "allowed"),
+    [(ACCOUNT, False), (object_part("DATABASE", "DB"), False), (object_part("SCHEMA", "DB", "S"), True)],
+)
+def test_inherited_grant_is_limited_to_allowed_schemas(container: BindingPart, *, allowed: bool) -> None:
+    binding = grant("SELECT", inherited_in("TABLES", container), ROLE)
+    assert (binding_denial(binding, {"allowedSchemas": ["S"]}) is None) == allowed

@@ -76,7 +76,7 @@ nav:
   - Security:
       - security/model.md
       - security/threat-model.md
-      - Limits on work: security/limits.md
+      - security/limits.md
       - security/multi-tenancy.md
   - Migration:
       - migration/terraform.md

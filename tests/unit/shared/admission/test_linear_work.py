@@ -82,11 +82,12 @@ async def _superlinear(run: Callable[[int], Awaitable[None]]) -> list[str]:
 
 
 @cache
-def _webhook() -> Webhook:
-    return Webhook()
+def _webhook(factor: int) -> Webhook:
+    """Return a webhook whose allow-lists grow too. The number of patterns has a low limit, so it stays the same."""
+    return Webhook(entries=ITEMS * factor, patterns=2)
 
 
-async def _admit_and_plan(name: str, old: Mapping[str, Any], new: Mapping[str, Any]) -> None:
+async def _admit_and_plan(name: str, old: Mapping[str, Any], new: Mapping[str, Any], factor: int) -> None:
     request, kind = parse_review(request_body(name, new, old)), ALL_KINDS[name]
     assert request.object
     assert request.old
@@ -95,7 +96,7 @@ async def _admit_and_plan(name: str, old: Mapping[str, Any], new: Mapping[str, A
     except ValueError:
         # The API server rejects the spec before the webhook sees it.
         return
-    result = await _webhook().review(request)
+    result = await _webhook(factor).review(request)
     is_valid = result.cause not in (Cause.INVALID, Cause.INTERNAL_ERROR) or result.outcome is Outcome.ALLOWED
     if isinstance(kind, Kind) and is_valid and not (find_references(spec, "") or find_secret_references(spec)):
         # The spec may still be invalid: it can keep the errors of the old one, and no CEL rule was evaluated.
@@ -168,7 +169,7 @@ async def test_work_on_a_list_is_linear_for_each_attribute_of_its_items() -> Non
 
 
 def _update(kind: str, olds: Mapping[int, Any], news: Mapping[int, Any]) -> Callable[[int], Awaitable[None]]:
-    return lambda factor: _admit_and_plan(kind, olds[factor], news[factor])
+    return lambda factor: _admit_and_plan(kind, olds[factor], news[factor], factor)
 
 
 def _reordered(value: Any) -> Any:
@@ -242,7 +243,7 @@ async def test_work_on_the_results_of_queries_is_linear() -> None:
         f"{kind.name}: {case['case']} ({shape})": await _superlinear(_compare(kind, case, shape))
         for kind in KINDS.values()
         for case in _observed_cases(kind)
-        for shape in ("rows", "list")
+        for shape in ("rows", "list", "brackets", "name parts", "quotes")
     }
     assert not {case: functions for case, functions in found.items() if functions}
 

@@ -28,9 +28,19 @@ SQL_BODIES_WARNING = (
 
 @dataclass(slots=True)
 class PlannedRenames:
-    """The rename of each resource that has one. Its containers are spelled with their new names."""
+    """The renames in a plan.
+
+    Attributes:
+        changes: The rename of each resource that has one. Its containers are spelled with their new names.
+        current_manifests: The renamed resources with their old names, so that references resolve to the observed names.
+    """
 
     changes: dict[Key, NameChange] = field(default_factory=dict)
+    current_manifests: dict[Key, Object] = field(default_factory=dict)
+    _by_new: dict[Identity, list[tuple[int, Key]]] = field(default_factory=dict)
+    """The position and resource of the renames to each identity. Those of containers have lower positions."""
+    _by_old: dict[Identity, list[tuple[int, Key]]] = field(default_factory=dict)
+    """The same for the old identities, with the old or the new names of their containers."""
 
     async def find(
         self, store: ClaimStore, manifests: Mapping[Key, Object], identities: Mapping[Key, tuple[Identity, ...]]
@@ -41,33 +51,44 @@ class PlannedRenames:
         if any("fullyQualifiedName" not in manifests[key].status for key, _ in renamable):
             renamed = [each async for page in store.pages() for each in page if each.spec.previous_name]
         for key, identity in sorted(renamable, key=lambda item: (not item[1].parts, len(item[1].parts))):
-            if name := await _old_name(store, manifests[key], self.current(identity), renamed):
-                self.changes[key] = NameChange(identity.with_name(name), identity.own_name)
+            resource, current = manifests[key], self.current(identity)
+            if name := await _old_name(store, resource, current, renamed):
+                self.changes[key] = change = NameChange(identity.with_name(name), identity.own_name)
+                self.current_manifests[key] = Object({**resource.raw, "spec": {**resource.spec, "name": name}})
+                self._by_new.setdefault(identity, []).append((len(self.changes), key))
+                for old in (change.old, current.with_name(name)):
+                    self._by_old.setdefault(old, []).append((len(self.changes), key))
+
+    def discard(self, key: Key) -> None:
+        """Remove a rename that has turned out to be unnecessary."""
+        del self.changes[key], self.current_manifests[key]
 
     def current(self, identity: Identity) -> Identity:
         """Return the identity that an object or binding has before the renames."""
-        for change in reversed(self.changes.values()):
-            identity = change.undo(identity)
+        if not self.changes:
+            return identity
+        for key in reversed(self._lookup(self._by_new, (identity, *identity.named_objects))):
+            identity = self.changes[key].undo(identity)
         return identity
 
     def affecting(self, identities: Iterable[Identity]) -> set[Key]:
         """Return the resources that rename an object which one of the identities lies inside or names."""
-        named = {each for identity in identities for each in identity.named_objects} if self.changes else set()
-        return {key for key, change in self.changes.items() if change.new in named}
+        return set(self._lookup(self._by_new, self._named_objects(identities)))
 
     def outdated_names(self, identities: Iterable[Identity]) -> Iterator[str]:
         """Yield a warning for each renamed object that the identities still name by its old name."""
-        named = {each for identity in identities for each in identity.named_objects} if self.changes else set()
-        for change in self.changes.values():
+        named = self._named_objects(identities)
+        for change in (self.changes[key] for key in self._lookup(self._by_old, named)):
             if change.old in named or self.current(change.new) in named:
                 yield f"the resource will report IdentityChanged until it names {change.old.fqn} by its new name"
 
-    def current_manifests(self, manifests: Mapping[Key, Object]) -> dict[Key, Object]:
-        """Return the renamed resources with their old names, so that references resolve to the observed names."""
-        return {
-            key: Object({**manifests[key].raw, "spec": {**manifests[key].spec, "name": change.old.own_name}})
-            for key, change in self.changes.items()
-        }
+    def _named_objects(self, identities: Iterable[Identity]) -> set[Identity]:
+        return {each for identity in identities for each in identity.named_objects} if self.changes else set()
+
+    def _lookup(self, index: Mapping[Identity, Iterable[tuple[int, Key]]], objects: Iterable[Identity]) -> list[Key]:
+        """Return the resources that an index has for the objects, outermost first."""
+        found = {entry for each in objects for entry in index.get(each, ())}
+        return [key for _, key in sorted(found) if key in self.changes]
 
     def current_spec(self, stored: SnowflakeSpec, spec: SnowflakeSpec, identity: Identity) -> SnowflakeSpec:
         """Return a spec without the edits that only follow a rename. `identity` is one that it resolves to."""

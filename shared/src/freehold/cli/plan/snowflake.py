@@ -16,7 +16,7 @@ from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION, is_fo
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import InvalidName
-from freehold.base.identity import Binding, Identity, Name
+from freehold.base.identity import Binding, Identity, Name, containers_of
 from freehold.base.text import format_names
 from freehold.catalog import column_renames
 from freehold.catalog.conflicts import OwnerDetail, describe, identity_changed_message
@@ -146,6 +146,7 @@ class SnowflakePlanner:
     Attributes:
         manifests: The resources as they would be after applying. `configs` is the same for ProviderConfigs.
         dependencies: For each resource, the resources that it references or that contain its objects.
+        resources: The resources that declare each identity.
         drops: Number of planned drops of objects that hold data, by ProviderConfig.
         claimants: The resource that holds or gets each claim, by the claim's name.
         removed: For each resource, its claims that are no longer in its spec.
@@ -159,6 +160,7 @@ class SnowflakePlanner:
     configs: Mapping[Key, Object] = field(default_factory=dict)
     dependencies: dict[Key, set[Key]] = field(default_factory=dict)
     identities: dict[Key, tuple[Identity, ...]] = field(default_factory=dict)
+    resources: dict[Identity, set[Key]] = field(default_factory=dict)
     entries: dict[Key, tuple[PlanEntry, ...]] = field(default_factory=dict)
     drops: Counter[Key] = field(default_factory=Counter)
     renames: PlannedRenames = field(default_factory=PlannedRenames)
@@ -169,7 +171,7 @@ class SnowflakePlanner:
     @property
     def get(self) -> ResourceGetter:
         """Reads resources as they would be after applying the manifests."""
-        return overlay_manifests(live_getter(self.kube), {**self.configs, **self.manifests})
+        return overlay_manifests(overlay_manifests(live_getter(self.kube), self.configs), self.manifests)
 
     async def plan(self, on_progress: Callable[[], None]) -> Sequence[PlanEntry]:
         """Return the plan entries in dependency order. Call `on_progress` after each resource."""
@@ -177,9 +179,7 @@ class SnowflakePlanner:
             await self._register(each)
         await self.renames.find(claim_store(self.kube), self.manifests, self.identities)
         for key, identities in self.identities.items():
-            self.dependencies[key] |= self.renames.affecting(identities) | {
-                each for each in self.identities if any(map(self._contained_in(each), identities))
-            }
+            self.dependencies[key] |= self.renames.affecting(identities) | self._containers_of(identities)
         try:
             levels = list(topological_levels(with_optional_edges(self.dependencies, self._used_resources())))
         except DependencyCycleError as cycle:
@@ -228,9 +228,10 @@ class SnowflakePlanner:
                 used[key] |= {owners[each] for each in named if each in owners}
         return used
 
-    def _contained_in(self, outer: Key) -> Callable[[Identity], bool]:
-        """Return a predicate that tests whether an object is contained in an object of the resource `outer`."""
-        return lambda inner: any(each.contains(inner) for each in self.identities[outer])
+    def _containers_of(self, identities: Iterable[Identity]) -> set[Key]:
+        """Return the resources whose objects contain one of these objects."""
+        outer = (each for inner in identities for each in containers_of(inner.account, inner.parts))
+        return {key for each in outer for key in self.resources.get(each, ())}
 
     async def _register(self, resource: Object) -> None:
         """Record the dependencies and identities of a resource. An invalid resource is skipped and reported later."""
@@ -243,6 +244,8 @@ class SnowflakePlanner:
             return
         if isinstance(resolved, Resolved):
             self.identities[resource.key] = resolved.identities or ()
+            for each in self.identities[resource.key]:
+                self.resources.setdefault(each, set()).add(resource.key)
         references = find_references(spec, resource.namespace)
         # Deferrable references can form a cycle, and do not have to exist at creation.
         self.dependencies[resource.key] = {
@@ -337,7 +340,7 @@ class SnowflakePlanner:
                 login,
                 claim_store(self.kube, self.get),
                 not_before=self.started_at,
-                parent_planned=any(self._contained_in(each)(resolved.identities[0]) for each in self.identities),
+                parent_planned=bool(self._containers_of(resolved.identities[:1])),
                 force=is_force_destroy(resource.annotations),
             )
             entry = await self._apply_drop_limit(kind, entry, resolved.provider)
@@ -385,7 +388,7 @@ class SnowflakePlanner:
             restricted=login.settings.role not in (None, login.role),
         )
         if entry is None:
-            del self.renames.changes[resource.key]
+            self.renames.discard(resource.key)
         elif entry.action is PlanAction.DENY:
             raise ResourceDenied(entry.reason)
         return entry
@@ -397,7 +400,7 @@ class SnowflakePlanner:
         kind, get = KINDS[resource.kind], self.get
         spec = resource.parsed(kind.spec)
         if stored and self.renames.changes:
-            get = overlay_manifests(get, self.renames.current_manifests(self.manifests))
+            get = overlay_manifests(get, self.renames.current_manifests)
             with suppress(ValueError):
                 spec = self.renames.current_spec(stored.parsed(kind.spec), spec, identity)
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters

@@ -31,14 +31,42 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
+              allowedAccountObjects:
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
+              allowedAccounts:
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
               allowedDatabases:
-                items: {maxLength: 513, minLength: 1, type: string}
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
                 maxItems: 1000
                 type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
+              allowedInboundShares:
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
+              allowedIntegrations:
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
               allowedKinds:
-                items: {maxLength: 513, minLength: 1, type: string}
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
                 maxItems: 1000
                 type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
               allowedNamespaceSelector:
                 properties:
                   matchExpressions:
@@ -50,33 +78,71 @@ spec:
                           type: string
                         values:
                           items: {maxLength: 63, type: string}
-                          maxItems: 1000
+                          maxItems: 100
                           type: array
                       required: [key, operator]
                       type: object
-                    maxItems: 50
+                    maxItems: 10
                     type: array
                   matchLabels:
                     additionalProperties: {maxLength: 63, type: string}
-                    maxProperties: 50
+                    maxProperties: 10
                     type: object
                 type: object
               allowedNamespaces:
-                items: {maxLength: 513, minLength: 1, type: string}
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
                 maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
+              allowedOperations:
+                items:
+                  enum: [Adopt, ForceDestroy, TransferOwnership, RunSQL, GrantOnAccount, SetAccountParameters, ManageSecurityPolicies, ManageSecurityIntegrations, ManageExternalAccess, ManageReplication, UsePrivilegedAccess]
+                  type: string
+                maxItems: 20
                 type: array
               allowedRefNamespaces:
-                items: {maxLength: 513, minLength: 1, type: string}
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
                 maxItems: 1000
                 type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
+              allowedReplicaSources:
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
               allowedRoles:
-                items: {maxLength: 513, minLength: 1, type: string}
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
                 maxItems: 1000
                 type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
               allowedSchemas:
-                items: {maxLength: 513, minLength: 1, type: string}
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
                 maxItems: 1000
                 type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
+              allowedShares:
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
+              allowedUsers:
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
+              allowedWarehouses:
+                items: {maxLength: 513, minLength: 1, pattern: '^[^*]*(\*[^*]*){0,2}$', type: string}
+                maxItems: 1000
+                type: array
+                x-kubernetes-validations:
+                - {rule: 'self.filter(entry, entry.contains(''*'')).size() <= 32'}
               authenticationType:
                 enum: [KeyPair, UsernamePassword, WorkloadIdentity, ProgrammaticAccessToken, OAuthToken, OAuthClientCredentials]
                 type: string

@@ -18,6 +18,49 @@ spec:
           metadata: {type: object}
           spec:
             properties:
+              access:
+                items:
+                  properties:
+                    namespaceSelector:
+                      properties:
+                        matchExpressions:
+                          items:
+                            properties:
+                              key: {maxLength: 317, type: string}
+                              operator:
+                                enum: [In, NotIn, Exists, DoesNotExist]
+                                type: string
+                              values:
+                                items: {maxLength: 63, type: string}
+                                maxItems: 100
+                                type: array
+                            required: [key, operator]
+                            type: object
+                          maxItems: 10
+                          type: array
+                        matchLabels:
+                          additionalProperties: {maxLength: 63, type: string}
+                          maxProperties: 10
+                          type: object
+                      type: object
+                    namespaces:
+                      items: {maxLength: 63, pattern: '^[a-z0-9*][-a-z0-9*]*$', type: string}
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                    verbs:
+                      items:
+                        enum: [createIn, grantOn, grantTo, attachTo, use, observe]
+                        type: string
+                      maxItems: 6
+                      minItems: 1
+                      type: array
+                  required: [verbs]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: has(self.namespaces) || has(self.namespaceSelector)}
+                maxItems: 20
+                type: array
               catalog: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               catalogRef:
                 properties:

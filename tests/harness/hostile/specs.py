@@ -160,7 +160,7 @@ def fields_of(kind: str) -> tuple[Field, ...]:
 
 def _code(function: Any) -> Hashable:
     function = getattr(function, "func", function)
-    return function.__code__ if hasattr(function, "__code__") else type(function)
+    return getattr(function, "__code__", None) or type(function).__qualname__
 
 
 def _in_model(

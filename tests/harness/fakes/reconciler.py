@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+from freehold.api.annotations import TRANSFER_FROM_ANNOTATION
 from freehold.api.resource import ResourceType
 from freehold.base.sql import Sql
 from freehold.catalog.conflicts import OwnerDetail
@@ -465,11 +466,12 @@ class ReconcilerEnv:
         self.kube.objects[self.store_key]["metadata"]["annotations"] = prefixed
 
     def add_second_resource(self, **spec: Any) -> Key:
-        """Create resource m/y for the same object and return its key."""
+        """Create resource m/y for the same object and return its key. It accepts a transfer."""
         config = self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
         self.kube.put(PROVIDER_CONFIG.path, "default", "m", spec=config["spec"], status=config["status"])
         merged = {**self.kube.objects[self.store_key]["spec"], **spec}
-        self.kube.put(self.path, "y", "m", metadata={"generation": 1}, spec=merged)
+        metadata = {"generation": 1, "annotations": {TRANSFER_FROM_ANNOTATION: "n"}}
+        self.kube.put(self.path, "y", "m", metadata=metadata, spec=merged)
         return Key(self.kind, "m", "y")
 
     def edit(self, **spec: Any) -> str:

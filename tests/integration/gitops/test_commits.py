@@ -129,6 +129,7 @@ def test_renaming_manifests_sends_nothing(team: Team, change: dict[str, Any]) ->
 def test_moving_to_another_namespace_sends_nothing(team: Team) -> None:
     for source, target in ((team.home, team.other), (team.other, team.home)):
         source.annotate("Namespace", source.namespace, transfer_to=target.namespace)
+        target.annotate("Namespace", target.namespace, transfer_from=source.namespace)
         assert team.sync(replace(team.first, namespace=target.namespace)) == []
         source.patch("Namespace", source.namespace, metadata={"annotations": None})
 

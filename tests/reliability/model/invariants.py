@@ -246,6 +246,10 @@ class Invariants(ModelListener):
         target = get_annotation(holder, "transfer-to")
         succeeds = target is None and holder.deleting and holder.namespace == new.holder.namespace
         assert succeeds or target == new.holder.namespaced_name, f"{old.holder} lost its claim to {new.holder}"
+        if old.holder.namespace != new.holder.namespace:
+            receiver = self._env.users.get(holder_of(new))
+            accepted = receiver and get_annotation(receiver, "transfer-from")
+            assert accepted in (old.holder.namespace, old.holder.namespaced_name), f"{new.holder} did not accept"
         assert new.ownership == old.ownership, f"{new.holder} did not receive the proof of ownership"
 
     def _has_given_up(self, holder: Object, claim: ClaimSpec) -> bool:

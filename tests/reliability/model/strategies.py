@@ -45,6 +45,7 @@ ANNOTATIONS = {
     "force-destroy": (None, "true"),
     "reconcile-now": (None, "1", "2"),
     "transfer-to": (None, "m/c", "n/b"),
+    "transfer-from": (None, "n", "m/c"),
     "force-new": (None, CURRENT_SPEC_HASH),
 }
 

@@ -120,8 +120,9 @@ class SimulatedUsers:
         stored["metadata"]["annotations"] = {f"{PREFIX}abandon-dependents": "true"} if abandon else {}
 
     def apply_namespace(self, name: str, transfer_to: str | None = None) -> None:
-        """Apply a Namespace, which may transfer all its objects to another one."""
-        annotations = {f"{PREFIX}transfer-to": transfer_to} if transfer_to else {}
+        """Apply a Namespace, which may transfer all its objects to another one. It accepts those of the other."""
+        (other,) = set(NAMESPACES) - {name}
+        annotations = {f"{PREFIX}transfer-from": other} | ({f"{PREFIX}transfer-to": transfer_to} if transfer_to else {})
         self._kube.put(objects.NAMESPACES, name, metadata={"uid": f"uid-{name}", "annotations": annotations})
 
     def apply_crd(self, kind: str, *, deleting: bool = False) -> None:

@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 
 from freehold.admission.result import AdmissionResult, Cause, Outcome
-from freehold.api.annotations import TRANSFER_ANNOTATION
+from freehold.api.annotations import TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import ClaimSpec
 from freehold.claims.store import ClaimStore
 from freehold.kube.client import live_getter
-from freehold.kube.objects import Object
+from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
@@ -247,6 +247,8 @@ async def test_only_transfer_target_is_admitted(env: IdentityEnv) -> None:
     await env.apply(TABLE, "a", name="X", **IN_SCHEMA)
     holder = env.kube.objects[TABLE.resource.path.plural, "a", "x"]
     holder["metadata"]["annotations"] = {TRANSFER_ANNOTATION: "b/x"}
+    for each in ("b", "c"):
+        env.kube.put(NAMESPACES, each, metadata={"annotations": {TRANSFER_FROM_ANNOTATION: "a"}})
     assert (await env.apply(TABLE, "c", name="X", **IN_SCHEMA)).outcome is Outcome.DENIED
     target = await env.apply(TABLE, "b", name="X", **IN_SCHEMA)
     assert target.outcome is Outcome.ALLOWED

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from freehold.admission.result import Outcome
-from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION
+from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.claims import succession
 from freehold.claims.model import OwnershipProof
 from freehold.kube.objects import NAMESPACES
@@ -57,8 +57,18 @@ async def test_successor_of_a_terminating_holder_is_admitted(env: AdmissionEnv) 
 
 async def test_annotated_namespace_admits_only_its_target(env: AdmissionEnv) -> None:
     env.kube.put(NAMESPACES, "a", metadata={"annotations": {TRANSFER_ANNOTATION: "b"}})
+    for each in ("b", "c"):
+        env.kube.put(NAMESPACES, each, metadata={"annotations": {TRANSFER_FROM_ANNOTATION: "a"}})
     assert (await env.submit_database("b")).outcome is Outcome.ALLOWED
     assert (await env.submit_database("c")).outcome is Outcome.DENIED
+
+
+@pytest.mark.parametrize("accepted", ["a", "a/db", "", "*", "c", "a/other", "a/"])
+async def test_offered_object_needs_the_consent_of_the_receiver(env: AdmissionEnv, accepted: str) -> None:
+    env.kube.put(NAMESPACES, "a", metadata={"annotations": {TRANSFER_ANNOTATION: "b"}})
+    result = await env.submit("Database", "b", "db", ANALYTICS, annotations={TRANSFER_FROM_ANNOTATION: accepted})
+    assert (result.outcome is Outcome.ALLOWED) == (accepted in ("a", "a/db"))
+    assert (result.outcome is Outcome.ALLOWED) != (f"{TRANSFER_FROM_ANNOTATION}=a" in result.message)
 
 
 @pytest.mark.parametrize("dry_run", [True, False])

@@ -199,10 +199,12 @@ class ClaimHandle:
         """Transfer the claim to another resource, with its proof of ownership and the fields that were applied."""
         await self.replace(succession.pass_on(self._claim, new_holder, self._store.now(), applied))
 
-    async def mark_released(self, holder_uid: str, applied: Mapping[str, str] | None) -> None:
-        """Move the claim to phase Released, because its holder is being deleted and the object is kept."""
+    async def mark_released(
+        self, holder_uid: str, applied: Mapping[str, str] | None, transfer_to: str | None = None
+    ) -> None:
+        """Move the claim to phase Released, because its holder is being deleted. See `succession.release`."""
         namespace = await self._store.get(NAMESPACES, "", self.spec.holder.namespace)
-        released = succession.release(self.spec, namespace, holder_uid, self._store.now())
+        released = succession.release(self.spec, namespace, holder_uid, self._store.now(), transfer_to)
         await self.replace(released.model_copy(update={"applied": applied or self.spec.applied}))
 
     async def replace(self, spec: ClaimSpec) -> None:

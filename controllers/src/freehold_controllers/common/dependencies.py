@@ -10,14 +10,15 @@ import time
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 
-from freehold.api.annotations import ABANDON_DEPENDENTS, CONFIRMED_UNTIL, TRANSFER_ANNOTATION
+from freehold.api.annotations import ABANDON_DEPENDENTS, CONFIRMED_UNTIL, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.claims.model import CLAIM
 from freehold.kube.conditions import get_conditions, is_current
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.watches import ReconcileRequest
 
-_DEPENDENT_ANNOTATIONS = (TRANSFER_ANNOTATION, ABANDON_DEPENDENTS, CONFIRMED_UNTIL)
+_TRANSFER_ANNOTATIONS = (TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION)
+_DEPENDENT_ANNOTATIONS = (*_TRANSFER_ANNOTATIONS, ABANDON_DEPENDENTS, CONFIRMED_UNTIL)
 """Annotations that affect the dependents of the annotated object."""
 
 _CLAIM_FIELDS = ("access", "released", "rename", "renamedTo", "previousName")
@@ -119,7 +120,7 @@ def _relevant_state(dependency: Object | None) -> object:
     if dependency.kind == CLAIM.kind:
         return {**dependency.spec["holder"], "since": None}, [dependency.spec.get(each) for each in _CLAIM_FIELDS]
     if dependency.kind == NAMESPACES.kind:
-        return dependency.labels, dependency.annotations.get(TRANSFER_ANNOTATION)
+        return dependency.labels, [dependency.annotations.get(each) for each in _TRANSFER_ANNOTATIONS]
     if dependency.kind == SECRETS.kind:
         return dependency.resource_version
     status = dependency.status

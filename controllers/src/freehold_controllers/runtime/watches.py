@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from freehold.api.annotations import RECONCILE_NOW, SHARD_ANNOTATION, TRANSFER_ANNOTATION
+from freehold.api.annotations import RECONCILE_NOW, SHARD_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.api.common import UNOBSERVED_GENERATION, SecretKeyReference
 from freehold.api.resource import FREEHOLD_GROUP, ResourceType
 from freehold.kube.errors import ApiError
@@ -48,8 +48,9 @@ def trim_claim(obj: Object) -> Object:
 
 
 def trim_namespace(obj: Object) -> Object:
-    """Trim a Namespace but keep its transfer target and all labels, by which a ProviderConfig may select it."""
-    return Object(_trimmed_header(obj, labels=obj.labels, annotations=_pick(obj.annotations, TRANSFER_ANNOTATION)))
+    """Trim a Namespace but keep its transfer annotations and all labels, by which a ProviderConfig may select it."""
+    annotations = _pick(obj.annotations, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION)
+    return Object(_trimmed_header(obj, labels=obj.labels, annotations=annotations))
 
 
 def trim_crd(obj: Object) -> Object:

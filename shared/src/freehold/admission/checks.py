@@ -16,6 +16,7 @@ from freehold.api.annotations import (
     KNOWN_ANNOTATIONS,
     POSTGRES_ANNOTATIONS,
     TRANSFER_ANNOTATION,
+    TRANSFER_FROM_ANNOTATION,
     USER_ANNOTATIONS,
 )
 from freehold.api.resource import FREEHOLD_GROUP, ResourceType
@@ -26,7 +27,7 @@ from freehold.catalog.resolve import (
     cross_schema_reference,
 )
 from freehold.claims.model import Holder
-from freehold.claims.rules import transfer_target
+from freehold.claims.rules import is_transfer_source, transfer_target
 from freehold.custom_kind import CustomKind
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Object
@@ -60,6 +61,9 @@ def annotation_warnings(path: ResourceType, resource: Object) -> Iterator[str]:
         yield f'annotation {ABANDON} is ignored; to keep the object on deletion, its value must be "true"'
     if TRANSFER_ANNOTATION in annotations and not transfer_target(Holder.of(path, resource), annotations):
         yield f"annotation {TRANSFER_ANNOTATION} is ignored; its value must be the NAMESPACE/NAME of another resource"
+    source = annotations.get(TRANSFER_FROM_ANNOTATION)
+    if source is not None and not is_transfer_source(Holder.of(path, resource), source):
+        yield f"annotation {TRANSFER_FROM_ANNOTATION} is ignored; its value must be another NAMESPACE or NAMESPACE/NAME"
 
 
 def annotations_effective(subject: Subject[Any, Any]) -> Iterator[Finding]:

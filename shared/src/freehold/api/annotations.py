@@ -29,6 +29,10 @@ TRANSFER_ANNOTATION = "freehold.dev/transfer-to"
 """Annotation on a holder with the namespace/name of its transfer target, a resource of the same kind. On a Namespace,
 its value is another namespace, whose resources are the transfer targets for all objects.
 """
+TRANSFER_FROM_ANNOTATION = "freehold.dev/transfer-from"
+"""Annotation on a resource or its Namespace that accepts transfers from another namespace. Its value is that namespace,
+or the namespace/name of one holder.
+"""
 REPLACES_ANNOTATION = "freehold.dev/replaces"
 """Name of the resource in the same namespace whose object this one takes over when that one is deleted, or `*`."""
 OUTCOME_ANNOTATION = "freehold.dev/statement-outcome"
@@ -108,6 +112,7 @@ USER_ANNOTATIONS = (
     FORCE_NEW_ANNOTATION,
     CONFIRM_CHANGE,
     TRANSFER_ANNOTATION,
+    TRANSFER_FROM_ANNOTATION,
     REPLACES_ANNOTATION,
     OUTCOME_ANNOTATION,
     ABANDON_DEPENDENTS,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from enum import StrEnum
 
-from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION
+from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.base.identity import Binding, Identity
 from freehold.base.text import with_article
 from freehold.catalog.registry import CUSTOM_KINDS
@@ -33,6 +33,8 @@ def describe(outcome: TransferPending | ClaimConflict | HolderUnknown, requester
             return _move_pending_message(*about)
         case TransferPending():
             return transfer_pending_message(*about)
+        case ClaimConflict(offered=True):
+            return _offered_message(*about)
         case ClaimConflict(denial=BindDenial() as denial):
             return _released_message(*about, denial)
         case ClaimConflict(claim=claim) if claim.spec.renamed_to:
@@ -68,6 +70,16 @@ def transfer_pending_message(claim: Claim, requester: Holder, detail: OwnerDetai
     """Return the message for a transfer target that waits for the current owner to be deleted."""
     subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
     return f"{subject} will be transferred from {owner} when that resource is deleted. Nothing will be dropped."
+
+
+def _offered_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
+    subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
+    # The owner has addressed this namespace, which needs the name in order to decide.
+    source = "NAMESPACE" if detail is OwnerDetail.NONE else claim.spec.holder.namespace
+    return (
+        f"{subject} is offered to this namespace by {owner}. To accept it as it is, with all grants on it, annotate "
+        f"this resource or its Namespace with {TRANSFER_FROM_ANNOTATION}={source}. Otherwise choose another name."
+    )
 
 
 def _move_pending_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:

@@ -35,6 +35,15 @@ async def belongs_to(store: ClaimStore, claim: ClaimSpec, namespace: str) -> boo
     return claim.released.namespace_uid == (current.uid if current else "")
 
 
+async def has_accepted(store: ClaimStore, holder: Holder, successor: Holder, requester: Requester) -> bool:
+    """Return True if a successor accepts the holder's objects, which it always does in the same namespace."""
+    if successor.namespace == holder.namespace or succession.accepts(holder, requester, None):
+        return True
+    with suppress(Forbidden):
+        return succession.accepts(holder, requester, await store.get(NAMESPACES, "", successor.namespace))
+    return False
+
+
 async def garbage_collect(store: ClaimStore, name: str) -> bool:
     """Delete a claim if it is free, unchanged and its holder cannot own the object. Return True if deleted."""
     claim = await store.read(name)
@@ -84,10 +93,14 @@ class TransferPending:
 
 @dataclass(frozen=True, slots=True)
 class ClaimConflict:
-    """Another resource holds the claim and is confirmed to be live, or the claim is Released and `denial` applies."""
+    """Another resource holds the claim and is confirmed to be live, or the claim is Released and `denial` applies.
+
+    With `offered`, the requester would be a successor if it accepted the transfer.
+    """
 
     claim: Claim
     denial: BindDenial | None = None
+    offered: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -233,6 +246,8 @@ async def _succeed(
             target_namespace = succession.namespace_target(await store.get(NAMESPACES, "", holder.namespace))
     if (after := succession.succession(holder, state, successor, requester, target_namespace)) is None:
         return ClaimConflict(existing)
+    if not await has_accepted(store, holder, successor, requester):
+        return ClaimConflict(existing, offered=True)
     if existing.spec.released or not (requester.takes_over and succession.is_vacated(existing.spec, state, requester)):
         return TransferPending(existing, after)
     # The holder records its intent to drop by compare-and-set too, so only one of the two writes succeeds.
@@ -247,9 +262,10 @@ async def _bind(
     holder = existing.spec.holder
     try:
         namespace = await store.get(NAMESPACES, "", holder.namespace)
-        if denial := succession.bind_denial(holder, released, successor, requester, namespace):
+        denial = succession.bind_denial(holder, released, successor, requester, namespace)
+        if denial or not await has_accepted(store, holder, successor, requester):
             if not requester.adopts_by_consent:
-                return ClaimConflict(existing, denial)
+                return ClaimConflict(existing, denial, offered=denial is None)
             spec = ClaimSpec(
                 identity=existing.spec.identity, holder=successor.model_copy(update={"since": store.now()})
             )

@@ -62,6 +62,12 @@ def transfer_target(holder: Holder, annotations: Mapping[str, str]) -> Holder | 
     return holder.model_copy(update={"namespace": match[1], "name": match[2], "uid": "", "since": None})
 
 
+def is_transfer_source(holder: Holder, value: str) -> bool:
+    """Return True if a value of the transfer-from annotation is another namespace, or a namespace/name in one."""
+    match = _NAMESPACED_NAME.fullmatch(value if "/" in value else f"{value}/any")
+    return match is not None and match[1] != holder.namespace
+
+
 def transfer_claim(claim: Claim, target: Holder, now: datetime) -> ClaimSpec:
     """Return the spec of a claim after a transfer. Everything recorded about the object is kept."""
     return claim.spec.model_copy(update={"holder": target.model_copy(update={"since": now})})

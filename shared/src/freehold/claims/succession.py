@@ -1,7 +1,8 @@
 """Pure rules for passing a claim, with its proof of ownership, from one resource to another without any statement.
 
 A successor has the same kind as the holder. It is in the same namespace, or the holder or its Namespace names it in
-the transfer-to annotation. It gets the claim once the holder is deleted, or from a Released claim at any later time.
+the transfer-to annotation and it accepts with the transfer-from annotation. It gets the claim once the holder is
+deleted, or from a Released claim at any later time.
 """
 
 from __future__ import annotations
@@ -11,7 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import Enum
 
-from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION
+from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.claims.model import Claim, ClaimSpec, Holder, Released
 from freehold.claims.rules import transfer_claim
 from freehold.claims.store import HolderState
@@ -29,6 +30,7 @@ class Requester:
         adopts_by_consent: It adopts PostgreSQL objects, for which the cluster's allowedAdoptions take the place of a
             transfer. It gets a Released claim that it cannot bind to, but not the proof of ownership.
         takes_over: The request comes from a controller. The webhook cannot pass on a proof of ownership.
+        transfer_from: The value of its transfer-from annotation, or empty.
     """
 
     replaces: str = ""
@@ -36,6 +38,7 @@ class Requester:
     moves_grants: bool = False
     adopts_by_consent: bool = False
     takes_over: bool = False
+    transfer_from: str = ""
 
     @classmethod
     def of(cls, resource: Object, *, moves_grants: bool = False) -> Requester:
@@ -43,7 +46,11 @@ class Requester:
         policies = resource.spec.get("managementPolicies") or {}
         replaces = resource.annotations.get(REPLACES_ANNOTATION, "")
         by_consent = any(each.get("adoptionPolicy") == "adopt" for each in resource.spec.get("databases") or ())
-        return cls(replaces, policies.get("adoptionPolicy") == "adopt", moves_grants, by_consent)
+        adopts, source = (
+            policies.get("adoptionPolicy") == "adopt",
+            resource.annotations.get(TRANSFER_FROM_ANNOTATION, ""),
+        )
+        return cls(replaces, adopts, moves_grants, by_consent, transfer_from=source)
 
     def in_controller(self) -> Requester:
         """Return the same requester as its controller presents it."""
@@ -63,6 +70,15 @@ def namespace_target(namespace: Object | None) -> str | None:
     """Return the namespace that a Namespace transfers all its objects to, or None."""
     target = namespace.annotations.get(TRANSFER_ANNOTATION) if namespace else None
     return target if namespace and target and target != namespace.name else None
+
+
+def accepts(holder: Holder, requester: Requester, namespace: Object | None) -> bool:
+    """Return True if a resource or its Namespace accepts a transfer from a holder in another namespace.
+
+    The object comes with all grants that the holder has put on it, so an offer alone is not enough.
+    """
+    sources = (requester.transfer_from, namespace.annotations.get(TRANSFER_FROM_ANNOTATION) if namespace else None)
+    return holder.namespace in sources or holder.namespaced_name in sources
 
 
 def succession(
@@ -95,13 +111,18 @@ def pass_on(claim: Claim, successor: Holder, now: datetime, applied: Mapping[str
     return transfer_claim(claim, successor, now).model_copy(update=changes)
 
 
-def release(claim: ClaimSpec, namespace: Object | None, holder_uid: str, now: datetime) -> ClaimSpec:
-    """Return the spec of a claim in phase Released. `holder_uid` is that of the deleted resource."""
+def release(
+    claim: ClaimSpec, namespace: Object | None, holder_uid: str, now: datetime, transfer_to: str | None = None
+) -> ClaimSpec:
+    """Return the spec of a claim in phase Released. `holder_uid` is that of the deleted resource.
+
+    The claim is offered to the namespace `transfer_to`, or else to the transfer target of the holder's Namespace.
+    """
     released = Released.model_construct(
         namespace_uid=namespace.uid if namespace else "",
         holder_uid=holder_uid,
         time=now,
-        transfer_to=namespace_target(namespace),
+        transfer_to=transfer_to or namespace_target(namespace),
     )
     holder = claim.holder.model_copy(update={"uid": holder_uid})
     return claim.model_copy(update={"released": released, "holder": holder, "intent": None})

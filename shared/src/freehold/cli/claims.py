@@ -11,7 +11,7 @@ from typing import Annotated
 
 import typer
 
-from freehold.api.annotations import TRANSFER_ANNOTATION
+from freehold.api.annotations import TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.base.identity import HASH_LENGTH
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS, DeclaredKind
 from freehold.catalog.resolve import claim_store
@@ -238,6 +238,11 @@ def transfer(
             claims = [await _find_one_claim(store, query)]
         for each in claims:
             await _transfer_released(kube, each, to_namespace)
+        if (source := from_namespace or claims[0].spec.holder.namespace) != to_namespace:
+            annotation = f"{TRANSFER_FROM_ANNOTATION}={source}"
+            console.out.print(
+                f"to accept, annotate namespace {to_namespace} or its resources with {annotation}", markup=False
+            )
 
     try:
         run_in_cluster(run, context, reraise=Conflict)

@@ -219,7 +219,9 @@ def _format_claim(
             return f"{description} is still claimed by a deleted resource of the same name and will be reclaimed"
         case Acquired():
             return f"{description} can be claimed because {holder} no longer manages it"
-        case TransferPending(after=Succession.REMOVAL) | ClaimConflict(denial=BindDenial()):
+        case (
+            TransferPending(after=Succession.REMOVAL) | ClaimConflict(denial=BindDenial()) | ClaimConflict(offered=True)
+        ):
             return finding.message
         case TransferPending():
             return f"{description} will be transferred to this resource when {holder} is deleted"

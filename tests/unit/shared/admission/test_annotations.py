@@ -22,6 +22,8 @@ def warnings(key: str, value: str) -> list[str]:
         ("abandon-on-delte", "true", "did you mean freehold.dev/abandon-on-delete?"),
         ("zzz", "", "unknown annotation freehold.dev/zzz is ignored"),
         ("abandon-on-delete", "True", 'its value must be "true"'),
+        ("transfer-from", "*", "another NAMESPACE or NAMESPACE/NAME"),
+        ("transfer-from", "n", "another NAMESPACE or NAMESPACE/NAME"),
         ("transfer-to", "b", "NAMESPACE/NAME of another resource"),
         ("transfer-to", "n/x", "NAMESPACE/NAME of another resource"),
     ],

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from freehold.api.annotations import HOLDER_LABEL, OWNER_ANNOTATION, TRANSFER_ANNOTATION
+from freehold.api.annotations import HOLDER_LABEL, OWNER_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import (
@@ -26,7 +26,7 @@ from freehold.claims.model import CLAIM, Claim, CreateAttempt, Holder, Ownership
 from freehold.claims.rules import GRACE_PERIOD, Liveness, transfer_claim
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, NotFound, Unavailable
-from freehold.kube.objects import Object
+from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql import bindings
@@ -66,7 +66,8 @@ def apply(kube: MemoryKube, namespace: str, database: str = "ANALYTICS", **spec:
 
 
 def offer_transfer(kube: MemoryKube, to: str, namespace: str = "a") -> None:
-    """Apply the Database in the namespace with the transfer annotation."""
+    """Apply the Database in the namespace with the transfer annotation. Namespace b accepts the transfer."""
+    kube.put(NAMESPACES, "b", metadata={"annotations": {TRANSFER_FROM_ANNOTATION: namespace}})
     kube.put(
         DATABASES,
         "analytics",

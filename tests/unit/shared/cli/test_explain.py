@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from freehold.admission.result import Outcome
-from freehold.api.annotations import TRANSFER_ANNOTATION
+from freehold.api.annotations import TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
@@ -99,6 +99,9 @@ def test_new_claim_is_reported_as_within_grace_period(claimed: CliCluster, tmp_p
 def test_transfer_target_is_reported_as_waiting_for_holder_deletion(claimed: CliCluster, tmp_path: Path) -> None:
     annotations = {TRANSFER_ANNOTATION: "b/mine"}
     claimed.kube.put(DATABASES, "sales", "a", metadata={"annotations": annotations}, spec={"name": "SALES"})
+    result, message = findings(claimed, manifest(tmp_path, name="SALES"))[-1]
+    assert (result, f"{TRANSFER_FROM_ANNOTATION}=a" in message) == ("denied", True)
+    claimed.kube.put(NAMESPACES, "b", metadata={"annotations": {TRANSFER_FROM_ANNOTATION: "a"}})
     assert (
         "will be transferred to this resource when Database a/sales is deleted"
         in findings(claimed, manifest(tmp_path, name="SALES"))[-1][1]

@@ -112,9 +112,15 @@ class DatabaseClaims:
             await claim.mark_released(self.holder.uid, None)
 
     async def transfer(self, target: Holder) -> None:
-        """Transfer all claims, with their proof of ownership, to another resource."""
+        """Transfer all claims, with their proof of ownership, to another resource.
+
+        To another namespace they are only offered. The receiver binds to them if it accepts and may use the cluster.
+        """
         for claim in self.held.values():
-            await claim.transfer(target)
+            if target.namespace == self.holder.namespace:
+                await claim.transfer(target)
+            else:
+                await claim.mark_released(self.holder.uid, None, target.namespace)
 
     async def _inherit_proof(self, key: CatalogKey) -> None:
         """Copy proof of ownership from an earlier cluster. One that reclaims retained data is a new account."""

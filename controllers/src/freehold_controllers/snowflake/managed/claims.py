@@ -274,7 +274,8 @@ def _blocked_by_holder(
         # Not Stalled, because the other resource may be next in the same apply.
         return Blocked(Reason.CONFLICT_DETECTED, message, retryable=True)
     if claim.spec.holder.namespace != managed.holder.namespace:
-        deps.tracker.track(managed.key, Key(NAMESPACES.kind, "", claim.spec.holder.namespace))
+        for each in (claim.spec.holder, managed.holder):
+            deps.tracker.track(managed.key, Key(NAMESPACES.kind, "", each.namespace))
     # During the grace period the claim is valid even without its holder. No event marks the end, so retry.
     since = claim.held_since
     return Blocked(Reason.CONFLICT_DETECTED, message, retryable=since is not None and deps.now - since < GRACE_PERIOD)

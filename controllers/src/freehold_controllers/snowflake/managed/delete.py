@@ -24,11 +24,14 @@ from datetime import timedelta
 from functools import partial
 
 from freehold.admission.permissions import uses_same_login, with_deletion_denials
-from freehold.api.annotations import FINALIZER
+from freehold.admission.subject import Subject
+from freehold.admission.validate import reference_error
+from freehold.api.annotations import FINALIZER, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.catalog import column_renames
 from freehold.catalog.resolve import Resolved, requester_of, resolve, resolves_to
+from freehold.claims.acquire import has_accepted
 from freehold.claims.model import CLAIM, Claim, Holder
 from freehold.claims.reverts import find_revert, is_name_owned
 from freehold.claims.rules import find_stale_claims, transfer_target
@@ -217,7 +220,8 @@ async def _await_successor(
     """Wait for the grace period, in which a successor can take the claim. Then look for one that has not done so yet.
 
     Raises:
-        ReconcileError: The grace period has not ended, or the account of a possible successor is not known yet.
+        ReconcileError: The grace period has not ended, the account of a possible successor is not known yet, or the
+            successor may not receive the object.
     """
     identity = handle.spec.identity.identity
     deps.tracker.track(managed.key, Key(CLAIM.kind, "", identity.hash))
@@ -237,13 +241,40 @@ async def _await_successor(
     keys = [key for each in namespaces for key in deps.unready.find(managed.kind.name, each) if key != managed.key]
     for key in keys:
         if successor := await _as_successor(deps, managed, key, identity):
-            return TransferClaim(successor)
+            return await _transfer_to(deps, managed, successor, identity)
     if previous := handle.spec.previous_name:
         for key in keys:
             successor = await _as_successor(deps, managed, key, identity.with_name(previous))
             if successor and await _reverts_rename(deps, managed, successor, identity):
-                return TransferClaim(successor)
+                return await _transfer_to(deps, managed, successor, identity)
     return None
+
+
+async def _transfer_to(
+    deps: Dependencies, managed: ManagedResource, successor: Holder, identity: Identity
+) -> TransferClaim:
+    """Return the transfer to a successor, or raise `ReconcileError`. An offered object is not dropped."""
+    if await _may_receive(deps, managed, successor):
+        return TransferClaim(successor)
+    raise ReconcileError(
+        Reason.DELETE_BLOCKED,
+        f"{identity.fqn} cannot be transferred to namespace {successor.namespace}. Its resource must accept with the "
+        f"annotation {TRANSFER_FROM_ANNOTATION} and be allowed by its ProviderConfig. To follow the deletionPolicy "
+        f"instead, remove the annotation {TRANSFER_ANNOTATION} from Namespace {managed.object.namespace}.",
+        retryable=True,
+    )
+
+
+async def _may_receive(deps: Dependencies, managed: ManagedResource, target: Holder) -> bool:
+    """Return False for a resource in another namespace that has not accepted the transfer or is not permitted."""
+    kind, store = managed.kind, deps.store
+    if target.namespace == managed.object.namespace:
+        return True
+    deps.tracker.track(managed.key, Key(NAMESPACES.kind, "", target.namespace))
+    resource = await store.get(kind.resource.path, target.namespace, target.name)
+    if resource is None or not await has_accepted(store, managed.holder, target, requester_of(resource)):
+        return False
+    return await reference_error(Subject(kind, resource, resource.parsed(kind.spec), store.get, deps.policy)) is None
 
 
 async def _reverts_rename(deps: Dependencies, managed: ManagedResource, successor: Holder, identity: Identity) -> bool:
@@ -314,7 +345,8 @@ async def _find_transfer_target(
     ready = await resolves_to(resource, identity, deps.store.get)
     if not ready and previous and await resolves_to(resource, identity.with_name(previous), deps.store.get):
         ready = await _reverts_rename(deps, managed, target, identity)
-    return TransferTarget(target.model_copy(update={"uid": resource.uid}), ready=ready is True)
+    ready = ready is True and await _may_receive(deps, managed, target)
+    return TransferTarget(target.model_copy(update={"uid": resource.uid}), ready=ready)
 
 
 async def _add_target_finalizer(deps: Dependencies, managed: ManagedResource, target: Holder) -> None:

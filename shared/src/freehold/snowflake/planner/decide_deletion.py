@@ -14,7 +14,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from freehold.api.annotations import CONFIRMED_UNTIL, FORCE_DESTROY, TRANSFER_ANNOTATION
+from freehold.api.annotations import CONFIRMED_UNTIL, FORCE_DESTROY, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import unquote
 from freehold.base.text import format_names, pluralize
@@ -152,8 +152,9 @@ def _decide_transfer(subject: ReconcileInput, transfer_target: TransferTarget) -
     return Blocked(
         Reason.DELETE_BLOCKED,
         f"{subject} cannot be transferred to {transfer_target.holder}, which does not exist or does not manage the "
-        f"same object. Apply that resource, or remove the annotation {TRANSFER_ANNOTATION} to follow the "
-        "deletionPolicy.",
+        f"same object. In another namespace, it must also accept with the annotation {TRANSFER_FROM_ANNOTATION} and be "
+        f"allowed by its ProviderConfig. Apply that resource, or remove the annotation {TRANSFER_ANNOTATION} to follow "
+        "the deletionPolicy.",
         retryable=True,
     )
 

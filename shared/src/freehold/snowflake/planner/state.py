@@ -47,7 +47,7 @@ ObservedState = Observation | Absence | NameTaken
 
 @dataclass(frozen=True, slots=True)
 class TransferTarget:
-    """The resource that receives the object on deletion. It is `ready` if it exists and declares the same object."""
+    """The resource that receives the object on deletion. It is `ready` if it declares it and may receive it."""
 
     holder: Holder
     ready: bool

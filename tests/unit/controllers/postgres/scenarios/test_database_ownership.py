@@ -6,7 +6,7 @@ from copy import deepcopy
 
 import pytest
 
-from freehold.api.annotations import ABANDON, REPLACES_ANNOTATION, TRANSFER_ANNOTATION
+from freehold.api.annotations import ABANDON, REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.claims.model import CLAIM
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS
@@ -300,6 +300,25 @@ async def test_database_is_transferred_without_being_dropped(app: Application) -
     assert target.condition().startswith("False TransferPending")
     await app.delete_and_wait()
     assert (target.ready, target.can_log_in()) == (True, True)
+    assert app.world.instance().databases["kv"].oid == oid
+
+
+@pytest.mark.parametrize("delete_first", [True, False])
+async def test_other_namespace_gets_an_offered_database_only_once_it_accepts(
+    app: Application, delete_first: bool
+) -> None:
+    app.world.declare(allowedNamespaces=["*"])
+    guest, oid = Application(app.world, "heir", namespace="guest"), app.world.instance().databases["kv"].oid
+    app.annotate(TRANSFER_ANNOTATION, "guest/heir")
+    if not delete_first:
+        guest.declare()
+    await app.delete_and_wait()
+    guest.declare()
+    await app.world.run(SETTLE_SECONDS)
+    assert f"{TRANSFER_FROM_ANNOTATION}=dbs" in guest.condition()
+    guest.annotate(TRANSFER_FROM_ANNOTATION, "dbs/app")
+    await app.world.run(SETTLE_SECONDS)
+    assert (guest.ready, guest.can_log_in()) == (True, True)
     assert app.world.instance().databases["kv"].oid == oid
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from freehold.api.annotations import ABANDON, REPLACES_ANNOTATION, TRANSFER_ANNOTATION
+from freehold.api.annotations import ABANDON, REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.claims.model import Claim, Holder
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.claims.store import ClaimStore
@@ -50,7 +50,7 @@ class Rig(Estate):
             self.sql(each, role="R")
         self.sql("GRANT RESOLVE ALL ON ACCOUNT TO ROLE R")
         self.apply_provider_config(deletion={"gracePeriod": "15s"}, allowedNamespaces=["*"], allowedRoles=["*"])
-        self.cached_kinds = tuple(RESOURCES)
+        self.cached_kinds = (*RESOURCES, NAMESPACES.kind)
         for each in ("n", "other"):
             self.kube.put(NAMESPACES, each)
 
@@ -75,8 +75,12 @@ class Rig(Estate):
         self.kube.put(KINDS[kind].resource.path, "moved", "other", metadata={"generation": 1}, spec=spec)
         return Key(kind, "other", "moved")
 
-    def transfer_namespace(self) -> None:
-        self.kube.objects[NAMESPACES.plural, "", "n"]["metadata"]["annotations"] = {TRANSFER_ANNOTATION: "other"}
+    def transfer_namespace(self, accepted: str = "n") -> None:
+        for name, annotation, value in (
+            ("n", TRANSFER_ANNOTATION, "other"),
+            ("other", TRANSFER_FROM_ANNOTATION, accepted),
+        ):
+            self.kube.objects[NAMESPACES.plural, "", name]["metadata"]["annotations"] = {annotation: value}
 
     async def release_table(self, **spec: Any) -> None:
         key = await self.create("Table", "old", TABLE | spec)
@@ -274,6 +278,39 @@ async def test_annotated_namespace_transfers_its_objects(rig: Rig, kind: str, de
         rig.delete_now(old)
     assert await rig.reconcile(old, new, old) == []
     assert (rig.sync_error(new), rig.stored(old), rig.holders) == ("", {}, [("moved", "Bound")])
+
+
+@pytest.mark.parametrize("kind", RESOURCES)
+@pytest.mark.parametrize("offered_by", ["resource", "Namespace"])
+async def test_offered_object_moves_only_once_the_receiver_accepts(rig: Rig, kind: str, offered_by: str) -> None:
+    old = await rig.create(kind, "old", RESOURCES[kind])
+    if offered_by == "Namespace":
+        rig.transfer_namespace(accepted="n/third")
+    else:
+        rig.stored(old)["metadata"]["annotations"] = {TRANSFER_ANNOTATION: "other/moved"}
+    new = rig.apply_elsewhere(kind, RESOURCES[kind])
+    assert await rig.reconcile(new, rig.delete_now(old), new) == []
+    rig.kube.advance(GRACE_PERIOD)
+    assert await rig.reconcile(old, new) == []
+    assert [name for name, _ in rig.holders] == ["old"]
+    assert rig.sync_error(new).startswith("ConflictDetected")
+    assert "is offered" in rig.sync_error(new)
+    assert f"{TRANSFER_FROM_ANNOTATION}=n" in rig.sync_error(new)
+    rig.stored(new)["metadata"]["annotations"] = {TRANSFER_FROM_ANNOTATION: "n/old"}
+    assert await rig.reconcile(old, new, old) == []
+    assert (rig.sync_error(new), rig.stored(old), rig.holders) == ("", {}, [("moved", "Bound")])
+
+
+@pytest.mark.parametrize("annotations", [{}, {TRANSFER_ANNOTATION: "other/moved"}])
+async def test_claim_does_not_move_to_a_receiver_that_is_not_permitted(rig: Rig, annotations: dict[str, str]) -> None:
+    old = await rig.create("Warehouse", "old", WAREHOUSE)
+    rig.stored(old)["metadata"]["annotations"] = annotations
+    rig.transfer_namespace()
+    rig.apply_provider_config()
+    new = rig.apply_elsewhere("Warehouse", WAREHOUSE)
+    assert await rig.reconcile(new, rig.delete_now(old), new) == []
+    assert rig.holders == [("old", "Bound")]
+    assert rig.sync_error(old).startswith("DeleteBlocked")
 
 
 async def test_transfer_outlasts_the_namespace(rig: Rig) -> None:

@@ -20,6 +20,7 @@ from freehold_controllers.runtime.worker import RetryableError, RetryAfter
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import ACCOUNT, build_dependencies
+from tests.harness.permissions import ALLOW_EVERYTHING
 
 GRANT = "GrantPrivilegesToAccountRole"
 TABLE = {"databaseName": "D", "schemaName": "S", "name": "T", "columns": [{"name": "A", "type": "NUMBER"}]}
@@ -49,7 +50,7 @@ class Rig(Estate):
         for each in ("CREATE DATABASE D", "CREATE SCHEMA D.S"):
             self.sql(each, role="R")
         self.sql("GRANT RESOLVE ALL ON ACCOUNT TO ROLE R")
-        self.apply_provider_config(deletion={"gracePeriod": "15s"}, allowedNamespaces=["*"], allowedRoles=["*"])
+        self.apply_provider_config(deletion={"gracePeriod": "15s"}, **ALLOW_EVERYTHING)
         self.cached_kinds = (*RESOURCES, NAMESPACES.kind)
         for each in ("n", "other"):
             self.kube.put(NAMESPACES, each)

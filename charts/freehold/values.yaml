@@ -129,7 +129,7 @@ certificates:
   # switch to a new CA. Leave it empty if another tool injects the bundle into the webhook configuration.
   caBundle: ''
 
-# Default statement rate limits for an account whose ProviderConfigs set no `rateLimit`.
+# Default statement rate limits for each account, shared by the namespaces whose ProviderConfigs set none.
 rateLimit:
   # Rate limit for each controller process. By default, one process can use all of `perAccount`.
   perController:

@@ -452,7 +452,7 @@ class Values(Model):
     certificates: Certificates = Certificates()
     """The webhook's serving certificate."""
     rate_limit: DefaultRateLimits = DefaultRateLimits()
-    """Default statement rate limits for an account whose ProviderConfigs set no `rateLimit`."""
+    """Default statement rate limits for each account, shared by the namespaces whose ProviderConfigs set none."""
     workload_identity: WorkloadIdentity = WorkloadIdentity()
     """Login to Snowflake with each controller's service account token or cloud identity instead of a Secret."""
     field_exports: FieldExports = FieldExports()

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from freehold.admission.result import AdmissionResult, Cause, Outcome
+from freehold.admission.result import ALLOWED, AdmissionResult, Cause, Outcome, denied
 from freehold.api.annotations import CONFIRMED_UNTIL
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity, Name
@@ -174,32 +174,25 @@ async def test_missing_reference_is_admitted_with_warning(
     assert env.claims == {}
 
 
-async def test_provider_closed_to_namespace_is_denied(env: AdmissionEnv) -> None:
-    closed = {"authenticationType": "KeyPair"}
-    env.kube.put(PROVIDER_CONFIG.path, "x", "platform", spec=closed, status={"account": ACCOUNT})
-    spec = {"name": "D", "providerRef": {"name": "x", "namespace": "platform"}}
-    result = await env.submit("Database", "a", "x", spec)
-    assert (result.outcome, result.cause) == (Outcome.DENIED, "NamespaceNotAllowed")
-    assert result.message == (
-        "namespace a is not allowed by allowedNamespaces of ProviderConfig platform/x. Use another ProviderConfig, "
-        "or ask "
-        "your Freehold administrator to extend the list."
-    )
-
-
-@pytest.mark.parametrize("provider_spec", [None, {"authenticationType": 7}], ids=["missing", "unreadable"])
-async def test_missing_or_unreadable_provider_in_another_namespace_is_undecided(
-    env: AdmissionEnv, provider_spec: dict[str, Any] | None
+@pytest.mark.parametrize(
+    "provider_spec",
+    [None, {"authenticationType": 7}, {"authenticationType": "KeyPair"}],
+    ids=["missing", "unreadable", "closed"],
+)
+@pytest.mark.parametrize("stored", [False, True])
+async def test_provider_closed_to_namespace_is_denied_like_a_missing_one(
+    env: AdmissionEnv, provider_spec: dict[str, Any] | None, stored: bool
 ) -> None:
     if provider_spec:
-        env.kube.put(PROVIDER_CONFIG.path, "x", "platform", spec=provider_spec)
+        env.kube.put(PROVIDER_CONFIG.path, "x", "platform", spec=provider_spec, status={"account": ACCOUNT})
     spec = {"name": "D", "providerRef": {"name": "x", "namespace": "platform"}}
-    result = await env.submit("Database", "a", "x", spec)
-    assert result.outcome is Outcome.UNDECIDED
-    assert result.message == (
-        "ProviderConfig platform/x in spec.providerRef is missing or unreadable. "
-        "Resources that reference it cannot be checked yet"
+    result = await env.submit("Database", "a", "x", spec, old={**spec, "name": "C"} if stored else None)
+    message = (
+        "spec.providerRef: namespace a is not allowed by allowedNamespaces of ProviderConfig platform/x, or that "
+        "ProviderConfig does not exist. Use another ProviderConfig, or ask an administrator of namespace platform to "
+        "extend the list. Apply that change first. With Flux, it needs a separate commit."
     )
+    assert result == (ALLOWED.with_warnings(message) if stored else denied("NamespaceNotAllowed", message))
     assert env.claims == {}
 
 
@@ -207,7 +200,7 @@ async def test_claim_is_kept_when_provider_ref_changes_to_missing_provider() -> 
     env = MultiProviderEnv()
     await env.submit_database("a")
     env.record_ownership()
-    assert (await env.switch_provider("later")).outcome is Outcome.UNDECIDED
+    assert (await env.switch_provider("later")).outcome is Outcome.DENIED
     assert env.claims == {'"ANALYTICS"': "Database a/db"}
 
 

@@ -144,8 +144,7 @@ async def test_ambiguous_data_type_is_denied_with_alternative(env: IdentityEnv) 
 async def test_invalid_spec_is_denied_even_without_provider(
     env: IdentityEnv, kind: Kind, spec: dict[str, Any], message: str
 ) -> None:
-    env.kube.remove(PROVIDER_CONFIG.path, "default", "platform")
-    result = await env.apply(kind, "a", **spec)
+    result = await env.apply(kind, "a", **spec, providerRef={"name": "missing"})
     assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.INVALID)
     assert message in result.message
 

@@ -40,6 +40,7 @@ class ClaimIndex:
         self._followers: dict[str, Follower] = {}
         self._renames: dict[Identity, ClaimSpec] = {}
         self._former: dict[str, Identity] = {}
+        self._unused: set[str] = set()
         self._names: set[str] = set()
 
     def __contains__(self, name: str) -> bool:
@@ -60,6 +61,9 @@ class ClaimIndex:
                 self._followers.pop(claim.name, None)
                 self._renames.pop(identity, None)
                 self._former.pop(claim.name, None)
+                self._unused.discard(claim.name)
+                if claim is after and not spec.may_own_object:
+                    self._unused.add(claim.name)
                 (self._names.add if claim is after else self._names.discard)(claim.name)
                 if claim is after and spec.previous_name:
                     self._former[claim.name] = identity.with_name(spec.previous_name)
@@ -148,9 +152,14 @@ class ClaimIndex:
         objects = self._followers[name].objects if self._renames and name in self._followers else ()
         return any(each in self._renames and NameChange.of(self._renames[each]) for each in objects)
 
-    def children_of(self, container: Identity) -> Iterator[tuple[str, Key]]:
-        """Yield the claim name and holder of each object in a container, except those with Released claims."""
-        return ((name, holder) for name, _, holder in self._inside(container) if holder)
+    def children_of(self, container: Identity, namespace: str) -> Iterator[tuple[str, Key]]:
+        """Yield the claim name and holder of each object in a container, except those with Released claims.
+
+        A claim from outside `namespace` is included only if it may own its object.
+        """
+        for name, _, holder in self._inside(container):
+            if holder and (holder.namespace == namespace or name not in self._unused):
+                yield name, holder
 
     def released_in(self, container: Identity) -> list[str]:
         """Return the sorted names of the objects in a container whose claims are Released."""

@@ -48,6 +48,7 @@ from freehold.snowflake.kinds.registry import KINDS, kinds_in_domain
 from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, PROVIDER_CONFIG, RateLimit
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.provider.trust import is_user_of_other_namespace
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold.telemetry import logs, tracing
 from freehold_controllers.common.claim_gc import ClaimCollector
@@ -225,10 +226,13 @@ async def serve(
     def forget(key: Key) -> None:
         reconciler.forget(key)
 
+    def limits_passwords(namespace: str, user: str) -> bool:
+        return not deps.is_platform(namespace) and is_user_of_other_namespace(configs.values(), namespace, user)
+
     snowflake = SnowflakeClient(
         installation,
         statement_timeout=statement_timeout,
-        login_guard=LoginGuard(locks),
+        login_guard=LoginGuard(locks, limits_passwords),
         rate_limiter=rate_sharing.rate_limiter,
         fence=fence,
     )

@@ -1,6 +1,6 @@
 """Per-account rate limits, and their division among replicas.
 
-The limits come from the ProviderConfigs verified for each account, and changes apply immediately. Each replica
+The limits come from the verified ProviderConfigs of each namespace, and changes apply immediately. Each replica
 publishes its demand when it renews its Lease and reads its peers' demand from the Lease cache. A Lease is renewed early
 only when a replica is waiting for capacity.
 """
@@ -17,45 +17,59 @@ from pydantic import ValidationError
 from freehold.api.annotations import SHARES_ANNOTATION
 from freehold.kube.lease import NEVER, Lease, LeaseObserver, monotonic
 from freehold.kube.objects import LEASES, Key, Object
-from freehold.snowflake.client.rate_limiter import DEFAULT_RATE_LIMITS, RateLimiter, RateLimits, strictest_limits
+from freehold.snowflake.client.rate_limiter import (
+    DEFAULT_RATE_LIMITS,
+    RateLimiter,
+    RateLimits,
+    namespace_key,
+    strictest_limits,
+)
 from freehold.snowflake.client.rate_shares import DemandReport, RateShares, is_increase_waiting, is_peer_waiting
 from freehold.snowflake.provider.config import RateLimitSettings
 from freehold_controllers.runtime.watches import ReconcileRequest
 
 
 class AccountRateLimits:
-    """Applies the strictest rate limits among the ProviderConfigs of each account."""
+    """Applies the strictest rate limits among the ProviderConfigs that one namespace has for an account.
+
+    The namespaces that set none share the default limits of the account.
+    """
 
     def __init__(self, rate_limiter: RateLimiter, default: RateLimits = DEFAULT_RATE_LIMITS) -> None:
-        """`default` provides the limits that none of an account's ProviderConfigs sets."""
+        """`default` provides the limits that a namespace does not set."""
         self._rate_limiter = rate_limiter
         self._default = default
         self._configured: defaultdict[str, dict[Key, RateLimitSettings | None]] = defaultdict(dict)
 
     def on_change(self, before: Object | None, after: Object | None) -> None:
         """Update the limits from a ProviderConfig watch event."""
-        old_account, new_account = _account_key(before), _account_key(after)
-        if before is not None and old_account is not None:
-            self._configured[old_account].pop(before.key, None)
-        if after is not None and new_account is not None:
-            self._configured[new_account][after.key] = _parse_rate_limit(after)
+        old, new = _limits_by_key(before), _limits_by_key(after)
+        if before is not None:
+            for key in old:
+                self._configured[key].pop(before.key, None)
+        if after is not None:
+            for key, limits in new.items():
+                self._configured[key][after.key] = limits
         # Apply after both changes. An account that briefly had no ProviderConfig would lose its queue and start a
         # second one.
-        for account in filter(None, {old_account, new_account}):
-            self._apply(account)
+        for key in old | new:
+            self._apply(key)
 
-    def _apply(self, account: str) -> None:
-        configured = self._configured[account]
-        self._rate_limiter.set_limits(
-            account, strictest_limits(configured.values(), self._default) if configured else None
-        )
+    def _apply(self, key: str) -> None:
+        configured = self._configured[key]
+        self._rate_limiter.set_limits(key, strictest_limits(configured.values(), self._default) if configured else None)
         if not configured:
-            del self._configured[account]
+            del self._configured[key]
 
 
-def _account_key(config: Object | None) -> str | None:
-    account: Mapping[str, str] = (config.status.get("account") if config is not None else None) or {}
-    return account.get("key")
+def _limits_by_key(config: Object | None) -> dict[str, RateLimitSettings | None]:
+    """Return the keys of the rate limiter that a verified ProviderConfig uses, each with the limits that it sets."""
+    if config is None or not (account := (config.status.get("account") or {}).get("key")):
+        return {}
+    limits = _parse_rate_limit(config)
+    if limits is None or not (limits.per_account or limits.per_controller):
+        return {account: None}
+    return {account: None, namespace_key(account, config.namespace): limits}
 
 
 def _parse_rate_limit(config: Object) -> RateLimitSettings | None:

@@ -1,7 +1,8 @@
 """Garbage collection of Released claims whose object is proved to be gone. One process per installation runs it.
 
-A Released claim has no resource that could observe its object. The objects of an account are therefore observed at the
-shortest deep resync interval of its ProviderConfigs, and when the reconcile-now annotation of one of them changes.
+A Released claim has no resource that could observe its object. The ProviderConfigs that a namespace has for an account
+therefore observe them, at their shortest deep resync interval and when the reconcile-now annotation of one changes.
+The queries show the names of the objects, so a tenant's ProviderConfig never observes those of another namespace.
 """
 
 from __future__ import annotations
@@ -48,7 +49,7 @@ _log = logging.getLogger(__name__)
 
 @dataclass(frozen=True, slots=True)
 class _Round:
-    """The last round of an account: its monotonic time, and the reconcile-now annotations that it has handled."""
+    """The last round of a namespace in an account: its monotonic time, and the handled reconcile-now annotations."""
 
     time: float
     requests: frozenset[tuple[str, str]]
@@ -67,7 +68,7 @@ class ReleasedClaimCollector:
     deps: Dependencies
     covers: Callable[[str], bool] = lambda _: True
     clock: Callable[[], float] = time.monotonic
-    _rounds: dict[str, _Round] = field(default_factory=dict)
+    _rounds: dict[tuple[str, str], _Round] = field(default_factory=dict)
 
     async def run(self) -> None:
         """Garbage-collect claims until canceled."""
@@ -79,32 +80,39 @@ class ReleasedClaimCollector:
                 _log.info("cannot check Released claims: %s", error)
 
     async def collect_due(self) -> None:
-        """Check the Released claims of each account whose round is due."""
-        configs: defaultdict[str, list[Object]] = defaultdict(list)
+        """Check the Released claims for each account and namespace whose round is due."""
+        configs: defaultdict[tuple[str, str], list[Object]] = defaultdict(list)
         for config in self.deps.reflectors[PROVIDER_CONFIG.kind].store.values():
             if self.covers(config.namespace) and not config.deleting and (account := config.status.get("account")):
-                configs[account["key"]].append(config)
-        due = [account for account, each in configs.items() if self._start_round(account, each)]
+                configs[account["key"], config.namespace].append(config)
+        due = [key for key, each in configs.items() if self._start_round(key, each)]
         released = await self.deps.store.list_released() if due else ()
         claims = [
             each for each in released if each.spec.holder.kind in KINDS and self.covers(each.spec.holder.namespace)
         ]
-        for account in due:
-            await self._collect(
-                [each for each in claims if each.spec.identity.account.key == account], configs[account]
-            )
+        for account, namespace in due:
+            in_account = (each for each in claims if each.spec.identity.account.key == account)
+            visible = [each for each in in_account if self._may_observe(namespace, each)]
+            await self._collect(visible, configs[account, namespace])
 
-    def _start_round(self, account: str, configs: Sequence[Object]) -> bool:
+    def _may_observe(self, namespace: str, claim: Claim) -> bool:
+        """Return True if the ProviderConfigs of a namespace may be used to observe the object of a claim."""
+        provider = (claim.spec.ownership and claim.spec.ownership.provider) or ""
+        return namespace in (claim.spec.holder.namespace, provider.partition("/")[0]) or self.deps.is_platform(
+            namespace
+        )
+
+    def _start_round(self, key: tuple[str, str], configs: Sequence[Object]) -> bool:
         """Return True if a round is due, and record its start."""
         now = self.clock()
         requests = frozenset((each.uid, request) for each in configs if (request := reconcile_request(each)))
-        last = self._rounds.setdefault(account, _Round(now, frozenset(), first=True))
+        last = self._rounds.setdefault(key, _Round(now, frozenset(), first=True))
         intervals = [self.deps.connector.intervals(each.namespace, each.name).deep for each in configs]
         interval = min(each or DEEP_RESYNC_INTERVAL for each in intervals)
         delay = min(interval, MAX_FIRST_DELAY) if last.first else interval
         if requests <= last.requests and now < last.time + delay.total_seconds():
             return False
-        self._rounds[account] = _Round(now, requests)
+        self._rounds[key] = _Round(now, requests)
         return True
 
     async def _collect(self, claims: Sequence[Claim], configs: Sequence[Object]) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from dataclasses import replace
 
 from pydantic import ValidationError
 
@@ -11,7 +12,7 @@ from freehold.admission.subject import CustomSubject
 from freehold.api.common import ResourceRef
 from freehold.api.model import format_validation_error
 from freehold.api.resource import ResourceType
-from freehold.kube.objects import Object
+from freehold.kube.objects import Key, Object
 from freehold.postgres.api import effective
 from freehold.postgres.api.cluster import PostgresClusterSpec, extension_denial, namespace_denial
 from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
@@ -97,10 +98,22 @@ async def cluster_warnings(subject: CustomSubject) -> AsyncIterator[Finding]:
 
 
 async def namespace_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
-    """Deny a database from a namespace that its cluster does not allow."""
-    cluster = await _read_parent(subject)
-    if cluster and (denial := namespace_denial(cluster.parsed(PostgresClusterSpec), cluster.key, subject.namespace)):
-        yield error(Cause.INVALID, denial, tolerable=not _adds_claims(subject), reason="NamespaceNotAllowed")
+    """Deny a database from a namespace that its cluster does not allow. A missing cluster allows only its own."""
+    reference = referenced_cluster(subject.spec, subject.namespace)
+    key = Key(CLUSTERS.kind, reference.namespace, reference.name)
+    if denial := stored_namespace_denial(await _read_parent(subject), key, subject.namespace):
+        finding = error(Cause.INVALID, denial, tolerable=not _adds_claims(subject), reason="NamespaceNotAllowed")
+        # The later checks would reveal the state of the cluster.
+        yield replace(finding, final=True)
+
+
+def stored_namespace_denial(cluster: Object | None, key: Key, namespace: str) -> str | None:
+    """Return the `namespace_denial` of a stored cluster. It is the same for a missing or unreadable one."""
+    try:
+        spec = cluster.parsed(PostgresClusterSpec) if cluster else None
+    except ValidationError:
+        spec = None
+    return namespace_denial(spec, key, namespace)
 
 
 async def extensions_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
@@ -108,9 +121,6 @@ async def extensions_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
     if (cluster := await _read_parent(subject)) is None:
         return
     spec = cluster.parsed(PostgresClusterSpec)
-    # The allowed extensions must not be revealed to a namespace that the cluster rejects.
-    if namespace_denial(spec, cluster.key, subject.namespace):
-        return
     denials = (extension_denial(spec, cluster.key, each.extensions) for each in subject.spec.databases)
     if errors := [f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each]:
         yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject), reason="ExtensionNotAllowed")

@@ -18,7 +18,7 @@ from freehold.api.reasons import Reason
 from freehold.api.text import Verb
 from freehold.base.identifiers import InvalidName, qualified
 from freehold.catalog.conflicts import OwnerDetail
-from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_provider
+from freehold.catalog.resolve import Provider, Resolved, Unresolved, is_usable_by, resolve, resolve_provider
 from freehold.claims.model import ClaimSpec
 from freehold.kube.client import ResourceGetter
 from freehold.kube.objects import NAMESPACES, Object
@@ -98,23 +98,33 @@ async def _denied(subject: Subject[Any, Any], reason: Reason, message: str) -> F
     return replace(error(reason, message, tolerable=tolerable), final=True)
 
 
+async def namespace_denial(namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> str | None:
+    """Return a message if a ProviderConfig of another namespace is missing, unreadable or closed to `namespace`.
+
+    It is the same in each case, so that a namespace cannot find the ProviderConfigs of others.
+    """
+    reference = spec.provider_ref
+    if (reference.namespace or namespace) == namespace:
+        return None
+    provider = await resolve_provider(namespace, spec, get)
+    if isinstance(provider, Provider) and await is_usable_by(provider, namespace, get):
+        return None
+    return (
+        f"spec.providerRef: namespace {namespace} is not allowed by allowedNamespaces of ProviderConfig "
+        f"{reference.namespace}/{reference.name}, or that ProviderConfig does not exist. Use another ProviderConfig, "
+        f"or ask an administrator of namespace {reference.namespace} to extend the list. {_APPLY_FIRST}"
+    )
+
+
 async def provider_usable(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
-    """Deny a namespace that may not use the ProviderConfig. `provider_allows` decides if an update keeps it."""
-    reference, namespace = subject.spec.provider_ref, subject.namespace
-    if reference.namespace in (None, namespace) or (subject.old and subject.old.spec.provider_ref == reference):
-        return
-
-    async def find_denial(get: ResourceGetter) -> AccessDenial | None:
-        if isinstance(provider := await resolve_provider(namespace, subject.spec, get), Unresolved):
-            return None
-        permissions = permissions_of(provider, namespace, subject.policy)
-        return permissions.check_namespace(await _labels(permissions, get))
-
+    """Deny a namespace that may not use the ProviderConfig. An update that keeps it is admitted, and claims nothing."""
+    namespace, spec = subject.namespace, subject.spec
     # The cache may be stale, so a denial needs a live read.
-    if subject.cached_get and not await find_denial(subject.cached_get):
+    if subject.cached_get and not await namespace_denial(namespace, spec, subject.cached_get):
         return
-    if denial := await find_denial(subject.get):
-        yield error(denial.reason, denial.message)
+    if message := await namespace_denial(namespace, spec, subject.get):
+        same_role = subject.old is None or subject.old.spec.use_role == spec.use_role
+        yield error(Reason.NAMESPACE_NOT_ALLOWED, message, tolerable=same_role)
 
 
 async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:

@@ -95,12 +95,13 @@ REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
     Check(checks.parents_exist, Kind),
     Check(checks.references_in_schema, Kind),
     Check(permissions.owners_consent, Kind),
+    # First, so that the state of a cluster is not revealed to a namespace that it rejects.
+    Check(postgres.namespace_allowed, PostgresDatabaseSpec),
     Check(postgres.class_exists, PostgresClusterSpec),
     Check(postgres.parent_usable, (PostgresClusterSpec, PostgresDatabaseSpec)),
     Check(postgres.cluster_fits_class, PostgresClusterSpec),
     Check(postgres.cluster_update_allowed, PostgresClusterSpec, update=True),
     Check(postgres.cluster_warnings, PostgresClusterSpec, advisory=True),
-    Check(postgres.namespace_allowed, PostgresDatabaseSpec),
     Check(postgres.extensions_allowed, PostgresDatabaseSpec),
 )
 """Checks that read other resources."""
@@ -137,7 +138,7 @@ async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_
         findings = [replace(finding, check=findings[-1].check), *_check_spec(others, subject, advisory=True)]
     if not _blocker(findings):
         findings += await _check_async(REFERENCE_CHECKS, subject, advisory=True)
-    if not _blocker(findings):
+    if not _blocker(findings) and not any(each.final for each in findings):
         findings += await _check_async(CLAIM_CHECKS, subject, claim.Claims(store, dry_run), advisory=True)
     return findings
 

@@ -13,7 +13,7 @@ from typing import TypeVar, cast
 
 from pydantic import ValidationError
 
-from freehold.api.common import ResourceRef
+from freehold.api.common import ProviderReference, ResourceRef
 from freehold.api.model import Model, format_validation_error
 from freehold.api.resource import ResourceType
 from freehold.base.identifiers import qualified
@@ -26,13 +26,14 @@ from freehold.claims.succession import Requester
 from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY, CustomKind
 from freehold.kube.client import KubeClient, ResourceGetter
 from freehold.kube.errors import ApiError
-from freehold.kube.objects import Object
+from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
+from freehold.snowflake.tenancy.allowlists import allows_namespace
 
 T = TypeVar("T")
 
@@ -160,6 +161,27 @@ async def resolve_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGet
         return Unresolved(error.ref, error.problem)
 
 
+async def is_usable_by(provider: Provider, namespace: str, get: ResourceGetter) -> bool:
+    """Return True if the resources of a namespace may use a ProviderConfig at all."""
+    if namespace == provider.namespace:
+        return True
+    labeled = await get(NAMESPACES, "", namespace) if provider.spec.allowed_namespace_selector else None
+    return allows_namespace(provider.spec, provider.namespace, namespace, labeled.labels if labeled else {})
+
+
+async def is_namespace_denied(resource: Object, get: ResourceGetter) -> bool:
+    """Return True if the ProviderConfig of a resource is known not to allow the resource's namespace."""
+    reference = resource.spec.get("providerRef") or {}
+    if (reference.get("namespace") or resource.namespace) == resource.namespace:
+        return False
+    try:
+        ref = ProviderReference.model_validate(reference)
+        config = await get(PROVIDER_CONFIG.path, ref.namespace or "", ref.name)
+        return config is not None and not await is_usable_by(Provider.from_object(config), resource.namespace, get)
+    except (ApiError, ValidationError):
+        return False
+
+
 def claim_store(kube: KubeClient, get: ResourceGetter | None = None) -> ClaimStore:
     """Return a store for the claims of all kinds. `get` replaces the live reads of other resources."""
     return ClaimStore(kube, resolve_holder, get=get)
@@ -178,6 +200,9 @@ async def resolve_holder(claim: Claim, get: ResourceGetter) -> HolderState:
     if resource is None:
         return HolderState(exists=False)
     resolves = await resolves_to(resource, claim.spec.identity.identity, get)
+    if not claim.spec.may_own_object and await is_namespace_denied(resource, get):
+        # The holder cannot create the object, so it must not keep the name from those who can.
+        resolves = False
     target = transfer_target(holder, resource.annotations)
     return HolderState(True, resolves, target, resource.deleting, resource.status.get("trackedParameters"))
 

@@ -112,9 +112,9 @@ def test_index_finds_claims_inside_container() -> None:
     ):
         index.on_change(None, each)
     index.on_change(claim("b", "D", "S2", holder="y"), None)
-    result = list(index.children_of(Identity("R.A", "DATABASE", Name(("D",)))))
+    result = list(index.children_of(Identity("R.A", "DATABASE", Name(("D",))), "n"))
     assert [(name, holder.name) for name, holder in result] == [("a", "x")]
-    assert not list(index.children_of(Identity("R.A", "WAREHOUSE", Name(("D",)))))
+    assert not list(index.children_of(Identity("R.A", "WAREHOUSE", Name(("D",))), "n"))
 
 
 def test_index_finds_claims_by_holder_name() -> None:

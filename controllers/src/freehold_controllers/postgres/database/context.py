@@ -44,6 +44,8 @@ class DatabaseResource:
         role_owner: Identity of this resource in the cluster's `status.managedRolesStatus`.
         databases: The declared databases and those being removed.
         blocked: The error that stops work on this resource in this reconcile, if any.
+        excluded: True if the cluster does not allow its namespace and it holds no claim. It must then learn nothing
+            about the cluster, not even whether it exists.
     """
 
     def __init__(self, cluster_context: ClusterContext, resource: Object) -> None:
@@ -53,6 +55,7 @@ class DatabaseResource:
         self.role_owner = RoleOwner(namespace=resource.namespace, name=resource.name, uid=resource.uid)
         self.databases = [DatabaseContext(self, each) for each in self.status.before.databases or ()]
         self.blocked: ReconcileError | None = None
+        self.excluded = False
 
     @property
     def resource(self) -> Object:

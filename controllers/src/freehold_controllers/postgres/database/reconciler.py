@@ -15,6 +15,7 @@ from datetime import timedelta
 
 from pydantic import ValidationError
 
+from freehold.admission.checks_postgres import stored_namespace_denial
 from freehold.admission.subject import Subject
 from freehold.admission.validate import reference_error, spec_error
 from freehold.api.annotations import FINALIZER, is_abandoned
@@ -115,21 +116,23 @@ def _isolate_errors(resource: DatabaseResource, failed: dict[DatabaseResource, A
 
 async def _prepare(resource: DatabaseResource) -> None:
     cluster, deps = resource.cluster, resource.cluster.deps
+    await resource.claims.load()
+    if _exclude(resource):
+        return
     try:
         spec = resource.resource.parsed(PostgresDatabaseSpec)
         if cluster.resource:
             cluster.resource.parsed(PostgresClusterSpec)
     except ValidationError as error:
         raise ReconcileError("InvalidConfiguration", f"invalid spec: {format_validation_error(error)}") from error
-    await resource.claims.load()
     await _collect_databases(resource, spec)
     if spec.paused or cluster.paused:
         paused_field = "spec.paused" if spec.paused else f"spec.paused of {cluster.key}"
         raise ReconcileError(PAUSED, f"{paused_field} is true; set it to false to resume reconciliation", waiting=True)
     if resource.resource.deleting:
         await _mark_for_removal(resource)
-    elif denial := await _admission_error(resource, spec):
-        raise denial
+    elif rejection := await _admission_error(resource, spec):
+        raise rejection
     elif cluster.resource is None and isinstance(cluster.state, ReconcileError):
         raise cluster.state
     else:
@@ -144,6 +147,16 @@ async def _prepare(resource: DatabaseResource) -> None:
             elif _is_manageable(database):
                 await delete.retire_roles(database, database.entry)
     await resource.checkpoint()
+
+
+def _exclude(resource: DatabaseResource) -> bool:
+    """Mark a resource as `excluded` and return True if it is. It is then blocked, unless it is being deleted."""
+    cluster, obj = resource.cluster, resource.resource
+    denial = stored_namespace_denial(cluster.resource, cluster.key, obj.namespace)
+    if denial and not resource.claims.held and not any(each.roles for each in resource.databases):
+        resource.excluded, resource.databases = True, []
+        resource.blocked = None if obj.deleting else ReconcileError("NamespaceNotAllowed", denial)
+    return resource.excluded
 
 
 async def _admission_error(resource: DatabaseResource, spec: PostgresDatabaseSpec) -> ReconcileError | None:
@@ -295,7 +308,8 @@ _SUCCESS_REASONS = {
 
 def _summarize_status(resource: DatabaseResource) -> None:
     """Set the conditions and phase from the step results. Conditions of steps that did not run are unchanged."""
-    status, state, obj = resource.status, resource.cluster.state, resource.resource
+    status, obj = resource.status, resource.resource
+    state = resource.blocked if resource.excluded else resource.cluster.state
     unreachable = state if isinstance(state, ReconcileError) else None
     if unreachable:
         status.set_error(CLUSTER_READY, unreachable)

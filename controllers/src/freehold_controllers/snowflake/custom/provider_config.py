@@ -22,6 +22,8 @@ from freehold.api.reasons import RETRYABLE, Reason
 from freehold.api.resource import ResourceType
 from freehold.base.text import pluralize
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
+from freehold.catalog.resolve import is_namespace_denied
+from freehold.claims.model import CLAIM
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.errors import Forbidden, NotFound, NotServed
@@ -404,10 +406,32 @@ class ProviderConfigReconciler:
         return writer.resource
 
     async def _dependents(self, config: Object) -> AsyncIterator[Key]:
+        """Yield the resources that block the deletion of a ProviderConfig.
+
+        Any namespace can write a providerRef. It counts only if the namespace is allowed, or if the resource still owns
+        an object that it created or adopted with this ProviderConfig.
+        """
+        denied: set[Key] = set()
+        get = self._deps.getter_for(config.key)
         for name in (*KINDS, *(resource.name for resource in CUSTOM_KINDS.values() if resource.uses_provider)):
-            for resource in await self._list_resources(name):
-                if provider_ref(resource) == (config.namespace, config.name):
+            for resource in list(await self._list_resources(name)):
+                if provider_ref(resource) != (config.namespace, config.name):
+                    continue
+                if await is_namespace_denied(resource, get):
+                    denied.add(resource.key)
+                else:
                     yield resource.key
+        if not denied:
+            return
+        # One live listing serves all of them, however many a tenant creates.
+        async for page in self._deps.store.pages():
+            for claim in page:
+                proof, holder = claim.spec.ownership, claim.spec.holder.resource_key
+                used = proof is not None and proof.provider == f"{config.namespace}/{config.name}"
+                if used and claim.spec.held and holder in denied:
+                    denied.remove(holder)
+                    self._deps.tracker.track(config.key, Key(CLAIM.kind, "", claim.name))
+                    yield holder
 
     async def _list_resources(self, kind: str) -> Iterable[Object]:
         """Return all resources of a kind.

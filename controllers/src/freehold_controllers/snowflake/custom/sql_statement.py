@@ -59,6 +59,7 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
 from freehold_controllers.snowflake.managed.drop import crd_terminating
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
+from freehold_controllers.snowflake.managed.prepare import check_provider_usable
 
 MAX_OBSERVE_ROWS = 10_000
 """Maximum number of rows read from `spec.observe`."""
@@ -415,6 +416,9 @@ class SQLStatementReconciler(CustomReconciler):
 
     async def _login(self, ctx: ReconcileContext, spec: SQLStatementSpec, *, deleting: bool = False) -> VerifiedLogin:
         """Return the ProviderConfig's login after checking its allow-lists."""
+        if deleting:
+            # The errors of a login show the state of the ProviderConfig. A reconcile has made this check already.
+            await check_provider_usable(self._deps, self.custom_kind, ctx.resource)
         login = await self._deps.connector.login(ctx.key, *provider_ref(ctx.resource), deleting=deleting)
         await ctx.check_references(spec)
         return login

@@ -255,6 +255,14 @@ async def release_unused(deps: Dependencies, claims: Iterable[Claim]) -> None:
             await deps.store.delete(claim)
 
 
+async def release_if_denied(deps: Dependencies, cached: CachedRead, resource: Object, blocked: Blocked) -> None:
+    """Release the unused claims of a resource that is not permitted. They would keep its names from those who are."""
+    holder = Holder.of(KINDS[resource.kind].resource.path, resource)
+    if "NotAllowed" in blocked.reason and not all(deps.claim_index.holders.get(holder.key, {}).values()):
+        await cached.confirm()
+        await release_unused(deps, await deps.store.list_by_holder(holder))
+
+
 def _blocked_by_holder(
     deps: Dependencies,
     managed: Claimant,

@@ -24,22 +24,25 @@ from freehold.catalog.resolve import requester_of
 from freehold.claims.model import CLAIM, Holder
 from freehold.claims.succession import Requester
 from freehold.kube.client import ResourceGetter, live_getter
+from freehold.kube.conditions import is_current
 from freehold.kube.informer import Reflector
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.observer.lockout import account_logins
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.provider.trust import is_platform_namespace
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.context import CommonDependencies
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
-from freehold_controllers.common.status import REFERENCES_RESOLVED
+from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, SYNCED
 from freehold_controllers.common.unready import UnreadyIndex
 from freehold_controllers.snowflake.managed.connector import Connector, VerifiedLogin
 from freehold_controllers.snowflake.managed.external import ExternalClient, InFlightStatements, NameTakenCache
@@ -230,11 +233,35 @@ class Dependencies(CommonDependencies):
 
         return get
 
+    def is_platform(self, namespace: str) -> bool:
+        """Return True for the namespace of the installation and for those that an administrator has labeled."""
+        cached = self.reflectors[NAMESPACES.kind].store.get(("", namespace))
+        return namespace == self.namespace or is_platform_namespace(cached)
+
+    def protected_configs(self, managed: ManagedResource) -> list[Object]:
+        """Return the ProviderConfigs whose logins the resource must not break. Those of other tenants have no veto."""
+        own = managed.object.namespace, managed.provider[0]
+        configs = self.reflectors[PROVIDER_CONFIG.kind].store.values()
+        return [each for each in configs if each.namespace in own or self.is_platform(each.namespace)]
+
+    def counts_for(self, managed: ManagedResource, other: Object) -> bool:
+        """Return True if the spec of `other` may affect `managed`, or learn of it.
+
+        The spec of another namespace counts only if it was applied, which proves that it was permitted.
+        """
+        if other.namespace == managed.object.namespace:
+            return True
+        held = self.claim_index.holders.get(Holder.of(KINDS[other.kind].resource.path, other).key, {})
+        return any(held.values()) and is_current(other, READY) and is_current(other, SYNCED)
+
     def external_client(
         self, managed: ManagedResource, login: VerifiedLogin, target: Target, details: frozenset[str] = frozenset()
     ) -> ExternalClient:
         """Return a client for the resource's object, using its role. `details` names the detail queries to run."""
         role_login = login.acting_as(managed.spec.use_role)
+        # A tenant's own ProviderConfig must not hold the lock that the platform needs.
+        config_namespace = managed.provider[0]
+        lock_scope = f"{login.account.key}/{'' if self.is_platform(config_namespace) else config_namespace}"
         return ExternalClient(
             self.snowflake,
             role_login.settings,
@@ -247,10 +274,10 @@ class Dependencies(CommonDependencies):
             managed.spec if details else None,
             require_active=self.require_active,
             user=role_login.user,
-            logins=lambda: account_logins(self.reflectors[PROVIDER_CONFIG.kind].store.values(), login.account.key),
+            logins=lambda: account_logins(self.protected_configs(managed), login.account.key),
             privileges=managed.kind.needed_privileges(None if managed.object.deleting else managed.spec),
             touched=lambda: () if managed.object.deleting else touched_objects(managed.spec, {}),
-            lock_logins=lambda: self.locks.lock(f"lockout-{digest(login.account.key)}", lambda _annotation: None),
+            lock_logins=lambda: self.locks.lock(f"lockout-{digest(lock_scope)}", lambda _annotation: None),
             max_duration=self.in_flight.max_duration(managed.kind.statement_timeout),
         )
 

@@ -30,7 +30,7 @@ from freehold.api.annotations import FINALIZER, TRANSFER_ANNOTATION, TRANSFER_FR
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.catalog import column_renames
-from freehold.catalog.resolve import Resolved, requester_of, resolve, resolves_to
+from freehold.catalog.resolve import Resolved, is_namespace_denied, requester_of, resolve, resolves_to
 from freehold.claims.acquire import has_accepted
 from freehold.claims.model import CLAIM, Claim, Holder
 from freehold.claims.reverts import find_revert, is_name_owned
@@ -325,6 +325,9 @@ async def _as_successor(deps: Dependencies, managed: ManagedResource, key: Key, 
     resource = await deps.store.get(kind.resource.path, key.namespace, key.name)
     if resource is None or resource.deleting or await _has_other_object(deps, managed, resource, identity):
         return None
+    if kind.is_grant and (resource.spec.get("paused") or await is_namespace_denied(resource, deps.store.get)):
+        # It would keep the access without being able to manage it. An object is passed on, because a DROP is final.
+        return None
     if (declares := await resolves_to(resource, identity, deps.store.get)) is None:
         message = f"{key} may take over {identity.fqn}, but its ProviderConfig has not logged in yet"
         raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message)
@@ -341,6 +344,8 @@ async def _find_transfer_target(
     deps.tracker.track(managed.key, target.resource_key)
     resource = await deps.store.get(managed.kind.resource.path, target.namespace, target.name)
     if resource is None or resource.deleting or await _has_other_object(deps, managed, resource, identity):
+        return TransferTarget(target, ready=False)
+    if await is_namespace_denied(resource, deps.store.get):
         return TransferTarget(target, ready=False)
     ready = await resolves_to(resource, identity, deps.store.get)
     if not ready and previous and await resolves_to(resource, identity.with_name(previous), deps.store.get):
@@ -448,8 +453,8 @@ async def _check_drop_permission(deps: Dependencies, managed: ManagedResource, h
 async def _client_for_claim(deps: Dependencies, managed: ManagedResource, handle: ClaimHandle) -> ExternalClient:
     """Return a client for the claimed object. The current ProviderConfig must point to the claim's account."""
     identity = handle.spec.identity
-    login = await deps.connector.login(managed.key, *managed.provider)
     await _check_drop_permission(deps, managed, handle)
+    login = await deps.connector.login(managed.key, *managed.provider)
     if login.account.key != identity.account.key:
         raise ReconcileError(
             Reason.ACCOUNT_CHANGED,

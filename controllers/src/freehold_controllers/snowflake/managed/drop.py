@@ -118,7 +118,7 @@ def _is_used_by_resource(deps: Dependencies, managed: ManagedResource, claim: Cl
             return True
         for resource in deps.reflectors[kind].store.values():
             in_account = resource.status.get("account") == claim.identity.account.name
-            if in_account and retained.uses(resource, managed.key, target):
+            if in_account and retained.uses(resource, managed.key, target) and deps.counts_for(managed, resource):
                 deps.tracker.track(managed.key, resource.key)
                 return True
     return False
@@ -239,7 +239,8 @@ async def apply_deletion_settings(
 def child_resources(deps: Dependencies, managed: ManagedResource, identity: Identity) -> list[str]:
     """Describe the resources whose objects are inside this one, and watch the first few for deletion.
 
-    Raise `ReconcileError` until the caches of claims and resources have synced.
+    A resource of another namespace counts only if it owns its object or may have created it. Raise `ReconcileError`
+    until the caches of claims and resources have synced.
     """
     for kind in (CLAIM.kind, *KINDS):
         if kind not in deps.disabled and not deps.reflectors[kind].complete:
@@ -247,7 +248,7 @@ def child_resources(deps: Dependencies, managed: ManagedResource, identity: Iden
             raise ReconcileError(Reason.DELETING, message)
     claims = [
         (name, holder)
-        for name, holder in deps.claim_index.children_of(identity)
+        for name, holder in deps.claim_index.children_of(identity, managed.object.namespace)
         # Disabled kinds are not watched, so assume that the claim's holder exists.
         if holder.kind in deps.disabled or (holder.namespace, holder.name) in deps.reflectors[holder.kind].store
     ]

@@ -8,7 +8,7 @@ from typing import cast
 
 from pydantic import ValidationError
 
-from freehold.admission.permissions import access_denial
+from freehold.admission.permissions import access_denial, namespace_denial
 from freehold.admission.result import Cause
 from freehold.admission.subject import Subject
 from freehold.admission.validate import permission_error, reference_error
@@ -218,6 +218,8 @@ async def check_permission(deps: Dependencies, dependent: Key, spec: SnowflakeSp
     Raise `ReconcileError` on a denial or a missing ProviderConfig. `dependent` is enqueued when that may change.
     """
     get = deps.getter_for(dependent)
+    if message := await namespace_denial(dependent.namespace, spec, get):
+        raise ReconcileError(Reason.NAMESPACE_NOT_ALLOWED, message)
     provider = await resolve_provider(dependent.namespace, spec, get)
     if isinstance(provider, Unresolved):
         raise ReconcileError(Reason.DEPENDENCY_NOT_READY, str(provider), keeps_ready=True)

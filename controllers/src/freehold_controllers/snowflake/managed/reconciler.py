@@ -89,6 +89,7 @@ from freehold_controllers.snowflake.managed.claims import (
     read_container_claim,
     record_access,
     release_claims,
+    release_if_denied,
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import (
@@ -218,6 +219,7 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
 
     async def after_failure(self, ctx: ReconcileContext, blocked: Blocked) -> Blocked:
         deps, resource = self._deps, ctx.writer.resource
+        await release_if_denied(deps, ctx.cached, resource, blocked)
         if not resource.deleting:
             await record_access(deps, ctx.cached, resource, await outdated_access(deps, resource))
         if resource.deleting or not await removed.find_removed(deps, resource):

@@ -120,7 +120,7 @@ async def rename(
         return held
     request = AccessRequest(managed.kind, managed.object.namespace, (old.name,), managed.spec.use_role)
     await prepare.check_permission(deps, managed.key, managed.spec, request)
-    raise_if_blocked(check_rename_lockout(old, deps.reflectors[PROVIDER_CONFIG.kind].store.values()))
+    raise_if_blocked(check_rename_lockout(old, deps.protected_configs(managed)))
     await check_not_renaming(deps, managed, old, nested=True)
     target = await _acquire_new_name(deps, managed, new_claim(identity, account_name, managed.holder))
     source = source or await acquire_one(deps, managed, new_claim(old, account_name, managed.holder))

@@ -335,9 +335,9 @@ def _referencing_resources(deps: Dependencies, managed: ManagedResource, dropped
             # Skip invalid specs, which their own reconcile reports.
             with suppress(ValueError):
                 active_in_account = not resource.deleting and resource.status.get("account") == account
-                if active_in_account and dropped.parts in names_to_warn_about(
-                    kind.spec.model_validate(resource.spec), managed.kind.name
-                ):
+                if not active_in_account or not deps.counts_for(managed, resource):
+                    continue
+                if dropped.parts in names_to_warn_about(kind.spec.model_validate(resource.spec), managed.kind.name):
                     yield resource
 
 

@@ -57,15 +57,17 @@ class PlanLogin:
 class LoginResolver:
     """Builds the logins for a plan. Variables in `environment` may override the user of the ProviderConfig.
 
-    `configs` are the other ProviderConfigs, whose logins a change must not break either.
+    `configs` are the other ProviderConfigs. A change must not break those of the resource's namespace, of its
+    ProviderConfig's namespace and of the `platform_namespaces`.
     """
 
     get: ResourceGetter
     policy: LoginPolicy
     environment: Mapping[str, str] = field(repr=False)
     configs: Sequence[Object] = ()
+    platform_namespaces: frozenset[str] = frozenset()
 
-    async def resolve(self, provider: Provider, use_role: str | None) -> PlanLogin:
+    async def resolve(self, provider: Provider, use_role: str | None, resource_namespace: str = "") -> PlanLogin:
         """Return the login for a verified ProviderConfig and a useRole. Raise ConfigurationError if none is usable."""
         namespace, name = provider.namespace, provider.name
         config = await self.get(PROVIDER_CONFIG.path, namespace, name)
@@ -82,14 +84,14 @@ class LoginResolver:
         )
         credential = settings.credential
         fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
+        protected = {namespace, resource_namespace, *self.platform_namespaces}
+        others = [each for each in self.configs if each.namespace in protected]
         return PlanLogin(
             settings.with_role(self.environment.get(ROLE_VARIABLE) or owner_role or None),
             owner_role,
             str(status.get("user") or ""),
             "" if USER_VARIABLE in self.environment else fingerprint,
-            logins=account_logins(filter(None, [config, *self.configs]), provider.account.key)
-            if provider.account
-            else (),
+            logins=account_logins(filter(None, [config, *others]), provider.account.key) if provider.account else (),
         )
 
     async def read_secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:

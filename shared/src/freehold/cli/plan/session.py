@@ -6,6 +6,7 @@ import os
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from freehold.api.resource import ResourceType
 from freehold.cli import console
 from freehold.cli.manifests import apply_manifest, manifest_namespace
 from freehold.cli.plan.login import LoginResolver
@@ -14,11 +15,12 @@ from freehold.cli.plan.output import PlanEntry
 from freehold.cli.plan.snowflake import SnowflakePlanner
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import Forbidden
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.provider.trust import is_platform_namespace
 
 
 async def plan_snowflake(
@@ -47,7 +49,10 @@ async def plan_snowflake(
             status.update(f"planning resources: {done:,} of {len(resources):,}")
 
         async with SnowflakeClient("freehold-plan") as snowflake:
-            logins = LoginResolver(overlay_manifests(get, configs), policy, os.environ, await _list_configs(kube))
+            stored_configs = await _list_if_allowed(kube, PROVIDER_CONFIG.path)
+            namespaces = await _list_if_allowed(kube, NAMESPACES) if stored_configs else ()
+            platform = frozenset(each.name for each in namespaces if is_platform_namespace(each))
+            logins = LoginResolver(overlay_manifests(get, configs), policy, os.environ, stored_configs, platform)
             planner = SnowflakePlanner(kube, snowflake, logins, resources, configs)
             entries = list(await planner.plan(report_progress))
             for each in await _list_undeclared(kube, resources, selector) if prune else ():
@@ -56,10 +61,10 @@ async def plan_snowflake(
     return entries
 
 
-async def _list_configs(kube: KubeClient) -> Sequence[Object]:
-    """Return the ProviderConfigs of all namespaces, or none if the user may not list them."""
+async def _list_if_allowed(kube: KubeClient, path: ResourceType) -> Sequence[Object]:
+    """Return all objects of a type, or none if the user may not list them."""
     try:
-        return await kube.list_all(PROVIDER_CONFIG.path)
+        return await kube.list_all(path)
     except Forbidden:
         return ()
 

@@ -274,7 +274,7 @@ class SnowflakePlanner:
         self._check_manifest_conflicts(key, resolved.identities)
         status = SnowflakeStatus.model_validate(resource.status)
         tracked = status.tracked_parameters
-        login = await self.logins.resolve(resolved.provider, spec.use_role)
+        login = await self.logins.resolve(resolved.provider, spec.use_role, key.namespace)
         if renamed := await self._plan_rename(resource, resolved, spec, login):
             yield replace(renamed, notes=(*notes, *renamed.notes))
         notes += self.renames.outdated_names(resolved.identities)
@@ -423,7 +423,7 @@ class SnowflakePlanner:
         kind, force = KINDS[resource.kind], is_force_destroy(resource.annotations)
         spec = kind.spec.model_validate(resource.spec)
         resolved = await self._resolve(kind, resource.namespace, spec)
-        login = await self.logins.resolve(resolved.provider, spec.use_role)
+        login = await self.logins.resolve(resolved.provider, spec.use_role, resource.namespace)
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters or {}
         detail_queries = frozenset(kind.query_names if kind.drop.veto else ())
         for claim in claims:

@@ -304,13 +304,16 @@ def allows_namespace(spec: PostgresClusterSpec, cluster_namespace: str, namespac
     return namespace == cluster_namespace or not {namespace, "*"}.isdisjoint(spec.allowed_namespaces or ())
 
 
-def namespace_denial(spec: PostgresClusterSpec, cluster: Key, namespace: str) -> str | None:
-    """Return the reason PostgresDatabases in `namespace` may not use the cluster, or None."""
-    if allows_namespace(spec, cluster.namespace, namespace):
+def namespace_denial(spec: PostgresClusterSpec | None, cluster: Key, namespace: str) -> str | None:
+    """Return the reason PostgresDatabases in `namespace` may not use the cluster, or None.
+
+    `spec` is None for a missing cluster. Another namespace gets the same reason, so that it cannot find clusters.
+    """
+    if namespace == cluster.namespace or (spec and allows_namespace(spec, cluster.namespace, namespace)):
         return None
     return (
-        f"spec.clusterRef: {cluster} does not allow namespace {namespace}; use another cluster, or ask its owner "
-        "to add the namespace to spec.allowedNamespaces"
+        f"spec.clusterRef: {cluster} does not allow namespace {namespace}, or does not exist; use another cluster, or "
+        "ask its owner to add the namespace to spec.allowedNamespaces"
     )
 
 

@@ -179,6 +179,13 @@ class CredentialsRefused(LoginFailed):
         )
 
 
+class LoginAttemptsSpent(CredentialsRefused):
+    """The login was not sent, because more wrong passwords could lock the user. The message has the remedy."""
+
+    def __str__(self) -> str:
+        return self.message
+
+
 class RoleNotGranted(LoginFailed):
     """The session's role does not exist or is not granted to the user."""
 

@@ -60,7 +60,8 @@ BREAKER_STATE = CallbackGauge(
 )
 RATE_LIMIT_DEMAND = CallbackGauge(
     "freehold_snowflake_rate_limit_demand",
-    "Fraction of an account's rate limit that this process recently requested.",
+    "Fraction of an account's rate limit that this process recently requested. The label ends in /NAMESPACE for the "
+    "limit that a namespace sets for itself.",
     ["account"],
 )
 RATE_LIMIT_SHARE = CallbackGauge(

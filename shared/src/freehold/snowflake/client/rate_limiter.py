@@ -3,6 +3,9 @@
 Each statement takes a token from two buckets at once: the per-process limit for the account, and this process's share
 of the account-wide limit. Waiters are served by priority, round-robin between tenants, and periodically by age. A
 canceled waiter consumes no tokens.
+
+A namespace whose ProviderConfigs set limits has buckets of its own, so it cannot change the limits of other namespaces.
+Its `namespace_key` then takes the place of the account key.
 """
 
 from __future__ import annotations
@@ -60,10 +63,15 @@ DEFAULT_RATE_LIMITS = RateLimits()
 """Used if neither the installation nor a ProviderConfig sets limits."""
 
 
+def namespace_key(account: str, namespace: str) -> str:
+    """Return the key of the limits that the ProviderConfigs of one namespace set for an account."""
+    return f"{account}/{namespace}"
+
+
 def strictest_limits(
     configured: Iterable[RateLimitSettings | None], default: RateLimits = DEFAULT_RATE_LIMITS
 ) -> RateLimits:
-    """Return the lowest rate and burst that the ProviderConfigs of an account set, falling back to `default`."""
+    """Return the lowest rate and burst that some ProviderConfigs set, falling back to `default`."""
     explicit = [each for each in configured if each is not None]
     return RateLimits(
         _strictest_bucket([each.per_controller for each in explicit if each.per_controller]) or default.per_controller,
@@ -261,7 +269,9 @@ class RateLimiter:
 
     async def take(self, settings: ConnectionSettings) -> None:
         """Wait until one more statement may be sent. The statements that first verify an account are not limited."""
-        if account := settings.account_key:
+        if settings.account_key:
+            own = namespace_key(settings.account_key, settings.namespace)
+            account = own if own in self._limits else settings.account_key
             if account not in self._accounts:
                 self._accounts[account] = _AccountLimiter(
                     *self._limits_and_shares(account), self._clock, self._on_shortage
@@ -273,10 +283,12 @@ class RateLimiter:
         return self._limits.get(account, RateLimits())
 
     def set_limits(self, account: str, limits: RateLimits | None) -> None:
-        """Set the limits of an account. Pass None when its last ProviderConfig is deleted."""
+        """Set the limits for an account key or a `namespace_key`. Pass None when no ProviderConfig uses them."""
         if limits is None:
-            self._limits.pop(account, None)
-            self._accounts.pop(account, None)
+            previous = self._limits.pop(account, DEFAULT_RATE_LIMITS)
+            if limiter := self._accounts.pop(account, None):
+                # Its share is no longer updated and may be zero, so its last waiters could wait forever.
+                limiter.resize(previous, FULL_SHARE, FULL_SHARE)
             return
         self._limits[account] = limits
         if limiter := self._accounts.get(account):

@@ -99,6 +99,11 @@ class ConnectionSettings:
     revision: str = field(default="", compare=False)
     as_of: float = field(default=0.0, compare=False)
 
+    @property
+    def namespace(self) -> str:
+        """Namespace of the ProviderConfig."""
+        return self.provider.partition("/")[0]
+
     def with_role(self, role: str | None) -> Self:
         """Return a copy with another role. None keeps the current role."""
         return self if role is None else replace(self, role=role)

@@ -60,7 +60,7 @@ DEFAULT_ACCOUNT_RATE_LIMIT = RateLimit(rate=50, burst=100)
 
 
 class RateLimitSettings(Model):
-    """Statement rate limits. If several ProviderConfigs use the same account, the lowest values apply."""
+    """Statement rate limits of one namespace in one account."""
 
     per_controller: RateLimit | None = None
     """Limit for each controller process in this account. Defaults to perAccount, unless the Helm chart sets it."""
@@ -175,7 +175,9 @@ class ProviderConfigSpec(Model):
     proxy: Proxy | None = None
     """HTTP proxy for connections to Snowflake and the OAuth token endpoint."""
     rate_limit: RateLimitSettings | None = None
-    """Rate limits for SQL statements."""
+    """Rate limits for SQL statements. The lowest values among this namespace's ProviderConfigs for the account apply.
+    Other namespaces' ProviderConfigs are not affected.
+    """
     deletion: DeletionSettings | None = None
     """Default deletion policy and deletion limits."""
     resync_interval: Duration | None = None

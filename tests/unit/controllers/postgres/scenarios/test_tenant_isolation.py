@@ -145,3 +145,15 @@ async def test_forged_status_does_not_override_deletion_policy(app: Application,
     app.world.edit(DATABASES, app.name, status={"databases": [{**entry, "deletionPolicy": forged}]})
     await app.provision("shop")
     assert ("kv" in app.world.instance().databases) is (declared == "Retain")
+
+
+async def test_namespace_that_is_not_allowed_cannot_tell_whether_the_cluster_exists(world: PostgresWorld) -> None:
+    app = Application(world, namespace="never")
+    app.declare()
+    await world.run(0)
+    missing = [app.condition(each) for each in ("Ready", "ClusterReady")]
+    assert missing[0].startswith("False NamespaceNotAllowed")
+    for paused in (False, True):
+        world.declare(paused=paused)
+        await world.run(25)
+        assert [app.condition(each) for each in ("Ready", "ClusterReady")] == missing

@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from freehold.kube.objects import Object
-from freehold.snowflake.client.rate_limiter import RateLimiter, RateLimits
+from freehold.snowflake.client.rate_limiter import RateLimiter, RateLimits, namespace_key
 from freehold.snowflake.client.rate_shares import FULL_SHARE
 from freehold.snowflake.provider.config import (
     DEFAULT_ACCOUNT_RATE_LIMIT,
@@ -71,7 +71,7 @@ def test_account_limits_follow_provider_configs(
     account_limits = AccountRateLimits(limiter)
     for before, after in changes:
         account_limits.on_change(before, after)
-    assert {account: limiter.limits(account) for account in (ACCOUNT_A, ACCOUNT_B)} == {
+    assert {account: limiter.limits(namespace_key(account, "team")) for account in (ACCOUNT_A, ACCOUNT_B)} == {
         ACCOUNT_A: DEFAULT_LIMITS,
         ACCOUNT_B: DEFAULT_LIMITS,
         **limits,
@@ -96,5 +96,23 @@ def test_installation_default_applies_to_unset_limits() -> None:
     account_limits = AccountRateLimits(limiter, default)
     account_limits.on_change(None, config("a", ACCOUNT_A, 5))
     account_limits.on_change(None, config("b", ACCOUNT_B))
-    assert limiter.limits(ACCOUNT_A) == RateLimits(RateLimit(rate=5, burst=5), default.per_account)
+    assert limiter.limits(namespace_key(ACCOUNT_A, "team")) == RateLimits(
+        RateLimit(rate=5, burst=5), default.per_account
+    )
     assert limiter.limits(ACCOUNT_B) == default
+
+
+async def test_rate_limit_of_a_tenant_applies_only_to_its_own_namespace() -> None:
+    now = 0.0
+    limiter = RateLimiter(clock=lambda: now)
+    AccountRateLimits(limiter).on_change(None, config("a", ACCOUNT_A, 1))
+    providers = ("team/a", "team/b", *["platform/a"] * 5)
+    takes = [
+        asyncio.create_task(limiter.take(replace(SETTINGS, provider=each, account_key=ACCOUNT_A))) for each in providers
+    ]
+    await asyncio.sleep(0)
+    now = 1.0
+    limiter.resize()
+    await asyncio.wait_for(asyncio.gather(takes[0], *takes[2:]), 3)
+    assert not takes[1].done()
+    takes[1].cancel()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 
@@ -177,3 +178,53 @@ async def test_annotation_does_not_contain_password(account: Account) -> None:
     ((name, annotation),) = account.locks._annotations.items()
     assert "wrong password" in annotation
     assert SETTINGS.credential.password not in name + annotation  # type: ignore[union-attr]  # The credential is a Password.
+
+
+TENANT = replace(WRONG, provider="tenant/own")
+
+
+async def try_passwords(account: Account, *attempts: ConnectionSettings) -> None:
+    """Log in with each of the settings, from a new process in which the limit on wrong passwords applies."""
+    for each in attempts:
+        with suppress(CredentialsRefused):
+            await account.login(LoginGuard(account.locks, lambda *_: True), each)
+
+
+async def test_tenant_cannot_lock_the_user_of_another_namespace(account: Account) -> None:
+    spellings = (replace(TENANT, revision=str(n), provider=f"tenant/{n}", host=f"alias{n}") for n in range(10))
+    await try_passwords(account, *spellings)
+    assert account.attempts == 3
+    with pytest.raises(CredentialsRefused, match=r"Wait until 2026-12-01 00:00 UTC, use a key pair, or ask"):
+        await account.login(LoginGuard(account.locks, lambda *_: True), replace(TENANT, revision="new"))
+
+    account.failure = None
+    await try_passwords(account, replace(WRONG, provider="platform/default"))
+    assert account.attempts == 4
+    account.now += timedelta(hours=24)
+    await try_passwords(account, TENANT)
+    assert account.attempts == 5
+
+
+@pytest.mark.parametrize(("host", "left"), [(TENANT.host, 3), ("own-account", 1)])
+async def test_only_a_login_to_the_same_account_restores_attempts(account: Account, host: str, left: int) -> None:
+    await try_passwords(account, TENANT, replace(TENANT, revision="2"))
+    account.failure = None
+    await try_passwords(account, replace(TENANT, revision="3", host=host))
+    account.failure, account.attempts = REJECTION, 0
+    await try_passwords(account, *(replace(TENANT, revision=f"again{n}") for n in range(5)))
+    assert account.attempts == left
+
+
+async def test_retries_and_a_locked_user_leave_attempts_for_a_corrected_password(account: Account) -> None:
+    for _ in range(4):
+        await try_passwords(account, TENANT)
+        account.now += RETRY_INTERVAL
+    assert account.attempts == 1
+    account.failure = CredentialsRefused("locked", number=390102, error_class=ErrorClass.AUTHENTICATION)
+    await try_passwords(account, *(replace(TENANT, revision=f"locked{n}") for n in range(5)))
+    assert account.attempts == 6
+
+
+async def test_hanging_login_of_a_tenant_does_not_delay_another_namespace(account: Account) -> None:
+    async with account.new_guard().attempt(TENANT), asyncio.timeout(3), account.new_guard().attempt(WRONG):
+        pass

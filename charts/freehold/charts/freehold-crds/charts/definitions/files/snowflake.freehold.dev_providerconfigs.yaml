@@ -551,7 +551,8 @@ spec:
                 - port
                 type: object
               rateLimit:
-                description: Rate limits for SQL statements.
+                description: Rate limits for SQL statements. The lowest values among this namespace's ProviderConfigs for
+                  the account apply. Other namespaces' ProviderConfigs are not affected.
                 properties:
                   perController:
                     description: Limit for each controller process in this account. Defaults to perAccount, unless the Helm

@@ -24,6 +24,7 @@ from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 
 CONFIGURATION = "validatingwebhookconfiguration/freehold"
+TOO_OPEN = {"allowedNamespaces": ["sales"], "allowedWarehouses": ["*"], "allowedOperations": ["RunSQL"]}
 
 
 @dataclass
@@ -95,7 +96,7 @@ def doctor_runs(tenant: Tenant, tmp_path_factory: pytest.TempPathFactory) -> Doc
 def _create_resources(tenant: Tenant) -> None:
     for name, user, password in (("default", "ANNA", PASSWORD), ("weak", "BERT", PASSWORD), ("wrong", "CARL", "no")):
         tenant.apply_secret(name, password)
-        tenant.apply_provider(user, name)
+        tenant.apply_provider(user, name, **(TOO_OPEN if name == "default" else {}))
     tenant.apply("Warehouse", "kept", spec={"name": "KEPT"})
     tenant.apply("AccountRole", "denied", spec={"name": "DENIED", "providerRef": {"name": "weak"}})
     tenant.wait_ready("warehouse", "kept")
@@ -137,6 +138,9 @@ def test_healthy_checks_report_ok(doctor_runs: DoctorRuns, check: str) -> None:
         ("running", "leases", "error: schema: "),
         ("running", "providers", "ok: freehold/default logs in to FREEHOLD.DEVSTACK as ANNA with role FREEHOLD"),
         ("running", "providers", "error: freehold/wrong: "),
+        ("running", "tenants", "warning: freehold/default: spec.allowedWarehouses: '*' matches almost every name"),
+        ("running", "tenants", "ok: freehold/weak: not shared"),
+        ("running", "privileges", "warning: freehold/default: spec.allowedOperations: with RunSQL, a tenant's code"),
         ("running", "privileges", 'for AccountRole -> GRANT CREATE ROLE ON ACCOUNT TO ROLE "SHORTSIGHTED"'),
         (
             "running",
@@ -157,7 +161,7 @@ def test_finding_describes_problem(doctor_runs: DoctorRuns, state: str, check: s
 
 
 def test_role_from_role_script_has_all_privileges(doctor_runs: DoctorRuns) -> None:
-    (findings,) = (each for each in doctor_runs.findings("running", "privileges") if "freehold/default" in each)
+    (findings,) = (each for each in doctor_runs.findings("running", "privileges") if "freehold/default: role" in each)
     assert findings.startswith("ok: ")
     assert "missing for" not in findings
 

@@ -10,7 +10,7 @@ from freehold.admission.subject import CustomSubject
 from freehold.api.resource import Domain
 from freehold.custom_kind import CustomKind
 from freehold.snowflake.provider import config, login_policy
-from freehold.snowflake.tenancy import allowlists
+from freehold.snowflake.tenancy import risks
 
 PROVIDER_KIND = CustomKind(resource=config.PROVIDER_CONFIG, domain=Domain.ACCOUNT)
 """ProviderConfig as a kind to check. It claims nothing."""
@@ -39,6 +39,7 @@ def login_allowed(subject: CustomSubject) -> Iterator[Finding]:
 
 def provider_warnings(subject: CustomSubject) -> Iterator[Finding]:
     """Warn about a ProviderConfig that allows too much or has a malformed confirmation."""
-    yield from map(warning, allowlists.provider_warnings(subject.spec))
+    sharing = risks.Sharing(subject.namespace, subject.resource.name, subject.spec, subject.resource.status)
+    yield from (warning(str(each)) for each in risks.provider_warnings(sharing))
     if message := config.confirmation_error(subject.resource.annotations):
         yield warning(message)

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from functools import partial
 
 from freehold.api.annotations import EMULATOR_LABEL
 from freehold.base.text import format_names
 from freehold.catalog.resolve import Provider
+from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import Installation
 from freehold.cli.doctor.resources import not_ready_reason
+from freehold.cli.doctor.tenants import check_tenant_roles, sharing_of
 from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
 from freehold.kube.client import live_getter
 from freehold.kube.objects import Object
@@ -25,7 +28,7 @@ from freehold.snowflake.sql.query_tag import QueryTag
 
 
 async def check_privileges(installation: Installation, provider: str | None) -> Findings:
-    """Check the account privileges of the roles of each ProviderConfig, or only of `provider` (namespace/name)."""
+    """Check for missing and excessive privileges of each ProviderConfig, or only of `provider` (namespace/name)."""
     kinds = [each for each in installation.enabled_kinds if isinstance(each, Kind)]
     configs = {
         f"{each.namespace}/{each.name}": each for each in await installation.list_resources(PROVIDER_CONFIG.path)
@@ -37,6 +40,8 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
     # Send the user's own credentials only to the account they named, never to hosts chosen by tenants.
     policy = LoginPolicy(tuple(installation.flag_values("allowed-hosts")))
     logins = LoginResolver(live_getter(installation.kube), policy, os.environ if provider else {})
+    sharings = {name: sharing_of(each) for name, each in configs.items()}
+    claims = await installation.list_resources(CLAIM.path) if any(each.tenants for each in sharings.values()) else ()
     async with SnowflakeClient("freehold-doctor") as snowflake:
         for name, config in configs.items():
             # Skip unready ProviderConfigs. Another login with a rejected credential could lock the user.
@@ -55,6 +60,9 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
                     held = {each async for each in snowflake.account_privileges(login.settings, tag, role)}
                     for finding in evaluate_role(name, role, held, kinds, used):
                         yield finding
+                query, owned = partial(snowflake.query, login.settings, tag=tag), _owned_roles(claims, config)
+                async for finding in check_tenant_roles(query, sharings[name], list(sharings.values()), owned):
+                    yield finding
             except (ConfigurationError, SnowflakeError) as error:
                 remedy = f"to log in as yourself, set {USER_VARIABLE} and a credential, and add --provider {name}"
                 yield Finding(FindingStatus.UNKNOWN, f"{name}: not checked from this machine: {error}", remedy)
@@ -92,6 +100,13 @@ def evaluate_role(
     suffix += f"; a system role is required for {format_names(sorted(reserved))}" if reserved else ""
     covered = len(kinds) - len(missing_by_kind.keys() | reserved)
     yield Finding(FindingStatus.OK, f"{prefix} has the account privileges for {covered} of {len(kinds)} kinds{suffix}")
+
+
+def _owned_roles(claims: Iterable[Object], config: Object) -> set[str]:
+    """Return the account roles in the account of a ProviderConfig whose owner is asked for consent."""
+    identities = (spec.identity.identity for each in claims if (spec := each.parsed(ClaimSpec)).is_verified)
+    role = (config.status["account"]["key"], "ROLE")
+    return {each.parts[0] for each in identities if (each.account, each.namespace_class) == role}
 
 
 async def _specs_by_role(

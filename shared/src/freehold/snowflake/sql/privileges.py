@@ -43,6 +43,12 @@ _ACCOUNT_PRIVILEGES = frozenset({
 })  # fmt: skip
 """Account privileges, excluding CREATE privileges."""
 
+_ACCOUNT_WIDE = frozenset({
+    "ATTACH POLICY", "AUDIT", "CANCEL QUERY", "CREATE ACCOUNT", "CREATE EXTERNAL VOLUME", "IMPERSONATE",
+    "OVERRIDE SHARE RESTRICTIONS", "READ SESSION", "READ UNREDACTED ERROR TABLE", "REPLICATE",
+})  # fmt: skip
+"""The privileges of `reaches_whole_account` that belong to no family."""
+
 _PRIVILEGES_BY_TYPE: Mapping[str, Collection[str] | None] = {
     "ACCOUNT": _ACCOUNT_PRIVILEGES,
     **{each.keyword: each.privileges for each in SECURABLES.values()},
@@ -121,6 +127,15 @@ def expand_all_privileges(object_type: str) -> tuple[str, ...]:
 def requires_accountadmin(privilege: str, object_type: str) -> bool:
     """Return True if only ACCOUNTADMIN can grant the privilege on the object type. Both are case-insensitive."""
     return _normalize(object_type) == "ACCOUNT" and _normalize(privilege) in _ACCOUNTADMIN_ONLY
+
+
+def reaches_whole_account(privilege: str) -> bool:
+    """Return True if an uppercase account privilege gives control of, or data from, the objects of other roles."""
+    return (
+        privilege in _ACCOUNT_WIDE
+        or privilege.startswith(("APPLY ", "MANAGE ", "MONITOR"))
+        or (privilege.startswith("CREATE ") and privilege.endswith((" INTEGRATION", " GROUP")))
+    )
 
 
 def show_grants_names(privilege: str) -> tuple[str, ...]:

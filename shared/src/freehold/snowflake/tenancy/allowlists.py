@@ -280,30 +280,3 @@ def allows_namespace(spec: ProviderConfigSpec, own: str, namespace: str, labels:
     selector = spec.allowed_namespace_selector
     listed = namespace == own or any(matches(each, namespace) for each in spec.allowed_namespaces or ())
     return listed or (selector is not None and selector.selects(labels))
-
-
-def provider_warnings(provider: ProviderConfigSpec) -> tuple[str, ...]:
-    """Return warnings about ProviderConfig settings that are valid but probably unintended."""
-    warnings = []
-    if provider.role in PRIVILEGED_ROLES:
-        warnings.append(
-            f"spec.role: {qualified([provider.role])} is privileged, and every resource that uses this "
-            "ProviderConfig has its privileges; use a dedicated least-privilege role"
-        )
-    if WILDCARD in (provider.allowed_namespaces or ()) and WILDCARD in (provider.allowed_roles or ()):
-        warnings.append(
-            "spec.allowedNamespaces and spec.allowedRoles both contain '*', so every namespace can use every role "
-            "of spec.user"
-        )
-    is_shared = provider.allowed_namespaces or provider.allowed_namespace_selector
-    if is_shared and not any(getattr(provider, to_snake(each)) for each in OBJECT_LISTS):
-        warnings.append(
-            "other namespaces may use this ProviderConfig, but no object is allowed to them; set spec.allowedDatabases "
-            "and spec.allowedSchemas, or another list"
-        )
-    elif is_shared and provider.allowed_databases and not provider.allowed_schemas:
-        warnings.append(
-            "spec.allowedSchemas is empty, so other namespaces cannot manage the allowed databases or anything in "
-            f"them; to allow all schemas, add {provider.allowed_databases[0]}.*"
-        )
-    return tuple(warnings)

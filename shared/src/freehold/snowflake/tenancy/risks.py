@@ -1,0 +1,250 @@
+"""Settings of a ProviderConfig that are valid, but give a tenant power over the whole account or are likely mistakes.
+
+A tenant is another namespace that may use the ProviderConfig. The webhook reports `provider_warnings`.
+`freehold doctor` also knows the other ProviderConfigs and can log in, so it reports all warnings.
+
+Lists that overlap are not a risk in themselves: a claimed object needs the consent of its owner.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from pydantic.alias_generators import to_snake
+
+from freehold.api.access import WILDCARD, Operation, matches
+from freehold.base.identifiers import qualified
+from freehold.base.text import format_names
+from freehold.snowflake.provider.config import ProviderConfigSpec
+from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES, reaches_whole_account
+from freehold.snowflake.tenancy.allowlists import ADMINISTRATOR_ROLES, OBJECT_LISTS
+
+_MIN_PATTERN_CHARACTERS = 2
+"""A pattern with fewer letters and digits selects no team's names."""
+
+_POWER_BY_OPERATION: Mapping[str, str | None] = {
+    # The lists and the consent of owners limit these three.
+    Operation.ADOPT: None,
+    Operation.FORCE_DESTROY: None,
+    Operation.TRANSFER_OWNERSHIP: None,
+    # Its power is that of the role.
+    Operation.RUN_SQL: None,
+    Operation.GRANT_ON_ACCOUNT: "grant account privileges to its own roles",
+    Operation.SET_ACCOUNT_PARAMETERS: "change the parameters of the whole account",
+    Operation.MANAGE_SECURITY_POLICIES: "replace the account's network and login policies",
+    Operation.MANAGE_SECURITY_INTEGRATIONS: "add an identity provider that logs in as other users",
+    Operation.MANAGE_EXTERNAL_ACCESS: "send data out of the account, and use cloud resources that trust the account",
+    Operation.MANAGE_REPLICATION: "replicate the account's users and roles, and cause a failover",
+    Operation.USE_PRIVILEGED_ACCESS: "log in as an existing user or use an administrator role, if a list matches it",
+}
+"""The power that each operation gives beyond the allowed objects, or None if it gives none."""
+
+_OWN_ROLE_REMEDY = "remove RunSQL and let resources set useRole, or give each tenant its own user and role"
+
+
+@dataclass(frozen=True, slots=True)
+class Risk:
+    """A warning. `problem` names the field and its consequence."""
+
+    problem: str
+    remedy: str
+
+    def __str__(self) -> str:
+        return f"{self.problem}; {self.remedy}"
+
+
+@dataclass(frozen=True, slots=True)
+class RoleGrants:
+    """The account roles and the account privileges that a role has, directly or by inheritance."""
+
+    roles: frozenset[str] = frozenset()
+    privileges: frozenset[str] = frozenset()
+
+
+@dataclass(frozen=True, slots=True)
+class Sharing:
+    """A ProviderConfig, as far as it concerns tenants. `status` is empty before the first login."""
+
+    namespace: str
+    name: str
+    spec: ProviderConfigSpec
+    status: Mapping[str, Any] = field(default_factory=dict)
+
+    def __str__(self) -> str:
+        return f"{self.namespace}/{self.name}"
+
+    @property
+    def role(self) -> str | None:
+        """The session role, or None if it is not known yet."""
+        return self.spec.role or self.status.get("role")
+
+    @property
+    def user(self) -> str | None:
+        """The name of the user. Before the first login, it is assumed to be the login name."""
+        return self.status.get("user") or (self.spec.user and self.spec.user.upper())
+
+    @property
+    def tenants(self) -> frozenset[str]:
+        """The entries of allowedNamespaces for other namespaces. A selector counts as a wildcard."""
+        selected = () if self.spec.allowed_namespace_selector is None else (WILDCARD,)
+        return frozenset((*(self.spec.allowed_namespaces or ()), *selected)) - {self.namespace}
+
+    @property
+    def privileged_roles(self) -> frozenset[str]:
+        """The roles that only UsePrivilegedAccess makes available, including the session role."""
+        return ADMINISTRATOR_ROLES.union(self.status.get("privilegedRoles") or (), filter(None, [self.role]))
+
+    def allows(self, operation: Operation) -> bool:
+        """Return True if allowedOperations has the operation."""
+        return operation in (self.spec.allowed_operations or ())
+
+    def listed(self, rule: str, names: Iterable[str]) -> list[str]:
+        """Return the sorted names that an allow-list matches."""
+        entries = self.entries(rule)
+        exact, patterns = set(entries), [each for each in entries if WILDCARD in each]
+        return sorted(name for name in names if name in exact or any(matches(each, name) for each in patterns))
+
+    def entries(self, rule: str) -> Sequence[str]:
+        """Return the entries of an allow-list, such as allowedRoles."""
+        return getattr(self.spec, to_snake(rule)) or ()
+
+    def in_same_account(self, others: Iterable[Sharing]) -> list[Sharing]:
+        """Return the other ProviderConfigs that have logged in to the account of this one."""
+        account = self.status.get("account")
+        return [each for each in others if account and each.status.get("account") == account and each != self]
+
+
+def provider_warnings(config: Sharing, others: Iterable[Sharing] = ()) -> Iterator[Risk]:
+    """Yield the warnings that need no query. `others` are the ProviderConfigs of the installation, if known."""
+    if config.role in (ADMINISTRATOR_ROLES if config.tenants else PRIVILEGED_ROLES):
+        yield _privileged_session_role(config, "is privileged")
+    if not config.tenants:
+        return
+    yield from _unusable_lists(config)
+    yield from _broad_lists(config)
+    for operation in dict.fromkeys(config.spec.allowed_operations or ()):
+        if power := _POWER_BY_OPERATION[operation]:
+            yield Risk(
+                f"spec.allowedOperations: with {operation}, a tenant can {power}",
+                f"remove it, and manage such resources in namespace {config.namespace} with another ProviderConfig",
+            )
+    if config.allows(Operation.RUN_SQL):
+        yield from _shared_session_role(config, config.in_same_account(others))
+
+
+def roles_to_check(config: Sharing, existing: Iterable[str]) -> list[str]:
+    """Return the roles that a tenant can use or grant, except those that `provider_warnings` reports."""
+    return config.listed("allowedRoles", set(existing) - config.privileged_roles - {"PUBLIC"})
+
+
+def role_warnings(
+    config: Sharing, grants: Mapping[str, RoleGrants], others: Iterable[Sharing], managed: Collection[str]
+) -> Iterator[Risk]:
+    """Yield the warnings about the roles of a shared ProviderConfig.
+
+    Args:
+        grants: The grants of the session role and of `roles_to_check`.
+        others: The ProviderConfigs of the installation.
+        managed: The roles that have an owner, whose `spec.access` decides who may use them.
+    """
+    own, neighbors = grants.get(config.role or "", RoleGrants()), config.in_same_account(others)
+    if config.role not in ADMINISTRATOR_ROLES and (inherited := own.roles & ADMINISTRATOR_ROLES):
+        yield _privileged_session_role(config, f"inherits {_names(inherited)}")
+    elif config.allows(Operation.RUN_SQL) and (powers := _account_wide(own)):
+        yield Risk(
+            f"spec.allowedOperations: with RunSQL, a tenant's code can use {powers} of role "
+            f"{_names([config.role or ''])} on the whole account",
+            "remove RunSQL and let resources set useRole, or use a role from `freehold role-script --tenant`",
+        )
+    for role in roles_to_check(config, grants):
+        if powers := _account_wide(grants[role]):
+            yield Risk(
+                f"spec.allowedRoles: through role {_names([role])}, a tenant can use {powers} on the whole account",
+                "revoke that from the role, or remove the role from the list",
+            )
+        listing = [each for each in neighbors if each.listed("allowedRoles", [role])]
+        if role not in managed and _are_several(config.tenants.union(*(each.tenants for each in listing))):
+            yield Risk(
+                f"spec.allowedRoles: no resource owns role {_names([role])}, so several tenants can use and grant it",
+                "list it for one tenant only, or adopt it with an AccountRole that sets spec.access",
+            )
+
+
+def _privileged_session_role(config: Sharing, reason: str) -> Risk:
+    return Risk(
+        f"spec.role: {_names([config.role or ''])} {reason}, and every resource that uses this ProviderConfig has its "
+        "privileges",
+        "use a dedicated least-privilege role",
+    )
+
+
+def _unusable_lists(config: Sharing) -> Iterator[Risk]:
+    if not any(map(config.entries, OBJECT_LISTS)):
+        yield Risk(
+            "other namespaces may use this ProviderConfig, but no object is allowed to them",
+            "set spec.allowedDatabases and spec.allowedSchemas, or another list",
+        )
+    elif config.spec.allowed_databases and not config.spec.allowed_schemas:
+        yield Risk(
+            "spec.allowedSchemas is empty, so other namespaces cannot manage the allowed databases or anything in them",
+            f"to allow all schemas, add {config.spec.allowed_databases[0]}.*",
+        )
+
+
+def _broad_lists(config: Sharing) -> Iterator[Risk]:
+    roles, takes_control = config.privileged_roles, config.allows(Operation.USE_PRIVILEGED_ACCESS)
+    condition = "" if takes_control else " if UsePrivilegedAccess is ever allowed"
+    if "SYSADMIN" in config.entries("allowedRoles") and not takes_control:
+        # A team lists it to grant its own roles to it.
+        roles -= {"SYSADMIN"}
+    sensitive = {
+        "allowedRoles": (roles, f"act as an administrator{condition}"),
+        "allowedUsers": (filter(None, [config.user]), f"take over Freehold's own user{condition}"),
+        "allowedDatabases": (["SNOWFLAKE"], "grant itself the usage views, with the queries of all users"),
+    }
+    for rule in OBJECT_LISTS:
+        names, power = sensitive.get(rule, ((), ""))
+        if broad := next(filter(_is_broad, config.entries(rule)), None):
+            yield Risk(
+                f"spec.{rule}: {broad!r} matches almost every name, so a tenant can use the objects of others that no "
+                "resource owns, and take any free name",
+                "list the team's names, or a prefix such as SALES_*",
+            )
+        elif matched := config.listed(rule, names):
+            yield Risk(
+                f"spec.{rule} matches {_names(matched)}, so a tenant can {power}", "list only the team's own objects"
+            )
+
+
+def _is_broad(entry: str) -> bool:
+    return WILDCARD in entry and sum(map(str.isalnum, entry)) < _MIN_PATTERN_CHARACTERS
+
+
+def _shared_session_role(config: Sharing, neighbors: Iterable[Sharing]) -> Iterator[Risk]:
+    problem = "spec.allowedOperations: with RunSQL, a tenant's code can read and change the objects of"
+    # A script can switch to any role of the user.
+    same_login = [
+        str(each)
+        for each in neighbors
+        if (each.role == config.role or each.user == config.user) and each.tenants != config.tenants
+    ]
+    if _are_several(config.tenants):
+        yield Risk(f"{problem} the other tenants, which have the same role", _OWN_ROLE_REMEDY)
+    elif same_login:
+        yield Risk(f"{problem} {format_names(sorted(same_login))}, with the same user or role", _OWN_ROLE_REMEDY)
+
+
+def _are_several(tenants: Collection[str]) -> bool:
+    return len(tenants) > 1 or any(WILDCARD in each for each in tenants)
+
+
+def _account_wide(grants: RoleGrants) -> str:
+    """Return the administrator roles and account-wide privileges in the grants as text, or an empty string."""
+    privileges = filter(reaches_whole_account, grants.privileges)
+    return format_names([*sorted(grants.roles & ADMINISTRATOR_ROLES), *sorted(privileges)])
+
+
+def _names(names: Iterable[str]) -> str:
+    return format_names([qualified([each]) for each in sorted(names)])

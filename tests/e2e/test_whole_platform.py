@@ -34,6 +34,8 @@ def scenario(demo: SnowflakeDemo) -> Iterator[Scenario]:
     account.execute(ADMIN, "GRANT ROLE FREEHOLD TO ROLE SYSADMIN")
     for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"):
         account.execute(ADMIN, each.statement.text)
+    for statement in SCENARIO.setup_statements():
+        account.execute(ADMIN, statement)
     demo.run(
         f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace"
         " --wait --hide-notes"
@@ -43,19 +45,20 @@ def scenario(demo: SnowflakeDemo) -> Iterator[Scenario]:
         " --set account.resources.requests.cpu=700m --set schema.resources.requests.cpu=700m"
     )
     manifests = SCENARIO.setup_manifests()
-    (provider,) = (each for each in manifests if each["kind"] == "ProviderConfig")
-    provider["spec"] |= {"account": "ACME-DEMO", "host": account.host, "caBundle": account.ca}
-    provider["spec"] |= {
-        "resyncInterval": "10s",
-        "rateLimit": HIGH_RATE_LIMIT,
-        "deletion": {"default": "Delete", "gracePeriod": "0s"},
-    }
-    scenario.apply(each for each in manifests if each is not provider)
+    providers = [each for each in manifests if each["kind"] == "ProviderConfig"]
+    for provider in providers:
+        provider["spec"] |= {"account": "ACME-DEMO", "host": account.host, "caBundle": account.ca}
+        provider["spec"] |= {
+            "resyncInterval": "10s",
+            "rateLimit": HIGH_RATE_LIMIT,
+            "deletion": {"default": "Delete", "gracePeriod": "0s"},
+        }
+    scenario.apply(each for each in manifests if each not in providers)
     demo.run(f"kubectl create secret generic snowflake --namespace {PLATFORM} --from-file=private_key.pem")
-    scenario.apply([provider])
-    demo.run(f"kubectl wait providerconfig/default --namespace {PLATFORM} --for=condition=Ready --timeout=150s")
+    scenario.apply(providers)
+    demo.run(f"kubectl wait providerconfigs --all --namespace {PLATFORM} --for=condition=Ready --timeout=150s")
     yield scenario
-    demo.run(f"kubectl delete providerconfig/default --namespace {PLATFORM} --timeout=60s")
+    demo.run(f"kubectl delete providerconfigs --all --namespace {PLATFORM} --timeout=60s")
     demo.run(UNINSTALL)
 
 

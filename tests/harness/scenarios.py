@@ -1,6 +1,6 @@
 """The folders of docs/scenarios, with the data that their tests need.
 
-Each folder has `kustomization.yaml`, and `setup/setup.yaml` with its namespaces and one ProviderConfig. Its test data
+Each folder has `kustomization.yaml`, and `setup/setup.yaml` with its namespaces and ProviderConfigs. Its test data
 is `tests/integration/controllers/kinds/scenarios/<folder>.yaml`, whose keys are the attributes of `Scenario`.
 """
 
@@ -61,6 +61,11 @@ class Scenario:
     def setup_manifests(self) -> list[Manifest]:
         """Return the manifests that the platform team applies first."""
         return _load(FOLDERS / self.name / "setup/setup.yaml")
+
+    def setup_statements(self) -> list[str]:
+        """Return the statements of the SQL files in `setup`, followed by `statements`."""
+        lines = (line for each in (FOLDERS / self.name).glob("setup/*.sql") for line in each.read_text().splitlines())
+        return [*(each.removesuffix(";") for each in lines if not each.startswith("--")), *self.statements]
 
     def drifted(self, execute: Execute) -> list[str]:
         """Describe each external change that is in effect, with the current rows."""

@@ -23,6 +23,8 @@ spec:
   statementTimeoutInSeconds: 7200
   initiallySuspended: true
   comment: Models of dbt, and tasks
+  access:
+    - {namespaces: [data-transformation], verbs: [use]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Warehouse

@@ -68,6 +68,8 @@ spec:
     - {name: REGION, type: VARCHAR}
   body: IS_ROLE_IN_SESSION('DATA_ENGINEER') OR CURRENT_ROLE() = 'SALES_' || REGION
   comment: Each region sees its own orders
+  access:
+    - {namespaces: [data-ingestion], verbs: [use]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: NetworkRule
@@ -165,5 +167,6 @@ metadata:
   namespace: data-platform
 spec:
   policyRef: {name: personal-text}
-  tableRef: {name: customers, namespace: data-ingestion}
+  # By name: with a namespace's own ProviderConfig, a reference to another namespace requires its target to exist.
+  tableName: RAW.SHOP.CUSTOMERS
   columnName: EMAIL

@@ -5,7 +5,7 @@ metadata:
   name: raw-writer
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   databaseRef: {name: raw}
   name: WRITER
   comment: Writes raw data
@@ -16,7 +16,7 @@ metadata:
   name: raw-reader
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   databaseRef: {name: raw}
   name: READER
   comment: Reads raw data
@@ -27,7 +27,7 @@ metadata:
   name: raw-writer-uses-shop
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   privileges: [USAGE]
   databaseRoleRef: {name: raw-writer}
   onSchema:
@@ -39,7 +39,7 @@ metadata:
   name: raw-writer-writes-tables-to-come
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   privileges: [SELECT, INSERT]
   databaseRoleRef: {name: raw-writer}
   onSchemaObject:
@@ -53,7 +53,7 @@ metadata:
   name: raw-reader-uses-shop
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   privileges: [USAGE]
   databaseRoleRef: {name: raw-reader}
   onSchema:
@@ -65,7 +65,7 @@ metadata:
   name: raw-reader-reads-orders
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   privileges: [SELECT]
   databaseRoleRef: {name: raw-reader}
   onSchemaObject:
@@ -73,12 +73,25 @@ spec:
     objectName: RAW.SHOP.ORDERS
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
+kind: GrantPrivilegesToDatabaseRole
+metadata:
+  name: raw-reader-reads-new-orders
+  namespace: data-ingestion
+spec:
+  providerRef: {name: ingestion, namespace: data-platform}
+  privileges: [SELECT]
+  databaseRoleRef: {name: raw-reader}
+  onSchemaObject:
+    objectType: STREAM
+    objectName: RAW.SHOP.NEW_ORDERS
+---
+apiVersion: snowflake.freehold.dev/v1alpha1
 kind: DatabaseRoleAssignment
 metadata:
   name: loader-writes-raw
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   databaseRoleRef: {name: raw-writer}
   toRoleRef: {name: loader, namespace: data-platform}
 ---
@@ -88,7 +101,7 @@ metadata:
   name: transformer-reads-raw
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   databaseRoleRef: {name: raw-reader}
   toRoleRef: {name: transformer, namespace: data-platform}
 ---
@@ -98,7 +111,7 @@ metadata:
   name: marts-reader
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   databaseRef: {name: marts}
   name: READER
   comment: Reads the marts
@@ -109,7 +122,7 @@ metadata:
   name: marts-writer
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   databaseRef: {name: marts}
   name: WRITER
   comment: Fills the marts
@@ -120,7 +133,7 @@ metadata:
   name: marts-writer-reads-marts
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   databaseRoleRef: {name: marts-reader}
   toDatabaseRoleRef: {name: marts-writer}
 ---
@@ -130,7 +143,7 @@ metadata:
   name: marts-reader-uses-schemas-to-come
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   privileges: [USAGE]
   databaseRoleRef: {name: marts-reader}
   onSchema:
@@ -142,7 +155,7 @@ metadata:
   name: marts-reader-uses-sales
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   privileges: [USAGE]
   databaseRoleRef: {name: marts-reader}
   onSchema:
@@ -154,7 +167,7 @@ metadata:
   name: marts-reader-reads-views-to-come
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   privileges: [SELECT]
   databaseRoleRef: {name: marts-reader}
   onSchemaObject:
@@ -163,12 +176,25 @@ spec:
       inDatabaseRef: {name: marts}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
+kind: GrantPrivilegesToDatabaseRole
+metadata:
+  name: marts-reader-reads-daily-orders
+  namespace: data-transformation
+spec:
+  providerRef: {name: transformation, namespace: data-platform}
+  privileges: [SELECT]
+  databaseRoleRef: {name: marts-reader}
+  onSchemaObject:
+    objectType: TABLE
+    objectName: MARTS.SALES.DAILY_ORDERS
+---
+apiVersion: snowflake.freehold.dev/v1alpha1
 kind: DatabaseRoleAssignment
 metadata:
   name: analyst-reads-marts
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   databaseRoleRef: {name: marts-reader}
   toRoleRef: {name: analyst, namespace: data-platform}
 ---
@@ -178,7 +204,7 @@ metadata:
   name: transformer-fills-marts
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   databaseRoleRef: {name: marts-writer}
   toRoleRef: {name: transformer, namespace: data-platform}
 ---
@@ -188,7 +214,7 @@ metadata:
   name: transformer-makes-schemas-in-staging
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   privileges: [USAGE, CREATE SCHEMA]
   accountRoleRef: {name: transformer, namespace: data-platform}
   onAccountObject: {objectType: DATABASE, objectName: STAGING}
@@ -200,7 +226,7 @@ metadata:
   name: dbt-owns-its-tables
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
   future:
     objectTypePlural: TABLES
     inSchemaRef: {name: dbt}

@@ -5,7 +5,8 @@ metadata:
   name: staging
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   name: STAGING
   transient: true
   dataRetentionTimeInDays: 0
@@ -17,7 +18,8 @@ metadata:
   name: dbt
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   databaseRef: {name: staging}
   name: DBT
   comment: Objects that dbt makes
@@ -28,10 +30,13 @@ metadata:
   name: marts
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   name: MARTS
   dataRetentionTimeInDays: 7
   comment: Data to work with
+  access:
+    - {namespaces: [data-platform], verbs: [attachTo]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Schema
@@ -39,7 +44,8 @@ metadata:
   name: sales
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   databaseRef: {name: marts}
   name: SALES
   managedAccess: true
@@ -51,7 +57,8 @@ metadata:
   name: daily-orders
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: DAILY_ORDERS
   columns:
@@ -66,7 +73,8 @@ metadata:
   name: regions
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: REGIONS
   columns:
@@ -84,7 +92,8 @@ metadata:
   name: orders-today
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: ORDERS_TODAY
   secure: true
@@ -98,7 +107,8 @@ metadata:
   name: net-price
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: NET_PRICE
   arguments:
@@ -115,7 +125,8 @@ metadata:
   name: slug
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: SLUG
   arguments:
@@ -136,7 +147,8 @@ metadata:
   name: initials
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: INITIALS
   arguments:
@@ -151,7 +163,8 @@ metadata:
   name: close-month
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: CLOSE_MONTH
   arguments:
@@ -171,7 +184,8 @@ metadata:
   name: sum-up
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: SUM_UP
   warehouseRef: {name: transforming, namespace: data-platform}
@@ -189,7 +203,8 @@ metadata:
   name: look
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: LOOK
   warehouseRef: {name: transforming, namespace: data-platform}
@@ -205,7 +220,8 @@ metadata:
   name: done
   namespace: data-transformation
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: transformation, namespace: data-platform}
+  useRole: TEAM_TRANSFORMATION
   schemaRef: {name: sales}
   name: DONE
   warehouseRef: {name: transforming, namespace: data-platform}

@@ -7,6 +7,8 @@ metadata:
 spec:
   name: LOADER
   comment: Brings data in
+  access:
+    - {namespaces: [data-ingestion], verbs: [grantTo]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: AccountRole
@@ -16,6 +18,8 @@ metadata:
 spec:
   name: TRANSFORMER
   comment: Makes marts of raw data
+  access:
+    - {namespaces: [data-ingestion, data-transformation], verbs: [grantTo]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: AccountRole
@@ -25,6 +29,8 @@ metadata:
 spec:
   name: ANALYST
   comment: Reads the marts
+  access:
+    - {namespaces: [data-transformation], verbs: [grantTo]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: AccountRole
@@ -70,6 +76,25 @@ metadata:
 spec:
   roleRef: {name: data-engineer}
   toRole: SYSADMIN
+---
+# The teams' code runs as the roles in setup/roles.sql, and can read only what these roles can.
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: AccountRoleAssignment
+metadata:
+  name: transformation-team-transforms
+  namespace: data-platform
+spec:
+  roleRef: {name: transformer}
+  toRole: TEAM_TRANSFORMATION
+---
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: AccountRoleAssignment
+metadata:
+  name: analytics-team-analyses
+  namespace: data-platform
+spec:
+  roleRef: {name: analyst}
+  toRole: TEAM_ANALYTICS
 ---
 # Service users log in with workload identity, so there are no keys to manage.
 apiVersion: snowflake.freehold.dev/v1alpha1

@@ -5,10 +5,12 @@ metadata:
   name: raw
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   name: RAW
   dataRetentionTimeInDays: 1
   comment: Data as their sources send them
+  access:
+    - {namespaces: [data-platform], verbs: [attachTo]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Schema
@@ -16,7 +18,7 @@ metadata:
   name: shop
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   databaseRef: {name: raw}
   name: SHOP
   managedAccess: true
@@ -28,35 +30,37 @@ metadata:
   name: lake
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   databaseRef: {name: raw}
   name: LAKE
   managedAccess: true
   comment: Files of the data lake
 ---
+# An integration opens a path out of the account, so the platform team manages it.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: StorageIntegrationAWS
 metadata:
   name: lake
-  namespace: data-ingestion
+  namespace: data-platform
 spec:
-  providerRef: {name: default, namespace: data-platform}
   name: LAKE
   storageAWSRoleARN: arn:aws:iam::123456789012:role/snowflake
   storageAllowedLocations: [s3://example-lake/]
   comment: Access to the data lake
+  access:
+    - {namespaces: [data-ingestion], verbs: [use]}
 ---
-# Exports the integration's name for applications that copy files.
+# Exports the stage's name for applications that copy files.
 apiVersion: freehold.dev/v1alpha1
 kind: FieldExport
 metadata:
-  name: lake-integration
+  name: lake-stage
   namespace: data-ingestion
 spec:
   from:
-    resource: {kind: StorageIntegrationAWS, name: lake}
+    resource: {kind: ExternalStage, name: lake}
     path: .status.fullyQualifiedName
-  to: {kind: ConfigMap, name: lake, key: integration}
+  to: {kind: ConfigMap, name: lake, key: stage}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: FileFormat
@@ -64,7 +68,7 @@ metadata:
   name: csv
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   schemaRef: {name: lake}
   name: EXPORTS
   type: CSV
@@ -79,11 +83,11 @@ metadata:
   name: lake
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   schemaRef: {name: lake}
   name: FILES
   url: s3://example-lake/orders/
-  storageIntegrationRef: {name: lake}
+  storageIntegrationRef: {name: lake, namespace: data-platform}
   directory: {enable: true, autoRefresh: false}
   fileFormat:
     formatRef: {name: csv}
@@ -95,7 +99,7 @@ metadata:
   name: uploads
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   schemaRef: {name: lake}
   name: UPLOADS
   encryption: {type: SNOWFLAKE_SSE}
@@ -110,7 +114,7 @@ metadata:
   name: load-ids
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   schemaRef: {name: shop}
   name: LOAD_IDS
   comment: Numbers of loads
@@ -121,7 +125,7 @@ metadata:
   name: customers
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   schemaRef: {name: shop}
   name: CUSTOMERS
   columns:
@@ -138,7 +142,7 @@ metadata:
   name: orders
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   schemaRef: {name: shop}
   name: ORDERS
   columns:
@@ -159,7 +163,7 @@ metadata:
   name: orders-key
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   tableRef: {name: orders}
   name: ORDERS_KEY
   type: UNIQUE
@@ -172,7 +176,7 @@ metadata:
   name: new-orders
   namespace: data-ingestion
 spec:
-  providerRef: {name: default, namespace: data-platform}
+  providerRef: {name: ingestion, namespace: data-platform}
   schemaRef: {name: shop}
   name: NEW_ORDERS
   tableRef: {name: orders}

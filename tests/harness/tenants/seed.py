@@ -39,7 +39,7 @@ _SCENARIO_ACCOUNTS = [
                     KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"
                 )
             ),
-            *scenario.statements,
+            *scenario.setup_statements(),
         ],
     }
     for number, scenario in enumerate(SCENARIOS.values())

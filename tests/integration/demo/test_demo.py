@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
@@ -128,7 +129,9 @@ def test_quick_start_runs_as_written(demo: RunningDemo) -> None:
 
 def test_helm_and_freehold_work_in_demo_shell(demo: RunningDemo) -> None:
     assert demo.shell("helm list --all-namespaces --short") == "freehold\n"
-    assert "the webhook responded to a dry run" in demo.shell("COLUMNS=200 freehold doctor")
+    findings = json.loads(demo.shell("freehold doctor --output json"))["findings"]
+    assert any("the webhook responded to a dry run" in each["message"] for each in findings)
+    assert {each["status"] for each in findings if each["check"] in ("tenants", "privileges")} == {"ok"}, findings
     assert 'CREATE DATABASE "LEGACY" -- failed: 002002\n' in demo.shell("devstack statements")
     assert "stores no data" in demo.attempt('devstack sql "SELECT * FROM LEGACY.PUBLIC.T"').stdout
     assert "Plan: no changes" in demo.shell(f"freehold plan -f {demo.stage.folder}/team-a.yaml")

@@ -77,12 +77,25 @@ def reject_second_owner(demo: AnyDemo) -> None:
     for dry_run in (" --dry-run=server", ""):
         denial = demo.run(f"kubectl apply -f second-owner.yaml{dry_run}", exit_code=1)
         demo.expect('"SALES"' in denial and "Database" in denial, "the owner's kind and the object's name")
+        demo.expect("is owned by" in denial, "a conflict, and not a denial by an allow-list")
         demo.expect("team-a" not in denial, "nothing about resources of another namespace")
     demo.screen.explain("Within team A, the denial names the owner:")
     for dry_run in (" --dry-run=server", ""):
         denial = demo.run(f"kubectl apply -f same-team.yaml{dry_run}", exit_code=1)
         demo.expect("team-a/sales" in denial, "the owner's name")
     demo.run("kubectl get databases --all-namespaces")
+
+
+def allow_second_team(demo: AnyDemo) -> None:
+    """Let the owner decide what another team may do"""
+    demo.screen.explain("Team B declares a schema in team A's database:")
+    denial = demo.run("kubectl apply -f forecasts.yaml", exit_code=1)
+    demo.expect("spec.access does not allow createIn" in denial, "a denial by the owner")
+    demo.screen.explain("Team A allows that, and nothing else:")
+    access = json.dumps({"spec": {"access": [{"namespaces": ["team-b"], "verbs": ["createIn"]}]}})
+    demo.run(f"kubectl patch database/sales --namespace team-a --type=merge --patch='{access}'")
+    demo.run("kubectl apply -f forecasts.yaml")
+    demo.run("kubectl wait schema/forecasts --namespace team-b --for=condition=Ready --timeout=60s")
 
 
 def keep_unmanaged_database(demo: AnyDemo) -> None:
@@ -132,12 +145,10 @@ def scale(demo: AnyDemo) -> None:
 def delete(demo: AnyDemo) -> None:
     """Delete the resources, which drops only the owned objects"""
     before = len(demo.account.statements())
-    demo.run("kubectl delete -f team-a.yaml -f legacy.yaml --timeout=60s")
+    demo.run("kubectl delete -f team-a.yaml -f forecasts.yaml -f legacy.yaml --timeout=60s")
     drops = _show_changes(demo, before)
-    demo.expect(
-        sorted(drops) == ['DROP DATABASE "SALES"', 'DROP SCHEMA "SALES"."RAW"', 'DROP WAREHOUSE "LOADING"'],
-        "a DROP of each object that team A has declared, and nothing else",
-    )
+    created = ('DATABASE "SALES"', 'SCHEMA "SALES"."FORECASTS"', 'SCHEMA "SALES"."RAW"', 'WAREHOUSE "LOADING"')
+    demo.expect(sorted(drops) == [f"DROP {each}" for each in created], "a DROP of each created object, and no other")
     demo.run("kubectl get claims")
     demo.screen.command("SHOW DATABASES", prompt="ACCOUNTADMIN>")
     databases = [row for row in demo.account.execute("ACCOUNTADMIN", "SHOW DATABASES") if row["name"] != "SNOWFLAKE"]
@@ -202,6 +213,7 @@ STEPS: tuple[Step, ...] = (
     declare,
     show_statements,
     reject_second_owner,
+    allow_second_team,
     keep_unmanaged_database,
     correct_drift,
     scale,

@@ -1,4 +1,4 @@
-# One-time setup by the platform team: the teams' namespaces and their shared ProviderConfig.
+# One-time setup by the platform team: the teams' namespaces, and one ProviderConfig for each team.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -19,6 +19,7 @@ kind: Namespace
 metadata:
   name: data-analytics
 ---
+# The platform team's own. It needs no lists.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: ProviderConfig
 metadata:
@@ -32,8 +33,70 @@ spec:
   authenticationType: KeyPair
   credentials:
     secretRef: {name: snowflake, key: private_key.pem}
-  allowedNamespaces: [data-ingestion, data-transformation, data-analytics]
-  allowedRoles: ["*"]
+---
+# A team can name only the objects in its lists. Those of other teams also need a rule in their spec.access.
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: ProviderConfig
+metadata:
+  name: ingestion
+  namespace: data-platform
+spec:
+  account: MYORG-MYACCOUNT
+  user: FREEHOLD
+  role: FREEHOLD
+  warehouse: FREEHOLD
+  authenticationType: KeyPair
+  credentials:
+    secretRef: {name: snowflake, key: private_key.pem}
+  allowedNamespaces: [data-ingestion]
+  allowedRefNamespaces: [data-platform]
+  allowedDatabases: [RAW, GOVERNANCE]
+  allowedSchemas: [RAW.*, GOVERNANCE.RULES]
+  allowedRoles: [LOADER, TRANSFORMER]
+  allowedIntegrations: [LAKE]
+---
+# Without RunSQL, the team's views, routines and tasks must set useRole.
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: ProviderConfig
+metadata:
+  name: transformation
+  namespace: data-platform
+spec:
+  account: MYORG-MYACCOUNT
+  user: FREEHOLD
+  role: FREEHOLD
+  warehouse: FREEHOLD
+  authenticationType: KeyPair
+  credentials:
+    secretRef: {name: snowflake, key: private_key.pem}
+  allowedNamespaces: [data-transformation]
+  allowedRefNamespaces: [data-platform, data-analytics]
+  allowedDatabases: [STAGING, MARTS]
+  allowedSchemas: [STAGING.*, MARTS.*]
+  allowedRoles: [TEAM_TRANSFORMATION, TRANSFORMER, ANALYST]
+  allowedWarehouses: [TRANSFORMING]
+  allowedShares: [PARTNERS]
+  allowedOperations: [TransferOwnership]
+---
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: ProviderConfig
+metadata:
+  name: analytics
+  namespace: data-platform
+spec:
+  account: MYORG-MYACCOUNT
+  user: FREEHOLD
+  role: FREEHOLD
+  warehouse: FREEHOLD
+  authenticationType: KeyPair
+  credentials:
+    secretRef: {name: snowflake, key: private_key.pem}
+  allowedNamespaces: [data-analytics]
+  allowedDatabases: [MARKET, DASHBOARDS]
+  allowedSchemas: [MARKET.*, DASHBOARDS.*]
+  allowedRoles: [TEAM_ANALYTICS]
+  allowedShares: [PARTNERS]
+  allowedInboundShares: [ACME.PARTNER.MARKET]
 ---
 # Lets Freehold's controllers read that Secret.
 apiVersion: rbac.authorization.k8s.io/v1

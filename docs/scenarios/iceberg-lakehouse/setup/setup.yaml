@@ -17,7 +17,6 @@ spec:
   authenticationType: KeyPair
   credentials:
     secretRef: {name: snowflake, key: private_key.pem}
-  allowedRoles: ["*"]
 ---
 # Lets Freehold's controllers read the Secrets.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -28,10 +28,11 @@ def execute(scenario: Scenario, emulator: EmulatorProcess) -> Execute:
 def tenants(scenario: Scenario, control_plane: ControlPlane, emulator: EmulatorProcess) -> Iterator[dict[str, Tenant]]:
     """Apply the scenario's setup and Secrets, and return its namespaces by name."""
     tenants: dict[str, Tenant] = {}
+    providers = []
     for manifest in scenario.setup_manifests():
         name = manifest["metadata"]["name"]
         if manifest["kind"] == "ProviderConfig":
-            provider = manifest
+            providers.append(manifest)
             continue
         if manifest["kind"] == "Namespace":
             tenants[name] = Tenant(control_plane, emulator, name)
@@ -41,12 +42,13 @@ def tenants(scenario: Scenario, control_plane: ControlPlane, emulator: EmulatorP
     for path, values in scenario.secrets.items():
         namespace, name = path.split("/")
         tenants[namespace].apply("Secret", name, api="v1", stringData=values)
-    platform, name = tenants[provider["metadata"]["namespace"]], provider["metadata"]["name"]
-    spec = {key: value for key, value in provider["spec"].items() if key not in _CONNECTION_FIELDS}
-    spec |= {"account": f"FREEHOLD-{scenario.account}", "deletion": {"default": "Delete"}, "resyncInterval": "10m"}
-    platform.apply_secret(name, PASSWORD)
-    platform.apply_provider("FREEHOLD", name, **spec)
-    platform.wait_ready("ProviderConfig", name)
+    for provider in providers:
+        platform, name = tenants[provider["metadata"]["namespace"]], provider["metadata"]["name"]
+        spec = {key: value for key, value in provider["spec"].items() if key not in _CONNECTION_FIELDS}
+        spec |= {"account": f"FREEHOLD-{scenario.account}", "deletion": {"default": "Delete"}, "resyncInterval": "10m"}
+        platform.apply_secret(name, PASSWORD)
+        platform.apply_provider("FREEHOLD", name, **spec)
+        platform.wait_ready("ProviderConfig", name)
     yield tenants
     for tenant in reversed(tenants.values()):
         tenant.clear()

@@ -1,4 +1,4 @@
-# The platform team shares an account: the login that Freehold uses, and the namespaces that may use it.
+# The platform team shares an account: the login, the namespaces that may use it, and the objects that they may name.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: ProviderConfig
 metadata:
@@ -11,7 +11,11 @@ spec:
   authenticationType: KeyPair
   credentials:
     secretRef: {name: snowflake, key: private_key.pem}
+  # Both teams have the same role and lists. Claims and spec.access keep them apart.
   allowedNamespaces: [team-a, team-b]
+  allowedDatabases: [SALES, LEGACY]
+  allowedSchemas: [SALES.*, LEGACY.*]
+  allowedWarehouses: [LOADING]
   # A sandbox: deleting a resource drops its object, even one that holds data.
   deletion: {default: Delete, gracePeriod: 2s}
   # Only for the emulator. A real account needs none of these.

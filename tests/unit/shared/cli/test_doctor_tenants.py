@@ -154,7 +154,8 @@ def examples(path: str) -> list[Sharing]:
     [
         *(f"docs/scenarios/{each}/setup/setup.yaml" for each in SCENARIOS),
         *(f"devstack/src/freehold_devstack/demo/manifests/{each}.yaml" for each in ("providerconfig", "quickstart")),
-        *("charts/freehold/templates/NOTES.txt", "charts/freehold/templates/_emulator.tpl", "docs/install.md"),
+        *("charts/freehold/templates/NOTES.txt", "charts/freehold/templates/_emulator.tpl"),
+        *("docs/install.md", "docs/security/multi-tenancy.md"),
     ],
 )
 def test_example_has_no_warning_and_no_entry_for_everything(path: str) -> None:

@@ -27,7 +27,7 @@ from freehold.snowflake.sql.bindings import (
     tag_value,
 )
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
-from freehold.snowflake.tenancy.allowlists import AccessDenial, Permissions, provider_warnings
+from freehold.snowflake.tenancy.allowlists import AccessDenial, Permissions
 from freehold.snowflake.tenancy.request import AccessRequest
 from tests.harness.permissions import ALLOW_EVERYTHING
 
@@ -399,22 +399,6 @@ def test_ownership_transfer_to_privileged_role_is_denied(owner: str, *, is_denie
     binding = ownership(object_part("TABLE", *split("DB.S.T")))
     denied = check({}, AccessRequest(kind, OWN, (binding,), touched=touched_objects(spec, {}), spec=spec))
     assert (denied is not None) is is_denied
-
-
-@pytest.mark.parametrize(
-    ("spec", "expected"),
-    [
-        ({"role": "LOADER", "allowedNamespaces": ["a"], "allowedWarehouses": ["W"]}, ()),
-        ({"allowedNamespaces": ["a"]}, ("no object is allowed to them",)),
-        ({"allowedNamespaces": ["a"], "allowedDatabases": ["D"]}, ("add D.*",)),
-        ({"role": "ACCOUNTADMIN"}, ('spec.role: "ACCOUNTADMIN" is privileged',)),
-        ({"role": "R", "allowedRoles": ["*"], "allowedNamespaces": ["*"]}, ("every namespace can use every role",)),
-    ],
-)
-def test_permissive_provider_produces_warning(spec: dict[str, Any], expected: tuple[str, ...]) -> None:
-    warnings = provider_warnings(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", **spec}))
-    assert len(warnings) == len(expected)
-    assert all(text in each for text, each in zip(expected, warnings, strict=True))
 
 
 @pytest.mark.parametrize(

@@ -36,7 +36,8 @@ spec:
   dataRetentionTimeInDays: 7
   comment: Data to work with
   access:
-    - {namespaces: [data-platform], verbs: [attachTo]}
+    # For tags, and for the defaultNamespace of the user BI.
+    - {namespaces: [data-platform], verbs: [attachTo, use]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Schema

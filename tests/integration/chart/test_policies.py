@@ -44,6 +44,7 @@ PROTECTED_FIELDS = {
     "progress": {"purpose": "execute"},
 }
 CARRIED_OVER_FIELDS = {"retention": {"uid": "1", "deletionPolicy": "Delete"}, "suspended": ['"D"."S"."T"']}
+ACCESS = [{"namespaces": ["b"], "verbs": ["use"]}]
 RELEASED_RECORD = {"namespaceUID": "1", "holderUID": "1", "time": "2026-01-01T00:00:00Z"}
 HOLDER = {"group": "snowflake.freehold.dev", "kind": "Database", "namespace": "a", "name": "raw", "uid": "1"}
 OTHER_HOLDER = HOLDER | {"namespace": "b", "since": "2026-01-01T00:00:00Z"}
@@ -245,7 +246,8 @@ def test_controller_cannot_write_claims_of_other_domain(release: Release, owner:
     owned = claim(holder=HOLDERS[owner], ownership=OWNERSHIP_PROOF)
     assert DOMAIN_DENIAL in try_create(release, other, owned)
     assert not try_create(release, owner, owned)
-    for change in {"ownership": None}, {"holder": HOLDERS[other]}, {"holder": HOLDERS[other], "ownership": None}:
+    taken = {"holder": HOLDERS[other]}
+    for change in {"ownership": None}, {"access": ACCESS}, taken, taken | {"ownership": None}:
         assert DOMAIN_DENIAL in try_replace(release, other, change)
     assert DOMAIN_DENIAL in try_replace(release, owner, {"holder": HOLDERS[other]})
     assert DOMAIN_DENIAL in try_delete(release, other)
@@ -372,12 +374,21 @@ def test_webhook_cannot_write_any_other_field(release: Release) -> None:
     values = {"applied": {"comment": "x"}, "withdrawnAt": "2026-01-01T00:00:00Z", "disabled": True}
     values |= {"baseline": ["T"], "grantOptionBaseline": ["T"], "renamedTo": "NEW", "previousName": "OLD"}
     values |= {"rename": {"oldName": "OLD", "newName": "NEW"}, "released": RELEASED_RECORD}
+    values |= {"access": ACCESS}
     known = {"identity", "holder", *values, *PROTECTED_FIELDS, *CARRIED_OVER_FIELDS}
     assert known == {each.alias for each in ClaimSpec.model_fields.values()}
     assert not try_create(release, WEBHOOK, claim())
     for part, value in values.items():
         assert "can write only the holder" in try_replace(release, WEBHOOK, {part: value})
         assert "can write only the holder" in try_replace(release, WEBHOOK, {part: value, "holder": OTHER_HOLDER})
+
+
+@pytest.mark.usefixtures("clean")
+def test_webhook_clears_access_when_and_only_when_changing_holder(release: Release) -> None:
+    assert not try_create(release, ACCOUNT, claim(access=ACCESS))
+    assert "can write only the holder" in try_replace(release, WEBHOOK, {"access": None})
+    assert "can write only the holder" in try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER})
+    assert not try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER, "access": None})
 
 
 @pytest.mark.usefixtures("clean")

@@ -104,6 +104,10 @@ class OwnerLookup:
             if stored is None or "renamedTo" in stored.spec:
                 continue
             claim = ClaimSpec.model_validate(stored.spec)
+            # An admission policy limits the identities that a controller claims, but cannot verify the claim's name.
+            claimed = claim.identity
+            if (claimed.account.key, claimed.namespace_class) != (self._account, identity.namespace_class):
+                continue
             if not claims and claim.is_verified and await self._is_own(claim):
                 return None
             claims.append(claim)

@@ -12,16 +12,19 @@ from freehold.cli.kinds import parse_kind
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script as script
 
+_DEFAULT_ROLE = "FREEHOLD"
+
 
 def role_script(
-    role: Annotated[str, typer.Option(help="Name of the role. Case-sensitive.")] = "FREEHOLD",
+    role: Annotated[str, typer.Option(help="Name of the role. Case-sensitive.")] = _DEFAULT_ROLE,
     user: Annotated[str | None, typer.Option(help="User that Freehold logs in as. Case-sensitive.")] = None,
     absence: Annotated[
-        script.AbsenceProof,
+        script.AbsenceProof | None,
         typer.Option(
-            help="Privilege used to verify that an object does not exist. The script explains the trade-offs."
+            help="Privilege used to verify that an object does not exist. The script explains the trade-offs. "
+            "Defaults to resolve-all, or to none with --tenant."
         ),
-    ] = script.AbsenceProof.RESOLVE_ALL,
+    ] = None,
     kind: Annotated[
         list[str] | None, typer.Option(metavar="KIND", help="Kind to manage. Defaults to all. Can be repeated.")
     ] = None,
@@ -33,24 +36,50 @@ def role_script(
         list[str] | None,
         typer.Option(metavar="DATABASE.SCHEMA", help="Another role's schema to create objects in. Can be repeated."),
     ] = None,
-    warehouse: Annotated[str | None, typer.Option(help="Warehouse that the ProviderConfig uses.")] = None,
+    warehouse: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="WAREHOUSE", help="Warehouse that the ProviderConfig uses. Can be repeated with --tenant."
+        ),
+    ] = None,
+    tenant: Annotated[
+        bool, typer.Option("--tenant", help="Limit the role to the given databases, schemas and warehouses.")
+    ] = False,
 ) -> None:
     """Print SQL that creates Freehold's least-privilege role."""
     try:
         role_name = validate_name(role)
         databases = [split(each)[0] for each in database or ()]
         schemas = [split_in_database(qualified(split(each))) for each in schema or ()]
-        warehouse_name = None if warehouse is None else split(warehouse)[0]
+        warehouses = [split(each)[0] for each in warehouse or ()]
     except InvalidName as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
     kinds = [parse_kind(each) for each in kind] if kind else list(KINDS.values())
-    statements = script.required_grants(
-        kinds,
-        role_name,
-        absence,
-        databases=databases,
-        schemas=[(outer, inner) for outer, inner in schemas],
-        warehouse=warehouse_name,
-    )
+    paths = [(outer, inner) for outer, inner in schemas]
+    if tenant:
+        # RESOLVE ALL would show the objects of other teams, with the SQL of their tasks and views.
+        absence = absence or script.AbsenceProof.NONE
+        _check_tenant_options(role_name, absence, has_container=bool(databases or paths))
+        statements = script.tenant_grants(
+            kinds, role_name, absence, databases=databases, schemas=paths, warehouses=warehouses
+        )
+        console.out.print("\n".join(f"-- {line}" for line in script.TENANT_NOTES), markup=False)
+    elif len(warehouses) > 1:
+        raise console.fail("--warehouse can be repeated only with --tenant", console.EXIT_USAGE)
+    else:
+        absence = absence or script.AbsenceProof.RESOLVE_ALL
+        statements = script.required_grants(
+            kinds, role_name, absence, databases=databases, schemas=paths, warehouse=next(iter(warehouses), None)
+        )
     for line in (*script.render_script(statements, role_name, absence, user), *script.system_role_notes(kinds)):
         console.out.print(line, markup=False)
+
+
+def _check_tenant_options(role: str, absence: script.AbsenceProof, *, has_container: bool) -> None:
+    if role == _DEFAULT_ROLE:
+        raise console.fail(f"--tenant needs its own role; set --role, for example to {role}_SALES", console.EXIT_USAGE)
+    if absence is script.AbsenceProof.MANAGE_GRANTS:
+        message = "--absence manage-grants gives access to every object; with --tenant, use none or resolve-all"
+        raise console.fail(message, console.EXIT_USAGE)
+    if not has_container:
+        raise console.fail("--tenant needs at least one --database or --schema", console.EXIT_USAGE)

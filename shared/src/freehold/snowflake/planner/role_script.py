@@ -28,7 +28,7 @@ class AbsenceProof(StrEnum):
 _TRADE_OFFS = {
     AbsenceProof.RESOLVE_ALL: (
         "RESOLVE ALL lets the role see every object, but not its contents, so Freehold can confirm a drop.",
-        "Trade-off: the role can list the names of all objects in the account.",
+        "Trade-off: the role can list all objects in the account, with their comments and other SHOW columns.",
     ),
     AbsenceProof.MANAGE_GRANTS: (
         "MANAGE GRANTS lets the role see every object and grant or revoke any privilege. It is required to manage",
@@ -38,10 +38,28 @@ _TRADE_OFFS = {
     AbsenceProof.NONE: (
         "The role sees only objects that it has a privilege on, so it cannot distinguish dropped from hidden ones.",
         "Trade-off: a resource whose object is not visible stays NotVisible until you grant a privilege or set",
-        "freehold.dev/abandon-on-delete. Dropping a database requires freehold.dev/force-destroy.",
+        "freehold.dev/abandon-on-delete. Dropping a database or schema requires freehold.dev/force-destroy.",
         "The role also cannot grant roles to a role that it cannot see, such as SYSADMIN.",
     ),
 }
+
+
+_TENANT_PRIVILEGES = frozenset({"CREATE ROLE", "EXECUTE TASK", "EXECUTE ALERT"})
+"""The account privileges of a team's role. None of them reaches another role's objects or an unlisted warehouse.
+
+A new role has no privileges. A task or alert runs with those of its owner.
+"""
+
+TENANT_NOTES = (
+    "This role is for one team. Use a new role name, because the script revokes nothing. The role cannot:",
+    "- create databases, warehouses, users, integrations, shares or any other account-level object except roles;",
+    "- change the listed databases, schemas and warehouses themselves, which keep their owners;",
+    "- grant on other roles' objects, except USAGE on the listed ones, or grant account privileges;",
+    "- make future grants, except in a managed access schema that it owns;",
+    "- attach policies to the account or to users, or set policies and tags on other roles' objects;",
+    "- run serverless tasks and alerts, set log, metric and trace levels, or open public service endpoints.",
+)
+"""Comments on the limits of a role with `tenant_grants`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,20 +86,54 @@ def required_grants(
     selected_kinds = tuple(kinds)
     for privilege, purpose in _privilege_purposes(selected_kinds).items():
         yield ScriptGrant(build_account_grant((privilege,), role), purpose)
-    if absence is not AbsenceProof.NONE:
-        privilege = absence.value.replace("-", " ").upper()
-        yield ScriptGrant(build_account_grant((privilege,), role), "to confirm that an object no longer exists")
+    yield from _absence_grants(absence, role)
     if warehouse is not None:
         securable = sql.sql("WAREHOUSE {name}", name=sql.identifier(warehouse))
         yield ScriptGrant(_build_grant(("USAGE",), securable, role), "to query tag and policy references")
+    for securable, privileges in _container_privileges(selected_kinds, databases, schemas):
+        yield ScriptGrant(_build_grant(("USAGE", *privileges), securable, role))
+
+
+def tenant_grants(
+    kinds: Iterable[Kind],
+    role: str,
+    absence: AbsenceProof,
+    *,
+    databases: Sequence[str] = (),
+    schemas: Sequence[tuple[str, str]] = (),
+    warehouses: Sequence[str] = (),
+) -> Iterator[ScriptGrant]:
+    """Yield the grants of a team's role, which is limited to the given objects. See `required_grants`."""
+    selected_kinds = tuple(kinds)
+    for privilege, purpose in _privilege_purposes(selected_kinds).items():
+        if privilege in _TENANT_PRIVILEGES:
+            yield ScriptGrant(build_account_grant((privilege,), role), purpose)
+    yield from _absence_grants(absence, role)
+    usable = [sql.sql("WAREHOUSE {name}", name=sql.identifier(each)) for each in warehouses]
+    for securable, privileges in _container_privileges(selected_kinds, databases, schemas):
+        usable.append(securable)
+        if privileges:
+            yield ScriptGrant(_build_grant(privileges, securable, role))
+    for securable in usable:
+        statement = sql.sql("{grant} WITH GRANT OPTION", grant=_build_grant(("USAGE",), securable, role))
+        yield ScriptGrant(statement, "the team's own roles need it too")
+
+
+def _absence_grants(absence: AbsenceProof, role: str) -> Iterator[ScriptGrant]:
+    if absence is not AbsenceProof.NONE:
+        privilege = absence.value.replace("-", " ").upper()
+        yield ScriptGrant(build_account_grant((privilege,), role), "to confirm that an object no longer exists")
+
+
+def _container_privileges(
+    kinds: Sequence[Kind], databases: Sequence[str], schemas: Sequence[tuple[str, str]]
+) -> Iterator[tuple[Sql, tuple[str, ...]]]:
+    """Yield each database and schema that the role uses, with the CREATE privileges that it needs there."""
     for database in dict.fromkeys((*databases, *(schema[0] for schema in schemas))):
-        create_privileges = _create_privileges(selected_kinds, Scope.DATABASE) if database in databases else ()
-        yield ScriptGrant(
-            _build_grant(("USAGE", *create_privileges), sql.sql("DATABASE {name}", name=sql.identifier(database)), role)
-        )
+        privileges = _create_privileges(kinds, Scope.DATABASE) if database in databases else ()
+        yield sql.sql("DATABASE {name}", name=sql.identifier(database)), privileges
     for schema in schemas:
-        securable = sql.sql("SCHEMA {name}", name=sql.identifier(*schema))
-        yield ScriptGrant(_build_grant(("USAGE", *_create_privileges(selected_kinds, Scope.SCHEMA)), securable, role))
+        yield sql.sql("SCHEMA {name}", name=sql.identifier(*schema)), _create_privileges(kinds, Scope.SCHEMA)
 
 
 def render_script(

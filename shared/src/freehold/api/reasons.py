@@ -145,7 +145,7 @@ class Reason(StrEnum):
     KIND_NOT_ALLOWED = "KindNotAllowed"
     """The ProviderConfig does not allow this kind. Remedy: Add it to `allowedKinds`."""
     NAMESPACE_NOT_ALLOWED = "NamespaceNotAllowed"
-    """The ProviderConfig does not allow this namespace, or is in another namespace and missing. Remedy: Add it to `allowedNamespaces`."""
+    """The ProviderConfig does not allow this namespace, or is missing. Remedy: Add it to `allowedNamespaces`."""
     REF_NAMESPACE_NOT_ALLOWED = "RefNamespaceNotAllowed"
     """The ProviderConfig does not allow references to that namespace. Remedy: Add it to `allowedRefNamespaces`."""
     DATABASE_NOT_ALLOWED = "DatabaseNotAllowed"

@@ -9,6 +9,8 @@ are sent one at a time (metrics named `alone`) and CONCURRENT_APPLIES at a time,
 controllers. The concurrent case is the main result. On an idle cluster, Freehold's latency is mostly that of two API
 requests, whereas a full list occupies a core of the API server and delays other requests.
 
+The warehouses use a ProviderConfig of another namespace, whose allow-lists have patterns for 30 teams.
+
 A second API server keeps the smallest number of objects. Both extremes are measured alternately, which cancels out
 other load on the machine.
 """

@@ -43,6 +43,18 @@ HASH_LABEL = "benchmark.freehold.dev/name-hash"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """With this annotation and the API server's managedFields, stored objects have a realistic size."""
 
+_TEAMS = [f"TEAM_{number}" for number in range(30)]
+TENANT_RULES = {
+    "allowedNamespaces": [*(each.lower().replace("_", "-") for each in _TEAMS), NAMESPACE],
+    "allowedKinds": ["Database", "Schema", "Table", "AccountRole", "Warehouse"],
+    "allowedDatabases": [f"{each}_*" for each in _TEAMS],
+    "allowedSchemas": [f"{each}_*.*" for each in _TEAMS],
+    "allowedRoles": [f"{each}_*" for each in _TEAMS],
+    "allowedWarehouses": [*(f"{each}_*" for each in _TEAMS), "STORED_*", "NEW_*"],
+    "allowedOperations": ["Adopt"],
+}
+"""Allow-lists of the shared ProviderConfig. The patterns that match come last, so that all are compared."""
+
 _PATH = WAREHOUSE.resource.path
 _PLURALS = frozenset(resource.path.plural for resource in RESOURCES)
 
@@ -134,7 +146,7 @@ class AdmissionEnvironment:
             controller = await stack.enter_async_context(site.as_component("account"))
             await eventually(site.replicas[0].ready, "the webhook to be ready")
             account = VerifiedAccount(kube, controller, site, "region.benchmark")
-            await account.verify()
+            await account.verify(TENANT_RULES)
             yield cls(control_plane, kube, account, http)
 
     async def grow(self, size: int, progress: Progress) -> None:

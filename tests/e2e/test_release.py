@@ -33,6 +33,7 @@ from release import version
 from tests.e2e.helm import UNINSTALL
 from tests.e2e.load import background_requests
 from tests.e2e.prepare import OLD_VERSION
+from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.controllers import BIN
 
@@ -157,6 +158,7 @@ def old_release_creates_objects(lifecycle: ReleaseLifecycle) -> None:
         lambda: "failed calling" not in lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to be reachable"
     )
     demo.run("kubectl apply -f providerconfig.yaml")
+    demo.run(f"kubectl patch -f providerconfig.yaml --type=merge --patch='{json.dumps({'spec': ALLOW_EVERYTHING})}'")
     demo.run(f"kubectl wait -f providerconfig.yaml --for=condition=Ready {WAIT}")
     demo.wait_for(lambda: not lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to cache the account")
     for kind, spec in SPECS.items():

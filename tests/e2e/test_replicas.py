@@ -25,6 +25,7 @@ from freehold_devstack.snowflake.server.control_client import ControlClient
 from tests.e2e.scenario import Scenario
 from tests.harness import shard_ownership
 from tests.harness.lease_history import latest_assignment, record_leases
+from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.harness.polling import eventually, until
 from tests.harness.tenants.tenant import HIGH_RATE_LIMIT
 from tests.reliability.soak.users import ready_condition
@@ -68,7 +69,7 @@ def installed(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     demo.run(f"kubectl create secret generic replicas --namespace {SYSTEM_NAMESPACE} --from-file=private_key.pem")
     provider = yaml.safe_load((demo.folder / "providerconfig.yaml").read_text())
     provider["spec"]["credentials"]["secretRef"]["name"] = "replicas"
-    provider["spec"] |= {"allowedNamespaces": [SYSTEM_NAMESPACE], "rateLimit": HIGH_RATE_LIMIT}
+    provider["spec"] |= {**ALLOW_EVERYTHING, "allowedNamespaces": [SYSTEM_NAMESPACE], "rateLimit": HIGH_RATE_LIMIT}
     Scenario(demo.cluster).apply([provider])
     for each in (f"DATABASE {DATABASE}", *(f"SCHEMA {DATABASE}.S{number}" for number in range(SCHEMAS))):
         demo.account.execute("FREEHOLD", f"CREATE {each}")

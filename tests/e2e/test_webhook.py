@@ -12,6 +12,7 @@ from freehold_devstack.cluster.api import Manifest
 from freehold_devstack.demo.environment import SnowflakeDemo
 from tests.e2e.helm import UNINSTALL
 from tests.e2e.load import background_requests
+from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.harness.processes.apiserver import denial_message
 
 SYSTEM_NAMESPACE = "freehold-system"
@@ -39,7 +40,7 @@ def strict_demo(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     demo.run("kubectl apply -f providerconfig.yaml")
     # Every DROP first queries the database's contents. Dozens at once would exceed the default rate limit.
     unlimited = {"rate": 10_000, "burst": 10_000}
-    patch = {"spec": {"rateLimit": {"perController": unlimited, "perAccount": unlimited}}}
+    patch = {"spec": {**ALLOW_EVERYTHING, "rateLimit": {"perController": unlimited, "perAccount": unlimited}}}
     target = ("providerconfig/default", f"--namespace={SYSTEM_NAMESPACE}", "--type=merge")
     demo.cluster.kubectl("patch", *target, f"--patch={json.dumps(patch)}")
     demo.run(f"kubectl wait providerconfig/default --namespace {SYSTEM_NAMESPACE} --for=condition=Ready {WAIT}")

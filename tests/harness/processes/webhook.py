@@ -32,6 +32,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.cluster.instance import Instance
 from freehold_devstack.pki import CertificatePair, Key, LocalCA
+from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.harness.processes.chart import NAMESPACE
 
 DEADLINE = 60.0
@@ -257,8 +258,8 @@ class VerifiedAccount:
     deployment: WebhookDeployment
     key: str
 
-    async def verify(self) -> None:
-        """Create a verified ProviderConfig in the first namespace that both namespaces may use."""
+    async def verify(self, permissions: Mapping[str, Any] = ALLOW_EVERYTHING) -> None:
+        """Create a verified ProviderConfig in the first namespace, with the given allow-lists."""
         namespace = self.deployment.namespaces[0]
         spec = {
             "account": "ACME-PROD",
@@ -266,7 +267,7 @@ class VerifiedAccount:
             "user": "FREEHOLD",
             "role": "FREEHOLD",
             "credentials": {"secretRef": {"name": "key", "key": "key.pem"}},
-            "allowedNamespaces": ["*"],
+            **permissions,
         }
         body = manifest(PROVIDER_CONFIG.path.kind, namespace, self.key, spec, replica=0)
         await self.kube.create(PROVIDER_CONFIG.path, body, namespace)

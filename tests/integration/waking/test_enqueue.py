@@ -7,6 +7,7 @@ from collections.abc import Callable
 
 from freehold_devstack.base.processes import wait_until
 from tests.harness.paths import CRDS
+from tests.harness.permissions import ACCESS_FOR_ALL, ALLOW_EVERYTHING
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.tenants.seed import PASSWORD
 from tests.harness.tenants.tenant import DEADLINE, Tenant
@@ -48,7 +49,7 @@ def test_provider_config_change_enqueues_denied_resource(tenant: Tenant, name: s
 
 
 def test_namespace_label_enqueues_denied_resource(tenant: Tenant, other_tenant: Tenant, name: str) -> None:
-    tenant.apply_provider("ANNA", allowedNamespaceSelector={"matchLabels": {"tenant": "yes"}})
+    tenant.apply_provider("ANNA", allowedNamespaceSelector={"matchLabels": {"tenant": "yes"}}, allowedWarehouses=[name])
     tenant.wait_ready("providerconfig", "default")
     provider = {"name": "default", "namespace": tenant.namespace}
     other_tenant.apply("Warehouse", "wh", spec={"name": name, "providerRef": provider})
@@ -71,10 +72,11 @@ def test_corrected_secret_enqueues_provider_config_and_dependents(empty_tenant: 
 def test_reference_target_in_other_namespace_enqueues_referrer(
     tenant: Tenant, other_tenant: Tenant, controllers: dict[str, ControllerProcess], name: str
 ) -> None:
-    tenant.apply_provider("ANNA", allowedNamespaces=[other_tenant.namespace])
+    tenant.apply_provider("ANNA", **ALLOW_EVERYTHING)
     tenant.wait_ready("providerconfig", "default")
     tenant.emulator.sql(f'CREATE DATABASE "{name}"')
-    tenant.apply("Database", "db", spec={"name": name})
+    database = {"name": name, "access": ACCESS_FOR_ALL}
+    tenant.apply("Database", "db", spec=database)
     tenant.wait_for_reason("database", "db", "ResourceAlreadyExists")
     spec = {
         "name": "S",
@@ -87,7 +89,7 @@ def test_reference_target_in_other_namespace_enqueues_referrer(
     in_backoff = backoff_predicate(controllers["schema"], other_tenant.namespace, "Schema", "s")
     wait_until(in_backoff, DEADLINE, "the schema's reconciles to stop", other_tenant.describe)
     tenant.emulator.sql(f'GRANT CREATE SCHEMA, USAGE ON DATABASE "{name}" TO ROLE FREEHOLD')
-    tenant.apply("Database", "db", spec={"name": name, "managementPolicies": {"adoptionPolicy": "adopt"}})
+    tenant.apply("Database", "db", spec={**database, "managementPolicies": {"adoptionPolicy": "adopt"}})
     wait_promptly(other_tenant, "schema", "s")
     wait_promptly(other_tenant, "schema", "s", "ReferencesResolved")
 

@@ -22,6 +22,7 @@ from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.readiness import Readiness, WebhookCertificate
 from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.admission_review import review_body
+from tests.harness.permissions import ACCESS_FOR_ALL
 from tests.harness.processes.webhook import DATABASE, VerifiedAccount, WebhookDeployment, as_json, eventually
 
 
@@ -64,7 +65,7 @@ async def test_claim_holder_uses_generated_name(account: VerifiedAccount) -> Non
 
 async def test_schema_is_claimed_under_just_created_database(account: VerifiedAccount) -> None:
     one, other = account.deployment.namespaces
-    await account.create(account.database(one, "parent", "PARENT"))
+    await account.create(account.database(one, "parent", "PARENT", access=ACCESS_FOR_ALL))
     child = account.schema(other, "child", "S", databaseRef={"name": "parent", "namespace": one})
     assert isinstance(await account.create(child), Object)
     denial = await account.create(account.schema(one, "child", "S", databaseName="PARENT"))

@@ -21,6 +21,7 @@ from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.permissions import ACCESS_FOR_ALL, ALLOW_EVERYTHING
 from tests.harness.polling import eventually
 from tests.harness.processes.chart import NAMESPACE, install_without_pods, select_kinds
 from tests.harness.processes.emulator import EmulatorProcess
@@ -96,7 +97,7 @@ class ChaosEnvironment:
         self._stack.callback(self.emulator.stop)
         self.kube = await self._stack.enter_async_context(KubeClient.from_kubeconfig(plane.kubeconfig))
         await self._create_namespace(PLATFORM_NAMESPACE)
-        Tenant(plane, self.emulator, PLATFORM_NAMESPACE).setup_provider(USER, PASSWORD, allowedNamespaces=["*"])
+        Tenant(plane, self.emulator, PLATFORM_NAMESPACE).setup_provider(USER, PASSWORD, **ALLOW_EVERYTHING)
         self.lanes = [await self._create_lane(f"lane-{number}") for number in range(self._lane_count)]
         await self._create_prerequisites()
         # It would watch every write, and no run needs it.
@@ -157,9 +158,8 @@ class ChaosEnvironment:
         awaited = [(PROVIDER_CONFIG.path, each.name) async for page in configs for each in page.objects]
         for kind in self._referenced:
             manifest = load_sample(kind.name)
-            await self._create(
-                kind.resource.path, manifest["metadata"]["name"], PLATFORM_NAMESPACE, spec=manifest["spec"]
-            )
+            spec = {**manifest["spec"], "access": ACCESS_FOR_ALL}
+            await self._create(kind.resource.path, manifest["metadata"]["name"], PLATFORM_NAMESPACE, spec=spec)
             awaited.append((kind.resource.path, manifest["metadata"]["name"]))
 
         async def ready() -> bool:

@@ -93,6 +93,15 @@ class FinalState:
         )
 
     @property
+    def foreign_reference_missing(self) -> bool:
+        """True if a referenced resource of another namespace does not exist. All that exist allow every namespace."""
+        users = self.env.users
+        return any(
+            each.namespace != self.resource.namespace and users.get(each) is None
+            for each in users.references(self.resource)
+        )
+
+    @property
     def create_forbidden(self) -> bool:
         """True if our role lacks the privilege to create this type of object."""
         return (
@@ -141,6 +150,7 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.holds_claim and not state.owns_object,
     Reason.NOT_VISIBLE: lambda state: state.foreign_owned or (state.limited_visibility and state.object_ is None),
     Reason.DEPENDENCY_NOT_READY: lambda state: state.dependency_missing,
+    Reason.NOT_ALLOWED_BY_OWNER: lambda state: state.foreign_reference_missing,
     Reason.OWNED_BY_ANOTHER_ROLE: lambda state: state.foreign_owned,
     Reason.OBSERVE_ONLY: lambda state: state.object_ is None or state.foreign_owned,
     Reason.RECONCILE_PAUSED: lambda state: common_spec(state.resource).paused,

@@ -14,6 +14,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition,
 
 from freehold.kube.objects import Key
 from tests.harness.fakes.emulated_account import InProcessAccount, SqlAccount
+from tests.harness.permissions import ACCESS_FOR_ALL
 from tests.reliability.model.convergence import assert_converges
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.faults import FaultInjector, FaultType, RequestFault
@@ -250,7 +251,7 @@ class ReconcilerMachine(ModelMachine):
             name: value for name, value in supported.items() if value is not None and name != "managementPolicies"
         }
         policies = {name: supported.pop(name) for name in POLICIES & supported.keys()}
-        return {**supported, **({"managementPolicies": policies} if policies else {})}
+        return {**supported, "access": ACCESS_FOR_ALL, **({"managementPolicies": policies} if policies else {})}
 
     # --- Reconciling ---
 

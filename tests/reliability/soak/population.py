@@ -10,6 +10,7 @@ from typing import Any
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
+from tests.harness.permissions import ACCESS_FOR_ALL
 from tests.reliability.chaos.account import Parts, Row
 
 PREFIX = "SOAK"
@@ -116,6 +117,9 @@ class SoakResource:
         """Return a new random spec."""
         spec: dict[str, Any] = {"name": self.parts[-1], **self.parents, "comment": f"note {random.randrange(10**6)}"}
         spec |= {name: random.choice(values) for name, values in _VALUES.get(self.kind.name, {}).items()}
+        if self.kind.name == "Database":
+            # Otherwise a second owner in another namespace would be denied before it reaches the claim.
+            spec["access"] = ACCESS_FOR_ALL
         if self.kind.name == "Table":
             previous = len((self.spec or {}).get("columns", ())) or 1
             count = min(previous + random.randrange(2), _MAX_COLUMNS)

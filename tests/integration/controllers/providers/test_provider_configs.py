@@ -181,7 +181,7 @@ def test_disallowed_namespace_is_reported_until_allowed(tenant: Tenant, other_te
     provider = {"name": "default", "namespace": tenant.namespace}
     other_tenant.apply("Warehouse", "wh", spec={"name": name, "providerRef": provider})
     other_tenant.wait_for_reason("warehouse", "wh", "NamespaceNotAllowed")
-    tenant.apply_provider("ANNA", allowedNamespaces=[other_tenant.namespace])
+    tenant.apply_provider("ANNA", allowedNamespaces=[other_tenant.namespace], allowedWarehouses=[name])
     other_tenant.wait_ready("warehouse", "wh")
     other_tenant.delete("warehouse", "wh")
     other_tenant.wait_deleted("warehouse", "wh")

@@ -59,6 +59,12 @@ class FinalState:
         )
 
     @property
+    def foreign_reference_missing(self) -> bool:
+        """True if a referenced resource of another namespace does not exist. All that exist allow every namespace."""
+        foreign = (each for each in references(self.resource).values() if each.namespace != self.resource.namespace)
+        return any(self.env.users.get(each) is None for each in foreign)
+
+    @property
     def has_rival(self) -> bool:
         """True if another resource of the kind exists, or another namespace has a claim of the kind."""
         key = self.resource.key
@@ -138,6 +144,7 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.REPLACED: lambda state: (_is_in_the_way(state) or state.claimed_name_in_use) and state.managed is None,
     Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.managed is None and state.instance is None,
     Reason.DEPENDENCY_NOT_READY: lambda state: state.link_broken,
+    Reason.NOT_ALLOWED_BY_OWNER: lambda state: state.foreign_reference_missing,
     Reason.IDENTITY_CHANGED: lambda state: state.holds_other_name or state.link_broken,
     Reason.RENAMING: lambda state: state.rename_blocked and state.link_broken,
     Reason.IMMUTABLE_FIELD: lambda state: file_of(state.resource.key) == "table",

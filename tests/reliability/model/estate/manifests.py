@@ -8,6 +8,7 @@ from functools import partial
 from typing import Any
 
 from freehold.kube.objects import Key
+from tests.harness.permissions import ACCESS_FOR_ALL
 
 GRANT = "GrantPrivilegesToAccountRole"
 GRANTS = ("grant1", "grant2", "grant3")
@@ -95,7 +96,7 @@ class Commit:
         }
         if file in NAMED:
             previous = manifest.previous_name and f"{file.upper()}_{manifest.previous_name}"
-            spec |= {"name": self._name(file), "previousName": previous}
+            spec |= {"name": self._name(file), "previousName": previous, "access": ACCESS_FOR_ALL}
         return {name: value for name, value in spec.items() if value is not None}
 
     def _fields(self, file: str) -> dict[str, Any]:

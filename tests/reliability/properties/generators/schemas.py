@@ -15,13 +15,13 @@ from freehold.api.model import Model, nested_model
 from freehold.catalog.crd import build_crd
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.property import Property, spec_fields
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.spec import ObjectSpec
 
 _ENVIRONMENT = cel.NewEnv(variables={"self": cel.Type.DYN, "oldSelf": cel.Type.DYN})
 _FIELD = re.compile(r"\bself\.(\w+)")
 _FORBIDDEN_FIELD = re.compile(r"!has\(self\.(\w+)\)")
-COMMON_FIELDS = frozenset(info.alias or name for name, info in SnowflakeSpec.model_fields.items())
-"""Fields shared by all kinds, which do not describe the Snowflake object."""
+COMMON_FIELDS = frozenset(info.alias or name for name, info in ObjectSpec.model_fields.items())
+"""Fields shared by all object kinds, which do not describe the Snowflake object."""
 
 
 @dataclass(frozen=True)

@@ -38,6 +38,7 @@ from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.cnpg.world import PostgresWorld
 from tests.harness.fakes.reconciler import ACCOUNT, build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.permissions import ALLOW_EVERYTHING
 
 ALLOWED, DENIED, UNDECIDED = Outcome.ALLOWED, Outcome.DENIED, Outcome.UNDECIDED
 DECLARED = {**DECLARED_KINDS, PROVIDER_KIND.name: PROVIDER_KIND}
@@ -62,6 +63,7 @@ class Case:
         old: Spec that is stored and reconciled first.
         given: Other resources as (kind, [namespace/]name, spec), which are stored and reconciled first.
         then: Resources that are replaced after `old` has been reconciled.
+        pending: Resources that are replaced last, and not reconciled.
         policy: The installation's flags. The CLI cannot read them, so it is not asked about `FLAG_CHECKS`.
         same_text: False if the reconciler has its own message.
     """
@@ -74,6 +76,7 @@ class Case:
     old: Spec | None = None
     given: Sequence[tuple[str, str, Spec]] = ()
     then: Sequence[tuple[str, str, Spec]] = ()
+    pending: Sequence[tuple[str, str, Spec]] = ()
     policy: Policy = field(default=POLICY)
     same_text: bool = True
     annotations: Mapping[str, str] = field(default_factory=dict)
@@ -105,7 +108,21 @@ A_DATABASE = [("Database", "db", {"name": "X"})]
 A_CLASS = [("PostgresClusterClass", "standard", CLASS)]
 A_CLUSTER = [*A_CLASS, ("PostgresCluster", "orders", CLUSTER)]
 ONLY_OTHER = [("ProviderConfig", "default", {**CONFIG, "allowedDatabases": ["OTHER"]})]
+ONLY_WAREHOUSES = [("ProviderConfig", "default", {**CONFIG, "allowedKinds": ["Warehouse"]})]
 INVALID = "InvalidConfiguration"
+
+SHARED = {"providerRef": {"name": "default", "namespace": "m"}}
+BY_REFERENCE = {"name": "S", "databaseRef": {"name": "db", "namespace": "m"}}
+BY_NAME = {"name": "S", "databaseName": "X"}
+TWO_TEAMS = [("ProviderConfig", "default", CONFIG), ("ProviderConfig", "m/default", CONFIG)]
+THEIR_DATABASE = [("Database", "m/db", DATABASE)]
+WITH_CONSENT = [("Database", "m/db", {**DATABASE, "access": [{"namespaces": ["n"], "verbs": ["createIn"]}]})]
+REFUSED = "NotAllowedByOwner"
+
+
+def _shared(**lists: list[str]) -> list[tuple[str, str, Spec]]:
+    return [("ProviderConfig", "m/default", {**CONFIG, "allowedNamespaces": ["n"], **lists})]
+
 
 CASES = {
     "database": Case("", "Database", DATABASE, ALLOWED, ""),
@@ -157,21 +174,78 @@ CASES = {
     "invalid name": Case(
         "names_valid", "GrantOwnership", {"objectType": "TABLE", "objectName": "a..b", "accountRole": "OTHER"}
     ),
-    "excluded database": Case("provider_allows", "Database", DATABASE, reason="DatabaseNotAllowed", given=ONLY_OTHER),
+    "missing provider": Case(
+        "provider_allows", "Database", {**DATABASE, "providerRef": {"name": "none"}}, UNDECIDED, "DependencyNotReady"
+    ),
+    "excluded kind": Case("provider_allows", "Database", DATABASE, reason="KindNotAllowed", given=ONLY_WAREHOUSES),
+    "comment on an excluded kind": Case(
+        "provider_allows", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "KindNotAllowed", old=DATABASE,
+        then=ONLY_WAREHOUSES,
+    ),
+    "comment in a namespace that is no longer allowed": Case(
+        "provider_allows", "Warehouse", {"name": "W", "comment": "new", **SHARED}, ALLOWED, "NamespaceNotAllowed",
+        old={"name": "W", **SHARED}, given=_shared(allowedWarehouses=["W"]), then=TWO_TEAMS,
+    ),
+    "reference to an unlisted namespace": Case(
+        "provider_allows", "Schema", {**BY_REFERENCE, **SHARED}, reason="RefNamespaceNotAllowed",
+        given=[*_shared(allowedDatabases=["X"], allowedSchemas=["*"]), *WITH_CONSENT],
+    ),
+    "reference with consent": Case("", "Schema", BY_REFERENCE, ALLOWED, "", given=[*TWO_TEAMS, *WITH_CONSENT]),
+    "reference without consent": Case(
+        "references_allowed", "Schema", BY_REFERENCE, reason=REFUSED, given=[*TWO_TEAMS, *THEIR_DATABASE]
+    ),
+    "reference to a missing resource of another namespace": Case(
+        "references_allowed", "Schema", BY_REFERENCE, reason=REFUSED, given=TWO_TEAMS
+    ),
+    "reference whose consent is not reconciled yet": Case(
+        "references_allowed", "Schema", BY_REFERENCE, UNDECIDED, "DependencyNotReady",
+        given=[*TWO_TEAMS, *THEIR_DATABASE], pending=WITH_CONSENT,
+    ),
+    "comment on a reference whose consent was withdrawn": Case(
+        "references_allowed", "Schema", {**BY_REFERENCE, "comment": "new"}, ALLOWED, REFUSED, old=BY_REFERENCE,
+        given=[*TWO_TEAMS, *WITH_CONSENT], then=THEIR_DATABASE,
+    ),
+    "name with consent": Case("", "Schema", BY_NAME, ALLOWED, "", given=[*TWO_TEAMS, *WITH_CONSENT]),
+    "name without consent": Case(
+        "owners_consent", "Schema", BY_NAME, reason=REFUSED, given=[*TWO_TEAMS, *THEIR_DATABASE]
+    ),
+    "name whose consent is not reconciled yet": Case(
+        "owners_consent", "Schema", BY_NAME, UNDECIDED, "DependencyNotReady", given=[*TWO_TEAMS, *THEIR_DATABASE],
+        pending=WITH_CONSENT,
+    ),
+    "comment on a name whose consent was withdrawn": Case(
+        "owners_consent", "Schema", {**BY_NAME, "comment": "new"}, ALLOWED, REFUSED, old=BY_NAME,
+        given=[*TWO_TEAMS, *WITH_CONSENT], then=THEIR_DATABASE,
+    ),
+    "role that matches a pattern": Case(
+        "", "AccountRole", {"name": "N_READER", **SHARED}, ALLOWED, "", given=_shared(allowedRoles=["N_*"])
+    ),
+    "shared provider without lists": Case(
+        "objects_allowed", "Warehouse", {"name": "W", **SHARED}, reason="ObjectNotAllowed", given=_shared()
+    ),
+    "unlisted operation": Case(
+        "objects_allowed", "Warehouse", {"name": "W", "managementPolicies": {"adoptionPolicy": "adopt"}, **SHARED},
+        reason="OperationNotAllowed", given=_shared(allowedWarehouses=["W"]),
+    ),
+    "missing reference that a list restricts": Case(
+        "objects_allowed", "Task", {**TASK, "warehouseRef": {"name": "w"}}, UNDECIDED, "DependencyNotReady",
+        given=[("ProviderConfig", "default", {**CONFIG, "allowedWarehouses": ["W"]})],
+    ),
+    "excluded database": Case("objects_allowed", "Database", DATABASE, reason="DatabaseNotAllowed", given=ONLY_OTHER),
     "comment on an excluded database": Case(
-        "provider_allows", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "DatabaseNotAllowed", old=DATABASE,
+        "objects_allowed", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "DatabaseNotAllowed", old=DATABASE,
         then=ONLY_OTHER,
     ),
     "excluded database stops observing": Case(
-        "provider_allows", "Database", DATABASE, reason="DatabaseNotAllowed", given=ONLY_OTHER,
+        "objects_allowed", "Database", DATABASE, reason="DatabaseNotAllowed", given=ONLY_OTHER,
         old={**DATABASE, "managementPolicies": {"observeOnly": True}},
     ),
     "privilege added to an excluded grant": Case(
-        "provider_allows", "GrantPrivilegesToAccountRole", {**GRANT, "privileges": ["USAGE", "MONITOR"]},
+        "objects_allowed", "GrantPrivilegesToAccountRole", {**GRANT, "privileges": ["USAGE", "MONITOR"]},
         reason="DatabaseNotAllowed", old=GRANT, given=ONLY_OTHER,
     ),
     "privilege removed from an excluded grant": Case(
-        "provider_allows", "GrantPrivilegesToAccountRole", GRANT, ALLOWED, "DatabaseNotAllowed",
+        "objects_allowed", "GrantPrivilegesToAccountRole", GRANT, ALLOWED, "DatabaseNotAllowed",
         old={**GRANT, "privileges": ["USAGE", "MONITOR"]}, given=ONLY_OTHER,
     ),
     "missing parent": Case("parents_exist", "Schema", SCHEMA, UNDECIDED, "DependencyNotReady"),
@@ -217,7 +291,7 @@ CASES = {
         "claims_acquired", "AccountRoleAssignment", ADMIN, reason="ConflictDetected",
         policy=replace(PRIVILEGED, conflict_detail=OwnerDetail.FULL),
         given=[
-            ("ProviderConfig", "default", {**CONFIG, "allowedNamespaces": ["*"], "allowedRoles": ["*"]}),
+            ("ProviderConfig", "default", {**CONFIG, **ALLOW_EVERYTHING}),
             ("AccountRoleAssignment", "m/first", {**ADMIN, "providerRef": {"name": "default", "namespace": "n"}}),
         ],
         same_text=False,
@@ -246,7 +320,7 @@ CASES = {
         "update_allowed", "SQLStatement", {"execute": "SELECT 2"}, reason="ImmutableField", old=STATEMENT
     ),
     "statement as another role": Case(
-        "provider_allows", "SQLStatement", {**STATEMENT, "useRole": "OTHER"}, reason="RoleNotAllowed"
+        "objects_allowed", "SQLStatement", {**STATEMENT, "useRole": "OTHER"}, reason="RoleNotAllowed"
     ),
     "statement moved to a forbidden provider": Case(
         "provider_usable", "SQLStatement", {**STATEMENT, "providerRef": {"name": "closed", "namespace": "m"}},
@@ -322,7 +396,7 @@ class Installation:
     async def stored(self, key: Key) -> Object | None:
         return await self.store.get(DECLARED[key.kind].resource.path, key.namespace, key.name)
 
-    async def apply(self, kind: str, qualified_name: str, spec: Spec) -> Object:
+    async def apply(self, kind: str, qualified_name: str, spec: Spec, *, reconcile: bool = True) -> Object:
         """Store a resource without admission, reconcile it and return it."""
         key, path = _key(kind, qualified_name), DECLARED[kind].resource.path
         if self.postgres:
@@ -331,9 +405,10 @@ class Installation:
             return self.postgres.get(path, key.name, key.namespace)
         before = await self.stored(key)
         metadata = {**before.metadata, "generation": before.generation + 1} if before else {"generation": 1}
-        status = before.status if before else {"account": {"key": "K", "name": "O.B"}} if "account" in spec else {}
+        account = ACCOUNT.model_dump() if key.name == "default" else {"key": "K", "name": "O.B"}
+        status = before.status if before else {"account": account} if "account" in spec else {}
         self.kube.put(path, key.name, key.namespace, metadata=metadata, spec=dict(spec), status=status)
-        if kind != PROVIDER_KIND.name:
+        if reconcile and kind != PROVIDER_KIND.name:
             await self._reconcile(key)
         return await self.kube.get(path, key.name, key.namespace)
 
@@ -397,6 +472,8 @@ async def test_all_callers_reach_the_same_verdict(case: Case, monkeypatch: pytes
     site, kind, key = Installation(case), DECLARED[case.kind], _key(case.kind, "x")
     for each in (*case.given, *([(case.kind, "x", case.old)] if case.old else []), *case.then):
         await site.apply(*each)
+    for each in case.pending:
+        await site.apply(*each, reconcile=False)
     old = await site.stored(key)
     base = old.raw if old else {"kind": case.kind}
     metadata = old.metadata if old else {"name": key.name, "namespace": key.namespace}

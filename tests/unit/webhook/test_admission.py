@@ -24,6 +24,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.telemetry.metrics import REGISTRY
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
+from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.unit.webhook.admission_env import ACCOUNT, DATABASE, AdmissionEnv
 
 TRANSIENT = {"name": "ANALYTICS", "transient": True}
@@ -211,7 +212,7 @@ class MultiProviderEnv(AdmissionEnv):
         super().__init__()
         other = {**ACCOUNT, "key": "R.OTHER", "name": "ACME.TEST"}
         for name, account in (("rotated", dict(ACCOUNT)), ("elsewhere", other)):
-            spec = {"authenticationType": "KeyPair", "allowedNamespaces": ["*"]}
+            spec = {"authenticationType": "KeyPair", **ALLOW_EVERYTHING}
             self.kube.put(PROVIDER_CONFIG.path, name, "platform", spec=spec, status={"account": account})
 
     def record_ownership(self) -> None:
@@ -280,7 +281,7 @@ async def test_unverified_provider_creates_no_claim(env: AdmissionEnv) -> None:
         ({"allowedDatabases": ["X"]}, "Database", {"name": "D"}, "allowedDatabases"),
         ({"allowedDatabases": ["X"]}, "Schema", {"name": "S", "databaseName": "D"}, "allowedDatabases"),
         ({"allowedSchemas": ["X"]}, "Schema", {"name": "S", "databaseName": "D"}, "allowedSchemas"),
-        ({}, "Database", {"name": "D", "useRole": "ACCOUNTADMIN"}, "allowedRoles"),
+        ({"allowedRoles": None}, "Database", {"name": "D", "useRole": "ACCOUNTADMIN"}, "allowedRoles"),
     ],
 )
 async def test_allowlist_violation_is_denied(

@@ -107,7 +107,7 @@ async def test_statement_claims_nothing_at_admission(env: AdmissionEnv) -> None:
 
 
 async def test_statement_respects_provider_allowlists(env: AdmissionEnv) -> None:
-    env.put_provider(allowedDatabases=["OURS"])
+    env.put_provider(allowedDatabases=["OURS"], allowedRoles=None)
     result = await submit_statement(env, "INSERT INTO t SELECT 1", context={"database": "THEIRS"})
     assert (result.outcome, result.cause) == (Outcome.DENIED, "DatabaseNotAllowed")
     result = await submit_statement(env, "INSERT INTO t SELECT 1", useRole="ACCOUNTADMIN")

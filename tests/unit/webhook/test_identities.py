@@ -31,6 +31,7 @@ from tests.harness.fakes.stub_kinds import (
     TASK,
     VIEW,
 )
+from tests.harness.permissions import ALLOW_EVERYTHING
 
 pytestmark = pytest.mark.usefixtures("all_kinds")
 
@@ -42,7 +43,7 @@ class IdentityEnv:
 
     def __init__(self) -> None:
         self.kube = MemoryKube()
-        spec = {"authenticationType": "KeyPair", "allowedNamespaces": ["*"]}
+        spec = {"authenticationType": "KeyPair", **ALLOW_EVERYTHING}
         account = {"key": "R.A", "name": "O.A"}
         self.kube.put(PROVIDER_CONFIG.path, "default", "platform", spec=spec, status={"account": account})
         schema = ALL_KINDS["Schema"].resource.path
@@ -222,8 +223,6 @@ async def test_privileged_role_is_denied_in_every_form(
 ) -> None:
     """An AccountRole with such a name can exist if it predates the CRD rules or if they were removed."""
     env.kube.put(KINDS["AccountRole"].resource.path, "admin", "platform", spec={"name": "ACCOUNTADMIN"})
-    provider = env.kube.objects[PROVIDER_CONFIG.path.plural, "platform", "default"]
-    provider["spec"]["allowedRoles"] = ["*"]
     result = await env.apply(KINDS[kind], "a", **spec)
     assert result.outcome is (Outcome.DENIED if denied else Outcome.ALLOWED)
     assert (result.cause == "PrivilegedRoleNotAllowed") is denied

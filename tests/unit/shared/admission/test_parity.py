@@ -63,7 +63,7 @@ class Case:
         old: Spec that is stored and reconciled first.
         given: Other resources as (kind, [namespace/]name, spec), which are stored and reconciled first.
         then: Resources that are replaced after `old` has been reconciled.
-        pending: Resources that are replaced last, and not reconciled.
+        pending: Resources that are replaced last, and not reconciled. The plan shows the change that will follow.
         policy: The installation's flags. The CLI cannot read them, so it is not asked about `FLAG_CHECKS`.
         same_text: False if the reconciler has its own message.
     """
@@ -118,6 +118,7 @@ TWO_TEAMS = [("ProviderConfig", "default", CONFIG), ("ProviderConfig", "m/defaul
 THEIR_DATABASE = [("Database", "m/db", DATABASE)]
 WITH_CONSENT = [("Database", "m/db", {**DATABASE, "access": [{"namespaces": ["n"], "verbs": ["createIn"]}]})]
 REFUSED = "NotAllowedByOwner"
+NAMES_OWNERS = replace(POLICY, conflict_detail=OwnerDetail.FULL)
 
 
 def _shared(**lists: list[str]) -> list[tuple[str, str, Spec]]:
@@ -207,15 +208,15 @@ CASES = {
     ),
     "name with consent": Case("", "Schema", BY_NAME, ALLOWED, "", given=[*TWO_TEAMS, *WITH_CONSENT]),
     "name without consent": Case(
-        "owners_consent", "Schema", BY_NAME, reason=REFUSED, given=[*TWO_TEAMS, *THEIR_DATABASE]
+        "owners_consent", "Schema", BY_NAME, reason=REFUSED, given=[*TWO_TEAMS, *THEIR_DATABASE], policy=NAMES_OWNERS
     ),
     "name whose consent is not reconciled yet": Case(
         "owners_consent", "Schema", BY_NAME, UNDECIDED, "DependencyNotReady", given=[*TWO_TEAMS, *THEIR_DATABASE],
-        pending=WITH_CONSENT,
+        pending=WITH_CONSENT, policy=NAMES_OWNERS,
     ),
     "comment on a name whose consent was withdrawn": Case(
         "owners_consent", "Schema", {**BY_NAME, "comment": "new"}, ALLOWED, REFUSED, old=BY_NAME,
-        given=[*TWO_TEAMS, *WITH_CONSENT], then=THEIR_DATABASE,
+        given=[*TWO_TEAMS, *WITH_CONSENT], then=THEIR_DATABASE, policy=NAMES_OWNERS,
     ),
     "role that matches a pattern": Case(
         "", "AccountRole", {"name": "N_READER", **SHARED}, ALLOWED, "", given=_shared(allowedRoles=["N_*"])
@@ -419,6 +420,7 @@ class Installation:
                 sql_policy=self.policy.scripts,
                 disabled=self.policy.disabled_kinds,
                 field_exports=True,
+                conflict_detail=self.policy.conflict_detail,
                 allowed_privileged_roles=self.policy.privileged_roles,
             )
             for each in self.rig.claims:
@@ -502,9 +504,10 @@ async def test_all_callers_reach_the_same_verdict(case: Case, monkeypatch: pytes
         )
         assert text in "; ".join(each.message for each in explained.findings)
         if (entries := await site.plan(new)) is not None:
-            assert any(each.action is PlanAction.DENY for each in entries) is (case.outcome is not ALLOWED)
+            denied = case.outcome is not ALLOWED and not case.pending
+            assert any(each.action is PlanAction.DENY for each in entries) is denied
             assert text in "; ".join(part for each in entries for part in (each.reason, *each.notes))
-            assert not (case.reason and any(each.action.is_change for each in entries))
+            assert not case.reason or any(each.action.is_change for each in entries) is bool(case.pending)
 
     if case.reason is not None:
         conditions = get_conditions(await site.apply(case.kind, "x", case.spec))

@@ -13,6 +13,7 @@ from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.permissions import ALLOW_EVERYTHING
 
 KIND = "GrantPrivilegesToAccountRole"
 TARGETS = {
@@ -174,7 +175,7 @@ async def test_row_that_no_listing_shows_completely_blocks_the_deletion(rig: Rec
 async def test_other_namespace_keeps_only_a_grant_that_its_role_could_make(
     rig: ReconcilerRig, target: str, authority: Sequence[str], kept: bool
 ) -> None:
-    rig.apply_provider_config(allowedNamespaces=["*"], allowedRoles=["*"])
+    rig.apply_provider_config(**ALLOW_EVERYTHING)
     key = await apply(rig, target)
     for each in ("GRANT ROLE READER TO ROLE TEAM", *authority):
         rig.sql(each)

@@ -37,14 +37,15 @@ def rig() -> ReconcilerRig:
         ("SCIMIntegration", {**SCIM, "runAsRoleRef": {"name": "missing"}}, "DependencyNotReady"),
         ("SCIMIntegration", {**SCIM, "runAsRole": "ACCOUNTADMIN"}, "PrivilegedRoleNotAllowed"),
         ("OAuthIntegrationForCustomClients", {**CUSTOM, "preAuthorizedRolesList": ["P", "OTHER"]}, "RoleNotAllowed"),
-        ("OAuthIntegrationForCustomClients", {**CUSTOM, "blockedRolesList": ["OTHER", "SECURITYADMIN"]}, ""),
+        ("OAuthIntegrationForCustomClients", {**CUSTOM, "blockedRolesList": ["P", "SECURITYADMIN"]}, ""),
+        ("OAuthIntegrationForCustomClients", {**CUSTOM, "blockedRolesList": ["OTHER"]}, "RoleNotAllowed"),
         ("ExternalOAuthIntegration", {**EXTERNAL, "allowedRoleRefs": [{"name": "other"}]}, "RoleNotAllowed"),
     ],
 )
 async def test_allow_lists_apply_to_granted_roles(
     rig: ReconcilerRig, kind: str, spec: dict[str, Any], reason: str
 ) -> None:
-    rig.apply_provider_config(allowedRoles=["P", "ACCOUNTADMIN"], allowedKinds=["*", kind])
+    rig.apply_provider_config(allowedRoles=["P", "ACCOUNTADMIN", "SECURITYADMIN"])
     rig.apply("AccountRole", "other", {"name": "OTHER"})
     key = rig.apply(kind, "i", spec)
     assert bool(await rig.reconcile(key)) == (not reason)

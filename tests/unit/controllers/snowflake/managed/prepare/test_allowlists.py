@@ -29,14 +29,16 @@ async def test_disallowed_role_creates_no_claim_and_sends_nothing(
     assert not [key for key in env.kube.objects if key[0] == "claims"]
 
 
-async def test_object_is_dropped_after_its_kind_is_disallowed() -> None:
+async def test_object_is_retained_after_its_kind_is_disallowed() -> None:
     env = ReconcilerEnv(CrashPoint(0, done=False))
     await env.settle()
     env.update_provider(allowedKinds=["Database"])
     env.delete()
     await env.settle()
-    assert env.results("DROP") == ["ok"]
+    assert not env.results("DROP")
     assert not env.exists
+    assert ["released" in each for each in env.claims] == [True]
+    assert any("not allowed by allowedKinds" in note for _, note in env.events)
 
 
 async def edit_during_deletion(spec: dict[str, Any]) -> ReconcilerEnv:
@@ -67,6 +69,9 @@ async def test_disallowed_provider_or_role_blocks_drop_but_not_abandon(spec: dic
 
 async def test_object_is_dropped_through_another_allowed_provider() -> None:
     env = await edit_during_deletion(OTHER_PROVIDER)
-    env.kube.objects[PROVIDER_CONFIG.path.plural, "m", "default"]["spec"]["allowedNamespaces"] = ["n"]
+    env.kube.objects[PROVIDER_CONFIG.path.plural, "m", "default"]["spec"] |= {
+        "allowedNamespaces": ["n"],
+        "allowedWarehouses": ["W"],
+    }
     await env.settle()
     assert env.results("DROP") == ["ok"]

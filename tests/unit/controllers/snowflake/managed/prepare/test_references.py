@@ -231,11 +231,11 @@ async def test_task_reference_must_be_in_same_schema(schema: str, *, allowed: bo
         return PROVIDER if path.kind == "ProviderConfig" else task("root", schema)
 
     managed = ManagedResource.parse(task("last", "S", finalizeRef={"name": "root"}), KINDS["Task"])
-    deps = Mock(Dependencies, getter_for=lambda _key: get, policy=Policy())
+    deps = Mock(Dependencies, policy=Policy())
     if allowed:
-        await resolve_names(deps, managed)
+        await resolve_names(deps, managed, get)
         assert (await resolve_references(managed, "ORG.ACC", get)).spec.model_dump()["finalize_name"] == "ROOT"
         return
     with pytest.raises(ReconcileError) as raised:
-        await resolve_names(deps, managed)
+        await resolve_names(deps, managed, get)
     assert 'is in schema "D"."ELSEWHERE", not in "D"."S"' in raised.value.message

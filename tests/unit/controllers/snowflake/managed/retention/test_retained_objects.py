@@ -15,6 +15,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.snowflake.released_claims import MAX_FIRST_DELAY, ReleasedClaimCollector
 from tests.harness.fakes.reconciler import ACCOUNT, FakeConnector, ProcessCrashed, build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.permissions import ACCESS_FOR_ALL
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, load_sample
 
 IN_SCHEMA = {"databaseName": "D", "schemaName": "S"}
@@ -243,7 +244,9 @@ async def test_deleting_all_samples_finishes_and_keeps_data_and_protection(rig: 
 @pytest.mark.parametrize("policy", ["D.S.P", "D.S.OTHER"])
 async def test_binding_is_taken_back_only_as_declared_and_on_an_own_object(rig: Rig, table: str, policy: str) -> None:
     await rig.create("MaskingPolicy", POLICY)
-    key = await rig.create("Table", TABLE, annotations={ABANDON: str(table == "unmanaged").lower()})
+    # Otherwise the table of an earlier namespace would refuse its consent first.
+    spec = TABLE | {"access": ACCESS_FOR_ALL}
+    key = await rig.create("Table", spec, annotations={ABANDON: str(table == "unmanaged").lower()})
     await rig.remove(await rig.create("MaskingPolicyApplication", MASKING))
     assert len(rig.claims) == 2
     if table != "bound":

@@ -198,7 +198,11 @@ class Dependencies(CommonDependencies):
     @property
     def policy(self) -> Policy:
         """The settings that the admission checks enforce. `getter_for` rejects references to disabled kinds."""
-        return Policy(privileged_roles=self.allowed_privileged_roles, scripts=self.sql_policy)
+        return Policy(
+            privileged_roles=self.allowed_privileged_roles,
+            scripts=self.sql_policy,
+            conflict_detail=self.conflict_detail,
+        )
 
     def getter_for(self, dependent: Key) -> ResourceGetter:
         """Return a getter that reads from the cache and enqueues `dependent` when the object changes.

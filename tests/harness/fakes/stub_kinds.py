@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from types import MappingProxyType
-from typing import Any
+from typing import Annotated, Any
 
 from pydantic import Field
 
 from freehold.api.common import Name, Reference, ResourceRef
 from freehold.api.model import Model
 from freehold.api.resource import Domain
+from freehold.api.text import Names
 from freehold.base import schedules
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.identity import Binding
@@ -87,7 +88,7 @@ class OwnershipSpec(SnowflakeSpec):
     """The owner of a table."""
 
     table_name: str
-    role_name: Name
+    role_name: Annotated[Name, Names("ROLE", "grantTo")]
 
 
 class PolicyAttachmentSpec(SnowflakeSpec):

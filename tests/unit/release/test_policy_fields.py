@@ -21,7 +21,8 @@ def schema(crd: str, part: str) -> Any:
 
 @pytest.mark.parametrize(("crd", "part"), [(CLAIMS, "spec"), (PROVIDER_CONFIGS, "status")])
 def test_every_field_in_a_policy_exists(crd: str, part: str) -> None:
-    paths = set(re.findall(rf"\.{part}\.([\w.]+)", POLICIES.replace(".?", ".").replace(".orValue", " ")))
+    without_calls = re.sub(r"\.\w+\(", " ", POLICIES.replace(".?", "."))
+    paths = set(re.findall(rf"\.{part}\.([\w.]+)", without_calls))
     assert paths
     root = schema(crd, part)
     for path in paths:

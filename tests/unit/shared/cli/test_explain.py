@@ -25,6 +25,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
+from tests.harness.permissions import ACCESS_FOR_ALL
 from tests.unit.shared.cli.cluster import ACCOUNT, CliCluster
 
 DATABASES = KINDS["Database"].resource.path
@@ -200,7 +201,8 @@ PRIVATE = {"providerRef": {"name": "private", "namespace": "a"}}
         ("Database", {"name": "NEW", "unheard": 1}, Outcome.UNDECIDED),
         ("Table", {**IN_NEW, "columns": [{"name": "A", "type": "NUMBER(9,1"}]}, Outcome.DENIED),
         ("Schema", {"name": "S", "databaseRef": {"name": "none"}}, Outcome.UNDECIDED),
-        ("Schema", {"name": "S", "databaseRef": {"name": "sales", "namespace": "a"}}, Outcome.ALLOWED),
+        ("Schema", {"name": "S", "databaseRef": {"name": "sales", "namespace": "a"}}, Outcome.DENIED),
+        ("Schema", {"name": "S", "databaseRef": {"name": "open", "namespace": "a"}}, Outcome.ALLOWED),
         ("Warehouse", {"name": "SALES", **PRIVATE}, Outcome.DENIED),
     ],
 )
@@ -208,6 +210,7 @@ def test_explain_agrees_with_admission(
     claimed: CliCluster, tmp_path: Path, kind: str, spec: Mapping[str, Any], outcome: Outcome
 ) -> None:
     claimed.kube.put(NAMESPACES, "b")
+    claimed.add_database("a", "open", "OPEN", access=ACCESS_FOR_ALL)
     claimed.kube.put(PROVIDER_CONFIG.path, "new", "b", spec={"authenticationType": "KeyPair"})
     closed = {"authenticationType": "KeyPair", "allowedNamespaceSelector": {"matchLabels": {"team": "a"}}}
     claimed.kube.put(PROVIDER_CONFIG.path, "private", "a", spec=closed, status={"account": {"key": "K", "name": "N"}})

@@ -49,6 +49,7 @@ nav:
       - guides/postgresql.md
       - guides/gitops.md
       - guides/renaming.md
+      - guides/new-cluster.md
       - guides/plan.md
       - guides/cli.md
       - guides/field-exports.md

@@ -36,9 +36,13 @@ disabledKinds: []
 # write and change no claims or finalizers. One of `ReadWrite`, `ReadOnly`.
 mode: ReadWrite
 
-# Identifier included in every query tag. Defaults to `<namespace>/<release>`. Set it if several clusters share an
-# account.
+# Display name of the installation in query tags and in the registry. Defaults to `<namespace>/<release>`. Set it if
+# several clusters share an account. The registry tells installations apart even if their names are equal.
 installationID: ''
+
+# Namespaces whose ProviderConfigs can set `spec.registry`. Defaults to the release namespace. A registry applies to
+# every ProviderConfig of its account, so do not list the namespaces of tenants.
+registryNamespaces: []
 
 # Detail that a conflict message reveals about the owner of an object. full shows its kind, namespace and name.
 # namespace shows the same within the owner's namespace and only the kind elsewhere. none shows only that an owner

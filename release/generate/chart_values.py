@@ -411,8 +411,12 @@ class Values(Model):
     that write and change no claims or finalizers.
     """
     installation_id: str = Field(default="", alias="installationID", max_length=128, pattern="^[A-Za-z0-9._/-]*$")
-    """Identifier included in every query tag. Defaults to `<namespace>/<release>`. Set it if several clusters share an
-    account.
+    """Display name of the installation in query tags and in the registry. Defaults to `<namespace>/<release>`. Set it
+    if several clusters share an account. The registry tells installations apart even if their names are equal.
+    """
+    registry_namespaces: Namespaces = frozenset()
+    """Namespaces whose ProviderConfigs can set `spec.registry`. Defaults to the release namespace. A registry applies
+    to every ProviderConfig of its account, so do not list the namespaces of tenants.
     """
     conflict_detail: OwnerDetail = OwnerDetail.NAMESPACE
     """Detail that a conflict message reveals about the owner of an object. full shows its kind, namespace and name.

@@ -36,6 +36,7 @@
 
 {{- if ne $component "postgres" }}
 - --allowed-hosts={{ include "freehold.allowedHosts" .root }}
+- --registry-namespaces={{ join "," ($values.registryNamespaces | default (list $release.Namespace)) }}
 - --workload-identity-namespaces={{ join "," ($values.workloadIdentity.namespaces | default (list $release.Namespace)) }}
   {{- with $values.disabledKinds }}
 - --disabled-kinds={{ join "," . }}
@@ -46,6 +47,7 @@
 {{- end }}
 
 {{- if has $component (list "account" "schema") }}
+- --release-name={{ $release.Name }}
 - --mode={{ $values.mode }}
 - --installation-id={{ $values.installationID | default (printf "%s/%s" $release.Namespace $release.Name) }}
   {{- with $values.rateLimit.perController.rate }}

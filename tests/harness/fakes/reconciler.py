@@ -16,9 +16,7 @@ from freehold.api.resource import ResourceType
 from freehold.base.sql import Sql
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import RESOURCES
-from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM, Account
-from freehold.claims.store import ClaimStore
 from freehold.kube.events import EventRecorder
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import NAMESPACES, Key, Object
@@ -44,6 +42,8 @@ from freehold_controllers.snowflake.managed.connector import Connector, ResyncIn
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.external import MAX_TRANSIT_TIME, InFlightStatements
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from freehold_controllers.snowflake.registry.guard import RegistryGuard, RegistryOptions
+from freehold_controllers.snowflake.registry.store import MarkingClaimStore
 from tests.harness.fakes.memory_kube import MemoryKube, deep_copy
 
 KEY = Key("Warehouse", "n", "x")
@@ -365,16 +365,22 @@ def build_dependencies(
     reflectors[PROVIDER_CONFIG.kind] = FrozenReflector(kube, PROVIDER_CONFIG.path)
     for each in reflectors.values():
         each.synced.set()
+    connector, tracker, configs = FakeConnector(account), DependencyTracker(), reflectors[PROVIDER_CONFIG.kind].store
+    options = RegistryOptions("freehold/freehold", "test", frozenset({"n"}))
+    guard = RegistryGuard(
+        kube, snowflake, configs, connector.verified_settings, tracker, lambda: None, options, monotonic
+    )
     return Dependencies(
         kube=kube,
         namespace="freehold",
         manager="freehold-account",
-        store=ClaimStore(kube, resolve_holder),
+        store=MarkingClaimStore(guard),
         snowflake=snowflake,
-        connector=FakeConnector(account),
+        connector=connector,
+        registry=guard,
         secrets=FakeSecrets(secrets or {}),
         recorder=ListRecorder(events),
-        tracker=DependencyTracker(),
+        tracker=tracker,
         claim_index=ClaimIndex(KINDS),
         reflectors=reflectors,
         allowed_privileged_roles=frozenset(),

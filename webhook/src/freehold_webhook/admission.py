@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 
 from prometheus_client import Counter, Histogram
 from pydantic import ValidationError
@@ -30,6 +30,7 @@ from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold.telemetry.metrics import REGISTRY
 from freehold_webhook.review import AdmissionRequest
@@ -77,6 +78,8 @@ class AdmissionValidator:
         *,
         allowed_hosts: Sequence[str],
         workload_identity_namespaces: Collection[str] = (),
+        registry_namespaces: Collection[str] = (),
+        provider_configs: Callable[[], Collection[Object]] = tuple,
         allowed_privileged_roles: Collection[str] = (),
         conflict_detail: OwnerDetail = OwnerDetail.NAMESPACE,
         statement_policy: ScriptPolicy | None = None,
@@ -92,7 +95,12 @@ class AdmissionValidator:
         self._cached_get = cached_get
         self._timeout = timeout
         self._policy = Policy(
-            login=LoginPolicy(tuple(allowed_hosts), frozenset(workload_identity_namespaces)),
+            login=LoginPolicy(
+                tuple(allowed_hosts),
+                frozenset(workload_identity_namespaces),
+                registry_namespaces=frozenset(registry_namespaces),
+            ),
+            registries=lambda: declarations(provider_configs(), registry_namespaces),
             privileged_roles=frozenset(allowed_privileged_roles),
             scripts=statement_policy or ScriptPolicy(),
             disabled_kinds=frozenset(disabled_kinds),

@@ -41,6 +41,10 @@ class ParentCache:
         """Return an error if a watch hangs and the process needs a restart, or None."""
         return hanging_watches_error(self._reflectors.values())
 
+    def provider_configs(self) -> Collection[Object]:
+        """Return the cached ProviderConfigs."""
+        return self._reflectors[PROVIDER_CONFIG.path].store.values()
+
     async def get(self, path: ResourceType, namespace: str, name: str) -> Object | None:
         """Return an object from the cache, falling back to a live read."""
         reflector = self._reflectors.get(path)

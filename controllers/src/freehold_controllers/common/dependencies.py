@@ -10,7 +10,13 @@ import time
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 
-from freehold.api.annotations import ABANDON_DEPENDENTS, CONFIRMED_UNTIL, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
+from freehold.api.annotations import (
+    ABANDON_DEPENDENTS,
+    CONFIRMED_UNTIL,
+    TAKEN_OVER_AT,
+    TRANSFER_ANNOTATION,
+    TRANSFER_FROM_ANNOTATION,
+)
 from freehold.claims.model import CLAIM
 from freehold.kube.conditions import get_conditions, is_current
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
@@ -18,7 +24,7 @@ from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.watches import ReconcileRequest
 
 _TRANSFER_ANNOTATIONS = (TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION)
-_DEPENDENT_ANNOTATIONS = (*_TRANSFER_ANNOTATIONS, ABANDON_DEPENDENTS, CONFIRMED_UNTIL)
+_DEPENDENT_ANNOTATIONS = (*_TRANSFER_ANNOTATIONS, ABANDON_DEPENDENTS, CONFIRMED_UNTIL, TAKEN_OVER_AT)
 """Annotations that affect the dependents of the annotated object."""
 
 _CLAIM_FIELDS = ("access", "released", "rename", "renamedTo", "previousName")

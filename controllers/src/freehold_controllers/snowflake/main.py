@@ -20,6 +20,7 @@ from freehold.admission.options import (
     DisabledKinds,
     LogFormat,
     LogLevel,
+    RegistryNamespaces,
     SqlStatementDenied,
     SqlStatements,
     SqlStatementWords,
@@ -32,7 +33,6 @@ from freehold.api.resource import Domain, ResourceType
 from freehold.catalog import registry
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.catalog.resolve import claim_store
 from freehold.claims.model import CLAIM
 from freehold.kube.client import KubeClient
 from freehold.kube.lease_lock import LeaseLock
@@ -68,7 +68,7 @@ from freehold_controllers.runtime.manager import (
 )
 from freehold_controllers.runtime.settings import ControllerOptions, ManagerSettings
 from freehold_controllers.runtime.watches import ReconcileRequest, Watch, no_group
-from freehold_controllers.runtime.worker import KeyHooks, Reconcile, ReconcileOutcome
+from freehold_controllers.runtime.worker import Forget, KeyHooks, Reconcile, ReconcileOutcome
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
 from freehold_controllers.snowflake.custom.provider_config import ProviderConfigReconciler
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
@@ -77,6 +77,9 @@ from freehold_controllers.snowflake.managed.context import Dependencies, provide
 from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_controllers.snowflake.rate_limits import AccountRateLimits, RateLimitSharing
+from freehold_controllers.snowflake.registry.guard import RegistryGuard, RegistryOptions
+from freehold_controllers.snowflake.registry.store import MarkingClaimStore
+from freehold_controllers.snowflake.registry.sync import RegistrySync
 from freehold_controllers.snowflake.released_claims import ReleasedClaimCollector
 from freehold_controllers.snowflake.shard_key import shard_key
 
@@ -112,7 +115,11 @@ def start(
     def run(
         options: ControllerOptions,
         endpoints: Endpoints,
-        installation_id: Annotated[str, typer.Option(help="Installation ID to include in query tags.")] = "freehold",
+        installation_id: Annotated[str, typer.Option(help="Display name in query tags and the registry.")] = "freehold",
+        release_name: Annotated[
+            str, typer.Option(help="Name of the Helm release, from which the ID in the registry is derived.")
+        ] = "freehold",
+        registry_namespaces: RegistryNamespaces = "",
         allowed_hosts: AllowedHosts = DEFAULT_ALLOWED_HOSTS,
         workload_identity_namespaces: WorkloadIdentityNamespaces = "",
         workload_identity_token: Annotated[
@@ -165,6 +172,7 @@ def start(
                     custom_reconcilers or {},
                     settings,
                     installation_id,
+                    release=f"{settings.namespace}/{release_name}",
                     statement_timeout=timedelta(seconds=statement_timeout),
                     collects_garbage=collects_garbage,
                     mode=mode,
@@ -181,6 +189,7 @@ def start(
                         workload_identity_namespaces=frozenset(workload_identity_namespaces.split(",")),
                         token_file=workload_identity_token,
                         cloud_provider=workload_identity_cloud,
+                        registry_namespaces=frozenset(registry_namespaces.split(",")),
                         allowed_impersonation=frozenset(workload_identity_impersonation.split(",")),
                     ),
                     allowed_privileged_roles=frozenset(allowed_privileged_roles.split(",")),
@@ -199,6 +208,7 @@ async def serve(
     settings: ManagerSettings,
     installation: str,
     *,
+    release: str,
     statement_timeout: timedelta,
     collects_garbage: bool,
     mode: Mode,
@@ -266,13 +276,20 @@ async def serve(
         )
         configs = manager.reflectors[PROVIDER_CONFIG.kind].store
         secrets = SecretCache(manager, tracker, denied=SecretNotFound, release_namespace=settings.namespace)
+        connector = Connector(configs, secrets, tracker, login_policy)
+        require_active = _reject_write if read_only else fence
+        options = RegistryOptions(
+            release, installation, login_policy.registry_namespaces or frozenset(), settings.resync
+        )
+        guard = RegistryGuard(kube, snowflake, configs, connector.verified_settings, tracker, require_active, options)
         deps = Dependencies(
             kube=kube,
             namespace=settings.namespace,
             manager=settings.name,
-            store=claim_store(kube),
+            store=MarkingClaimStore(guard),
             snowflake=snowflake,
-            connector=Connector(configs, secrets, tracker, login_policy),
+            connector=connector,
+            registry=guard,
             secrets=secrets,
             recorder=manager.recorder,
             tracker=tracker,
@@ -282,7 +299,7 @@ async def serve(
             in_flight=in_flight,
             allowed_privileged_roles=allowed_privileged_roles,
             conflict_detail=conflict_detail,
-            require_active=_reject_write if read_only else fence,
+            require_active=require_active,
             read_only=read_only,
             disabled=disabled,
             protect_secrets=protect_secrets,
@@ -304,6 +321,10 @@ async def serve(
         if not read_only:
             kinds = {kind.name for kind in kinds_in_domain(domain)}
             singletons.append(PointerFollower(deps.store, claim_index, kinds, manager.reflectors, settings.covers).run)
+            marked = {*kinds, *(path.kind for path in custom_reconcilers)}
+            singletons.append(
+                RegistrySync(guard, deps.store, manager.reflectors[CLAIM.kind], marked, settings.covers).run
+            )
         snowflake.breakers.add_listener(
             partial(
                 _on_breaker_change, manager, snowflake, reconciles_configs=PROVIDER_CONFIG.path in custom_reconcilers
@@ -333,7 +354,8 @@ def _reject_write() -> None:
 
 
 async def _dispatch(by_kind: Mapping[str, Reconcile], key: Key, not_before: float) -> ReconcileOutcome:
-    return await by_kind[key.kind](key, not_before)
+    # The login for a registry watches its Secret on behalf of the ProviderConfig, which only one domain reconciles.
+    return await by_kind[key.kind](key, not_before) if key.kind in by_kind else Forget()
 
 
 def _own_group(resource: Object) -> str:

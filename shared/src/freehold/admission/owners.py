@@ -118,7 +118,7 @@ class OwnerLookup:
         if claim.holder.namespace != self._namespace or claim.released is None:
             return claim.holder.namespace == self._namespace
         current = await self._once(NAMESPACES, "", self._namespace)
-        return claim.released.namespace_uid == (current.uid if current else "")
+        return claim.released.is_from(current.uid if current else "")
 
     async def _expected_owner(self, claim: ClaimSpec) -> Owner:
         """Return the owner of an object once its holder has been reconciled, or has transferred it."""

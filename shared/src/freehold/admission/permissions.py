@@ -85,7 +85,7 @@ async def with_deletion_denials(
     return replace(inputs, annotation_denial=denial.message if denial else None)
 
 
-async def _denied(subject: Subject[Any, Any], reason: Reason, message: str) -> Finding:
+async def denied(subject: Subject[Any, Any], reason: Reason, message: str) -> Finding:
     """Return a denial. If an update is tolerated, no further check runs, so that it learns and claims nothing."""
     old = subject.old
     if old is None:
@@ -139,7 +139,7 @@ async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
     permissions = permissions_of(provider, subject.namespace, subject.policy)
     references = [each async for each, _ in _foreign_references(subject)]
     if denial := permissions.check_use(subject.kind.name, references, await _labels(permissions, subject.get)):
-        yield await _denied(subject, denial.reason, denial.message)
+        yield await denied(subject, denial.reason, denial.message)
 
 
 async def _foreign_references(subject: Subject[Any, Any]) -> AsyncIterator[tuple[ResourceRef, Verb | None]]:
@@ -195,7 +195,7 @@ async def references_allowed(subject: SnowflakeSubject) -> AsyncIterator[Finding
                 yield missing_dependency(f"{message.removesuffix('.')} yet")
             else:
                 remedy = f"Ask the team of namespace {reference.namespace} to add it. {_APPLY_FIRST}"
-                yield await _denied(subject, Reason.NOT_ALLOWED_BY_OWNER, f"{message} {remedy}")
+                yield await denied(subject, Reason.NOT_ALLOWED_BY_OWNER, f"{message} {remedy}")
             return
 
 
@@ -229,7 +229,7 @@ async def objects_allowed(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
         return
     permissions = permissions_of(provider, subject.namespace, subject.policy)
     if denial := permissions.check(request):
-        yield await _denied(subject, denial.reason, denial.message)
+        yield await denied(subject, denial.reason, denial.message)
         return
     if missing:
         # Even without lists, the installation restricts the roles that receive something.
@@ -257,7 +257,7 @@ async def owners_consent(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
             message = _refusal(subject, touched, answer)
             if not answer.may_follow:
                 remedy = f"Ask its owner to add the namespace and the verb to spec.access. {_APPLY_FIRST}"
-                yield await _denied(subject, Reason.NOT_ALLOWED_BY_OWNER, f"{message}. {remedy}")
+                yield await denied(subject, Reason.NOT_ALLOWED_BY_OWNER, f"{message}. {remedy}")
                 return
             waiting = waiting or missing_dependency(f"{message} yet. Waiting for a change to its owner or spec.access")
         elif answer.contested:

@@ -31,6 +31,7 @@ class Cause(StrEnum):
     DISABLED = "NotSupported"
     HOST = "HostNotAllowed"
     WORKLOAD_IDENTITY = "WorkloadIdentityNotAllowed"
+    REGISTRY = "RegistryNotAllowed"
     DEPENDENCY = "DependencyNotReady"
     UNREADABLE_SPEC = "UnreadableSpec"
     API_SERVER_UNAVAILABLE = "APIServerUnavailable"

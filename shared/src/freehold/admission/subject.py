@@ -27,6 +27,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.planner.diff import ItemDiffs
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.registry.declaration import Declaration
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold.snowflake.tenancy.request import AccessRequest
 
@@ -43,6 +44,7 @@ class Policy:
     scripts: ScriptPolicy = field(default_factory=ScriptPolicy)
     disabled_kinds: frozenset[str] = frozenset()
     conflict_detail: OwnerDetail = OwnerDetail.NAMESPACE
+    registries: Callable[[], Iterable[Declaration]] = tuple
 
 
 @dataclass(frozen=True, slots=True)

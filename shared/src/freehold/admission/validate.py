@@ -13,7 +13,7 @@ from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Generic, TypeVar
 
-from freehold.admission import checks, claim, identity, permissions
+from freehold.admission import checks, checks_registry, claim, identity, permissions
 from freehold.admission import checks_custom as custom
 from freehold.admission import checks_postgres as postgres
 from freehold.admission.result import Finding, warning
@@ -92,6 +92,7 @@ REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
     Check(permissions.references_allowed, Kind),
     Check(checks.names_valid, Kind),
     Check(permissions.objects_allowed, SnowflakeSpec),
+    Check(checks_registry.registry_untouched, SnowflakeSpec),
     Check(checks.parents_exist, Kind),
     Check(checks.references_in_schema, Kind),
     Check(permissions.owners_consent, Kind),

@@ -62,6 +62,8 @@ ROTATE_ANNOTATION = "freehold.dev/rotate-passwords"
 
 SHARD_ANNOTATION = "freehold.dev/shard"
 """The resource's shard. It is written with the finalizer, so that later edits do not move it to another replica."""
+TAKEN_OVER_AT = "freehold.dev/taken-over-at"
+"""ProviderConfig annotation from `freehold claims takeover`. Any new value makes the controllers read the registry."""
 
 # Set by Freehold on Claims and child objects
 

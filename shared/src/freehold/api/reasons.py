@@ -98,6 +98,15 @@ class Reason(StrEnum):
     OWNED_BY_ANOTHER_ROLE = "OwnedByAnotherRole"
     """The new object is owned by another role, usually because of a future OWNERSHIP grant. Remedy: Grant its
     ownership, or the owner role, to Freehold's role."""
+    OWNED_BY_ANOTHER_INSTALLATION = "OwnedByAnotherInstallation"
+    """The registry has another installation's marker for the object, or one that cannot be read. Remedy: Choose another
+    name, or run `freehold claims takeover` if this cluster replaces the other one."""
+    FENCED = "Fenced"
+    """Another installation has taken over the account, so this one sends no statements. Remedy: Apply the resource in
+    the new cluster. Deleting it here changes nothing in Snowflake."""
+    REGISTRY_UNAVAILABLE = "RegistryUnavailable"
+    """The registry cannot be used, or two are declared for one account, so no statement is sent. Remedy: Run `freehold
+    doctor`."""
     REPLACED = "Replaced"
     """The object was dropped and recreated outside Freehold. Remedy: Set `managementPolicies.adoptionPolicy: adopt`
     to manage the new one."""
@@ -166,6 +175,9 @@ class Reason(StrEnum):
     PRIVILEGED_ROLE_NOT_ALLOWED = "PrivilegedRoleNotAllowed"
     """The resource uses, grants, or grants to a role such as ACCOUNTADMIN. Remedy: Use another role, or add it to the
     chart value `allowedPrivilegedRoles`."""
+    REGISTRY_NOT_ALLOWED = "RegistryNotAllowed"
+    """A resource touches the schema or role of the registry, or a ProviderConfig declares a registry in a namespace
+    that may not. Remedy: Use another name, or add the namespace to the chart value `registryNamespaces`."""
 
     ACCOUNT_CHANGED = "AccountChanged"
     """The ProviderConfig now logs in to a different account than it first did. Remedy: Revert the change, and create a
@@ -223,10 +235,14 @@ _MISSING = frozenset(
     }
 )
 
-OBJECT_LOST = _MISSING | {Reason.RESOURCE_ALREADY_EXISTS, Reason.CONFLICT_DETECTED, Reason.IDENTITY_CHANGED}
+_OTHER_INSTALLATION = frozenset({Reason.OWNED_BY_ANOTHER_INSTALLATION, Reason.FENCED})
+
+OBJECT_LOST = (
+    _MISSING | _OTHER_INSTALLATION | {Reason.RESOURCE_ALREADY_EXISTS, Reason.CONFLICT_DETECTED, Reason.IDENTITY_CHANGED}
+)
 """Reasons that mean the object is missing or has another owner. They also affect resources that refer to it."""
 
-POLLED = _MISSING | {Reason.GRANT_NOT_EXECUTED, Reason.READ_ONLY, Reason.UNUSABLE}
+POLLED = _MISSING | _OTHER_INSTALLATION | {Reason.GRANT_NOT_EXECUTED, Reason.READ_ONLY, Reason.UNUSABLE}
 """Reasons based on state in Snowflake. No watch event reports when they end."""
 
 WAITING = frozenset({Reason.RECONCILE_PAUSED, Reason.OBSERVE_ONLY, Reason.READ_ONLY, Reason.TRANSFER_PENDING})

@@ -32,7 +32,7 @@ async def belongs_to(store: ClaimStore, claim: ClaimSpec, namespace: str) -> boo
     if claim.holder.namespace != namespace or claim.released is None:
         return claim.holder.namespace == namespace
     current = await store.get(NAMESPACES, "", namespace)
-    return claim.released.namespace_uid == (current.uid if current else "")
+    return claim.released.is_from(current.uid if current else "")
 
 
 async def has_accepted(store: ClaimStore, holder: Holder, successor: Holder, requester: Requester) -> bool:

@@ -238,17 +238,26 @@ class Retention(Model):
     """Whether the object is deleted or retained. Unset for the default."""
 
 
+ANY_NAMESPACE_UID = "*"
+
+
 class Released(Model):
     """Record that the holder was deleted and its object was kept, as with a retained PersistentVolume."""
 
     namespace_uid: str = Field(alias="namespaceUID")
-    """UID of the holder's namespace. A namespace with the same name and another UID must adopt the object."""
+    """UID of the holder's namespace. A namespace with the same name and another UID must adopt the object. It is
+    "*" if a takeover rebuilt the claim before the namespace existed.
+    """
     holder_uid: str = Field(alias="holderUID")
     """UID of the deleted resource."""
     time: datetime
     """Time of the release, on the API server's clock."""
     transfer_to: str | None = None
     """Another namespace whose resources may bind to the claim."""
+
+    def is_from(self, namespace_uid: str) -> bool:
+        """Return True if the holder's namespace had this UID."""
+        return self.namespace_uid in (namespace_uid, ANY_NAMESPACE_UID)
 
 
 class ClaimSpec(Model):

@@ -140,7 +140,7 @@ def bind_denial(
     holder: Holder, released: Released, successor: Holder, requester: Requester, namespace: Object | None
 ) -> BindDenial | None:
     """Return the reason that `successor` cannot bind to a Released claim, or None. `namespace` is the holder's."""
-    original = namespace if (namespace.uid if namespace else "") == released.namespace_uid else None
+    original = namespace if released.is_from(namespace.uid if namespace else "") else None
     if successor.namespace not in (holder.namespace, released.transfer_to, namespace_target(original)):
         return BindDenial.NAMESPACE
     if not holder.has_kind_of(successor):
@@ -156,7 +156,7 @@ def bind(claim: Claim, released: Released, successor: Holder, namespace_uid: str
     """
     spec, proof = pass_on(claim, successor, now, None), claim.spec.ownership
     moved = successor.namespace != claim.spec.holder.namespace
-    if proof and not moved and namespace_uid != released.namespace_uid:
+    if proof and not moved and not released.is_from(namespace_uid):
         proof = proof.model_copy(update={"origin": "adopted"})
     changes = {"namespace_uid": namespace_uid, "transfer_to": None if moved else released.transfer_to}
     return spec.model_copy(update={"ownership": proof, "released": released.model_copy(update=changes)})

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from datetime import datetime
 from enum import StrEnum
 from pathlib import Path
@@ -36,12 +37,15 @@ from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE, OutputFormat, OutputO
 from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
 from freehold.cli.kinds import is_named, parse_kind
 from freehold.cli.manifests import ManifestError, load_manifests, manifest_namespace, set_namespaces
+from freehold.cli.takeover.command import takeover
 from freehold.kube.client import KubeClient
-from freehold.kube.errors import Conflict, NotFound
-from freehold.kube.objects import NAMESPACES
+from freehold.kube.errors import Conflict, Forbidden, NotFound
+from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
 app = typer.Typer(name="claims", help="Inspect, transfer and release ownership claims.", no_args_is_help=True)
+app.command()(takeover)
 
 _CLAIM_NAME_PATTERN = re.compile(rf"[a-z2-7]{{{HASH_LENGTH}}}")
 _NAMESPACE_PATTERN = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
@@ -161,8 +165,10 @@ def explain(
         raise console.fail("specify either KIND and [NAMESPACE/]NAME, or --filename", EXIT_USAGE)
 
     async def fetch(kube: KubeClient) -> list[Explanation]:
-        store = claim_store(kube)
-        return [await explain_resource(store, each) for each in requests]
+        store, configs = claim_store(kube), list[Object]()
+        with suppress(Forbidden):
+            configs += await kube.list_all(PROVIDER_CONFIG.path)
+        return [await explain_resource(store, each, configs) for each in requests]
 
     explanations = run_in_cluster(fetch, context)
     if output is OutputFormat.JSON:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Iterator, Mapping
+from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import StrEnum
@@ -28,6 +28,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.bulk_grants import is_bulk_transfer
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
 ANY_INSTALLATION = Policy(privileged_roles=PRIVILEGED_ROLES, conflict_detail=OwnerDetail.FULL)
@@ -102,7 +103,7 @@ class Explanation:
         }
 
 
-async def explain_resource(store: ClaimStore, request: ExplainRequest) -> Explanation:
+async def explain_resource(store: ClaimStore, request: ExplainRequest, configs: Sequence[Object] = ()) -> Explanation:
     """Explain why admission would accept or deny a resource. Uses live reads and writes nothing."""
     resource = stored = await store.get(request.kind.resource.path, request.namespace, request.name)
     if request.spec is not None:
@@ -111,15 +112,19 @@ async def explain_resource(store: ClaimStore, request: ExplainRequest) -> Explan
     if resource is None:
         message = "resource not found; check the name, or pass its manifest with --filename"
         return Explanation(request, (AdmissionFinding(CheckResult.DENIED, message),))
-    return Explanation(request, await explain_change(store, request.kind, resource, stored))
+    return Explanation(request, await explain_change(store, request.kind, resource, stored, configs))
 
 
 async def explain_change(
-    store: ClaimStore, kind: DeclaredKind, resource: Object, stored: Object | None
+    store: ClaimStore, kind: DeclaredKind, resource: Object, stored: Object | None, configs: Sequence[Object] = ()
 ) -> tuple[AdmissionFinding, ...]:
-    """Return the rows for replacing `stored` with `resource`. `stored` is None if the resource is new."""
+    """Return the rows for replacing `stored` with `resource`. `stored` is None if the resource is new.
+
+    `configs` are the ProviderConfigs that may declare a registry.
+    """
+    policy = replace(ANY_INSTALLATION, registries=lambda: declarations(configs, None))
     try:
-        subject = Subject(kind, resource, resource.parsed(kind.resource.spec), store.get, ANY_INSTALLATION)
+        subject = Subject(kind, resource, resource.parsed(kind.resource.spec), store.get, policy)
         return tuple(dict.fromkeys([each async for each in _explain(store, subject, stored)]))
     except ValueError as error:
         return tuple(AdmissionFinding(CheckResult.DENIED, each) for each in error_messages(error))

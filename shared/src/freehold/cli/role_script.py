@@ -11,8 +11,15 @@ from freehold.cli import console
 from freehold.cli.kinds import parse_kind
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script as script
+from freehold.snowflake.provider.config import RegistrySpec
+from freehold.snowflake.registry.setup import render_setup
 
 _DEFAULT_ROLE = "FREEHOLD"
+
+
+def _parse_registry(schema: str, role: str) -> RegistrySpec:
+    database, name = split_in_database(qualified(split(schema)))
+    return RegistrySpec(database=database, schema=name, role=validate_name(role))
 
 
 def role_script(
@@ -45,6 +52,10 @@ def role_script(
     tenant: Annotated[
         bool, typer.Option("--tenant", help="Limit the role to the given databases, schemas and warehouses.")
     ] = False,
+    registry: Annotated[
+        str | None, typer.Option(metavar="DATABASE.SCHEMA", help="Also create this schema as the registry.")
+    ] = None,
+    registry_role: Annotated[str, typer.Option(help="Role of the registry. Case-sensitive.")] = "FREEHOLD_REGISTRY",
 ) -> None:
     """Print SQL that creates Freehold's least-privilege role."""
     try:
@@ -52,10 +63,13 @@ def role_script(
         databases = [split(each)[0] for each in database or ()]
         schemas = [split_in_database(qualified(split(each))) for each in schema or ()]
         warehouses = [split(each)[0] for each in warehouse or ()]
+        setup = list(render_setup(_parse_registry(registry, registry_role), user)) if registry else []
     except InvalidName as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
     kinds = [parse_kind(each) for each in kind] if kind else list(KINDS.values())
     paths = [(outer, inner) for outer, inner in schemas]
+    if tenant and registry:
+        raise console.fail("--registry cannot be used with --tenant, which must not have its role", console.EXIT_USAGE)
     if tenant:
         # RESOLVE ALL would show the objects of other teams, with the SQL of their tasks and views.
         absence = absence or script.AbsenceProof.NONE
@@ -71,7 +85,7 @@ def role_script(
         statements = script.required_grants(
             kinds, role_name, absence, databases=databases, schemas=paths, warehouse=next(iter(warehouses), None)
         )
-    for line in (*script.render_script(statements, role_name, absence, user), *script.system_role_notes(kinds)):
+    for line in (*script.render_script(statements, role_name, absence, user), *script.system_role_notes(kinds), *setup):
         console.out.print(line, markup=False)
 
 

@@ -33,6 +33,8 @@ def test_install_and_quick_start_work_from_key_pair_step(empty_tenant: Tenant, n
     emulator, since, printed = empty_tenant.emulator, empty_tenant.emulator.sequence, ""
     local = {"host": emulator.host, "port": emulator.port, "caBundle": emulator.ca, "rateLimit": HIGH_RATE_LIMIT}
     substitutions = {
+        # A registry would apply to all tests of the account. tests/integration/registry has its own.
+        "  registry: ": "  # registry: ",
         "FREEHOLD": name,
         "kubectl create namespace data": "",
         "-n data": f"-n {empty_tenant.namespace}",

@@ -28,6 +28,7 @@ from freehold.kube.objects import CONFIG_MAPS, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import validation
 from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
@@ -125,7 +126,13 @@ def _shared(**lists: list[str]) -> list[tuple[str, str, Spec]]:
     return [("ProviderConfig", "m/default", {**CONFIG, "allowedNamespaces": ["n"], **lists})]
 
 
+REGISTRY = {"database": "X", "schema": "MARKERS", "role": "REGISTRAR"}
+
 CASES = {
+    "database of the registry": Case(
+        "registry_untouched", "Database", DATABASE, reason="RegistryNotAllowed",
+        given=[("ProviderConfig", "default", {**CONFIG, "registry": REGISTRY})],
+    ),
     "database": Case("", "Database", DATABASE, ALLOWED, ""),
     "database update": Case("", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "", old=DATABASE),
     "task after a sibling": Case("", "Task", AFTER, ALLOWED, "", given=[("Task", "root", {**TASK, "name": "R"})]),
@@ -394,6 +401,10 @@ class Installation:
         fields = [{"manager": f"freehold-export-{export.label}", "fieldsV1": {"f:data": {"f:k": {}}}}]
         self.rig.kube.put(CONFIG_MAPS, "c", "n", metadata={"managedFields": fields}, data={"k": ACCOUNT.name})
 
+    @property
+    def configs(self) -> list[Object]:
+        return [Object(each) for each in self.rig.kube.objects.values() if each["kind"] == PROVIDER_KIND.name]
+
     async def stored(self, key: Key) -> Object | None:
         return await self.store.get(DECLARED[key.kind].resource.path, key.namespace, key.name)
 
@@ -408,6 +419,8 @@ class Installation:
         metadata = {**before.metadata, "generation": before.generation + 1} if before else {"generation": 1}
         account = ACCOUNT.model_dump() if key.name == "default" else {"key": "K", "name": "O.B"}
         status = before.status if before else {"account": account} if "account" in spec else {}
+        if "registry" in spec:
+            status = {**status, "installation": {"id": "i", "name": "n", "release": "r"}}
         self.kube.put(path, key.name, key.namespace, metadata=metadata, spec=dict(spec), status=status)
         if reconcile and kind != PROVIDER_KIND.name:
             await self._reconcile(key)
@@ -434,6 +447,8 @@ class Installation:
             self.store,
             self.store.get,
             allowed_hosts=(self.policy.login or LOGIN).allowed_hosts,
+            registry_namespaces=["n"],
+            provider_configs=lambda: self.configs,
             allowed_privileged_roles=self.policy.privileged_roles,
             statement_policy=self.policy.scripts,
             disabled_kinds=self.policy.disabled_kinds,
@@ -481,7 +496,8 @@ async def test_all_callers_reach_the_same_verdict(case: Case, monkeypatch: pytes
     metadata = old.metadata if old else {"name": key.name, "namespace": key.namespace}
     new = Object({**base, "metadata": {**metadata, "annotations": case.annotations}, "spec": case.spec})
 
-    subject = Subject(kind, new, new.parsed(kind.resource.spec), site.store.get, case.policy).replacing(old)
+    policy = replace(case.policy, registries=lambda: declarations(site.configs, None))
+    subject = Subject(kind, new, new.parsed(kind.resource.spec), site.store.get, policy).replacing(old)
     findings = [
         each for each in await validate.admit(subject, site.store, dry_run=True) if each.severity != Severity.OK
     ]
@@ -495,7 +511,7 @@ async def test_all_callers_reach_the_same_verdict(case: Case, monkeypatch: pytes
 
     if case.check not in FLAG_CHECKS:
         explained = await explain_resource(
-            site.store, ExplainRequest(kind, key.namespace, key.name, case.spec, case.annotations)
+            site.store, ExplainRequest(kind, key.namespace, key.name, case.spec, case.annotations), site.configs
         )
         verdicts = {each.verdict for each in explained.findings}
         assert (CheckResult.DENIED in verdicts, explained.accepted) == (

@@ -42,10 +42,12 @@ from freehold.snowflake.observer.privileged_roles import HierarchyError, find_pr
 from freehold.snowflake.provider.authentication import secret_name
 from freehold.snowflake.provider.config import (
     PROVIDER_CONFIG,
+    InstallationStatus,
     ProviderConfigStatus,
     VerifiedAccount,
     confirmation_error,
 )
+from freehold.snowflake.registry.declaration import account_key
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.common import finalizers, status
 from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
@@ -271,7 +273,12 @@ class ProviderConfigReconciler:
             updates[SYNCED] = ConditionUpdate("False", Reason.RECONCILE_ERROR, message)
             updates[READY] = updates[SYNCED] if roles is None else update
         await self._write_status(
-            config, updates, trace="", privileged_roles=roles, **_verified_fields(before, info, version)
+            config,
+            updates,
+            trace="",
+            privileged_roles=roles,
+            installation=await self._installation(config),
+            **_verified_fields(before, info, version),
         )
         if isinstance(failure, SnowflakeError):
             raise RetryableError(str(failure)) from failure
@@ -293,6 +300,13 @@ class ProviderConfigReconciler:
         except (HierarchyError, SnowflakeError) as error:
             # The value for another session role lacks the roles that inherit this one.
             return before.privileged_roles if before.role == info.role else None, error
+
+    async def _installation(self, config: Object) -> InstallationStatus | None:
+        if not config.spec.get("registry"):
+            return None
+        registry = self._deps.registry
+        installation = await registry.installation()
+        return InstallationStatus(id=installation.id, name=installation.name, release=registry.options.release)
 
     async def _sync_protection(
         self, config: Object, secret: CachedSecret
@@ -375,6 +389,10 @@ class ProviderConfigReconciler:
             if len(dependents) < _MAX_TRACKED_DEPENDENTS:
                 deps.tracker.track(config.key, dependent)
             dependents.append(dependent)
+        for dependent in sorted(await self._registry_users(config) - set(dependents)):
+            if len(dependents) < _MAX_TRACKED_DEPENDENTS:
+                deps.tracker.track(config.key, dependent)
+            dependents.append(dependent)
         if not dependents:
             return await self._release(config)
         names = ", ".join(map(str, sorted(dependents)[:_MAX_TRACKED_DEPENDENTS]))
@@ -386,6 +404,28 @@ class ProviderConfigReconciler:
             # The Secret may already be gone, as in a namespace deletion. Cached logins keep working.
             return Result(requeue_after=STALLED_RESYNC_INTERVAL)
         return await self._verify(config)
+
+    async def _registry_users(self, config: Object) -> set[Key]:
+        """Return the resources that own something in the account, if only this ProviderConfig declares its registry.
+
+        Without it, their deletion would ignore markers and fences.
+        """
+        deps, account = self._deps, account_key(config)
+        declared = [each.config for each in deps.registry.declarations if each.account == account]
+        if all(each.key != config.key for each in declared) or not all(each.deleting for each in declared):
+            return set()
+        claims = [claim.spec async for page in deps.store.pages() for claim in page]
+        owners = {
+            each.holder.resource_key
+            for each in claims
+            if each.identity.account.key == account and each.held and each.may_own_object
+        }
+        return {
+            key
+            for key in owners
+            if (cache := deps.reflectors.get(key.kind))
+            and (not cache.complete or (key.namespace, key.name) in cache.store)
+        }
 
     async def _release(self, config: Object) -> Result:
         if self._deps.read_only:

@@ -47,6 +47,7 @@ class OwnedSecret:
         if self.output.renew_after is None:
             rows = await client.query(call)
         else:
+            await client.authorize()
             sent = await client.snowflake.execute(client.settings, call, client.tag, precondition=client.require_active)
             rows = sent.rows
         if not client.is_same_instance(await client.observe("shallow"), self.observed):

@@ -57,9 +57,11 @@ from freehold_controllers.snowflake.custom.sql_statement_decide import (
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
+from freehold_controllers.snowflake.managed.delete import remove_unless_foreign
 from freehold_controllers.snowflake.managed.drop import crd_terminating
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
 from freehold_controllers.snowflake.managed.prepare import check_provider_usable
+from freehold_controllers.snowflake.registry.takeover import check_resource
 
 MAX_OBSERVE_ROWS = 10_000
 """Maximum number of rows read from `spec.observe`."""
@@ -140,6 +142,7 @@ class ScriptRunner:
         timeout: timedelta | None,
     ) -> None:
         try:
+            await self.deps.registry.authorize(handle.spec)
             await self.deps.snowflake.execute(
                 self.settings, statement.sql, self.tag, timeout=timeout, precondition=self.deps.require_active
             )
@@ -199,6 +202,9 @@ class SQLStatementReconciler(CustomReconciler):
             await self._observe_only(ctx, spec, runner, login)
         else:
             statement_identity = identity(login.account.key, ctx.resource.namespace, ctx.resource.name)
+            await check_resource(
+                self._deps.registry, ctx.resource, [statement_identity], read_only=self._deps.read_only
+            )
             held = await ctx.acquire_claims([statement_identity], login.account.name)
             (handle,) = held.handles
             await self._converge(ctx, spec, runner, handle, login)
@@ -210,7 +216,7 @@ class SQLStatementReconciler(CustomReconciler):
         spec = ctx.parse_spec(SQLStatementSpec) if not ctx.abandoned else None
         if spec is not None and not await crd_terminating(deps, SQL_STATEMENT.resource.path):
             for claim in await deps.store.list_by_holder(ctx.holder):
-                await self._revert(ctx, spec, claim)
+                await remove_unless_foreign(deps, ctx.resource, claim, partial(self._revert, ctx, spec, claim))
         if deps.read_only:
             raise ReconcileError(Reason.READ_ONLY, "ReadOnly mode: the finalizer is not removed")
 
@@ -317,6 +323,7 @@ class SQLStatementReconciler(CustomReconciler):
                     await handle.record_progress(_resolved_progress(handle.spec.progress, ran=ran))
                     continue
                 case AdoptEffect():
+                    await self._deps.registry.authorize(handle.spec)
                     await handle.record_run(self._build_proof(ctx, login, "adopted", None))
                     self._deps.record_event(
                         ctx.resource, Reason.ADOPTED, "spec.observe already matches, so the existing effect was adopted"

@@ -101,6 +101,10 @@ class Connector:
         self._cache_login(config, login)
         return login
 
+    async def verified_settings(self, config: Object) -> ConnectionSettings:
+        """Return the settings of a ProviderConfig's verified login. Raises as `login` does."""
+        return (await self.login(config.key, config.namespace, config.name)).settings
+
     def intervals(self, namespace: str, name: str) -> ResyncIntervals:
         """Return the resync intervals of a ProviderConfig. They are unset if it does not exist."""
         config = self._configs.get((namespace, name))

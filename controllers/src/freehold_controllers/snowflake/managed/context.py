@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any, Self
 
 from pydantic import ValidationError
@@ -15,13 +16,13 @@ from freehold.api.common import ProviderReference
 from freehold.api.model import format_validation_error
 from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
-from freehold.base.identity import digest
+from freehold.base.identity import Identity, Name, digest
 from freehold.base.large_inputs import without_blocking
 from freehold.base.locks import LocalLocks, Locks
 from freehold.base.text import truncate_middle
 from freehold.catalog import registry
 from freehold.catalog.resolve import requester_of
-from freehold.claims.model import CLAIM, Holder
+from freehold.claims.model import CLAIM, ClaimSpec, Holder, new_claim
 from freehold.claims.succession import Requester
 from freehold.kube.client import ResourceGetter, live_getter
 from freehold.kube.conditions import is_current
@@ -46,16 +47,21 @@ from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, SYNCE
 from freehold_controllers.common.unready import UnreadyIndex
 from freehold_controllers.snowflake.managed.connector import Connector, VerifiedLogin
 from freehold_controllers.snowflake.managed.external import ExternalClient, InFlightStatements, NameTakenCache
+from freehold_controllers.snowflake.registry.guard import RegistryGuard
 from freehold_controllers.snowflake.slices import WorkTracker
 
 
 @dataclass(frozen=True, slots=True)
 class ManagedResource:
-    """A resource of a Snowflake kind. During deletion, `spec` has only the fields of the kind's deletion spec."""
+    """A resource of a Snowflake kind. During deletion, `spec` has only the fields of the kind's deletion spec.
+
+    `takeover` is as in `ReconcileInput`.
+    """
 
     object: Object
     kind: Kind
     spec: SnowflakeSpec
+    takeover: datetime | None = None
 
     @classmethod
     def parse(cls, resource: Object, kind: Kind, *, for_removal: bool = False) -> Self:
@@ -159,6 +165,7 @@ class Dependencies(CommonDependencies):
 
     Attributes:
         namespace: Namespace of the installation.
+        registry: Allows or refuses each write, if the account has a registry.
         reflectors: Informer caches of all enabled kinds, by kind.
         allowed_privileged_roles: Privileged roles that the installation allows resources to use.
         require_active: Raises if another process may be working on the same objects.
@@ -177,6 +184,7 @@ class Dependencies(CommonDependencies):
     namespace: str
     snowflake: SnowflakeClient
     connector: Connector
+    registry: RegistryGuard
     secrets: SecretCache
     claim_index: ClaimIndex
     reflectors: Mapping[str, Reflector]
@@ -202,6 +210,7 @@ class Dependencies(CommonDependencies):
             privileged_roles=self.allowed_privileged_roles,
             scripts=self.sql_policy,
             conflict_detail=self.conflict_detail,
+            registries=lambda: self.registry.declarations,
         )
 
     def getter_for(self, dependent: Key) -> ResourceGetter:
@@ -277,6 +286,7 @@ class Dependencies(CommonDependencies):
             # The spec is used to redact errors from detail queries. It is complete whenever those are requested.
             managed.spec if details else None,
             require_active=self.require_active,
+            check_registry=lambda each: self.registry.authorize(_claim_on(each, managed, login)),
             user=role_login.user,
             logins=lambda: account_logins(self.protected_configs(managed), login.account.key),
             privileges=managed.kind.needed_privileges(None if managed.object.deleting else managed.spec),
@@ -284,6 +294,12 @@ class Dependencies(CommonDependencies):
             lock_logins=lambda: self.locks.lock(f"lockout-{digest(lock_scope)}", lambda _annotation: None),
             max_duration=self.in_flight.max_duration(managed.kind.statement_timeout),
         )
+
+
+def _claim_on(target: Target, managed: ManagedResource, login: VerifiedLogin) -> ClaimSpec:
+    name = target.binding or Name(target.parts, target.arguments)
+    identity = Identity(login.account.key, managed.kind.object_class, name)
+    return new_claim(identity, login.account.name, managed.holder).spec
 
 
 class StaleCache(Exception):

@@ -159,7 +159,7 @@ async def _attempt_create(
     # For a binding, record the value that was sent. Another user may have changed it before the observation.
     answered = previous_attempt is None or previous_attempt.pending_since is None
     await record_ownership(
-        client, handle, "created", observed, force_new=force_new, value_hash=desired_hash, answered=answered
+        client, handle, "created", observed, force_new=force_new, value_hash=desired_hash, answered=answered, sent=True
     )
     await _run_post_create_steps(client, handle, spec)
     return await client.observe_or_absence("deep", handle.spec.ownership)
@@ -271,11 +271,16 @@ async def record_ownership(
     force_new: str | None = None,
     value_hash: str | None = None,
     answered: bool = False,
+    sent: bool = False,
 ) -> None:
     """Record proof of ownership with the client's role and provider.
 
     `value_hash` defaults to the observed value. `answered` means that Snowflake has answered every pending attempt.
+    `sent` means that the CREATE has just succeeded.
     """
+    if not sent:
+        # Another installation with the same role may have created the object, or may be adopting it too.
+        await client.authorize()
     may_run = client.kind.is_grant and has_pending_create(handle.spec) and not answered
     value_hash = value_hash or hashes.observed_value_hash(client.kind, observed)
     now, provider = await client.now(), client.settings.provider

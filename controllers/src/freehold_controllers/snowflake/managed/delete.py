@@ -17,7 +17,7 @@ permission still revokes the grants that it made, and keeps everything else.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Awaitable, Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
@@ -59,6 +59,7 @@ from freehold.snowflake.planner.state import (
     TransferTarget,
 )
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.registry.protection import find_violation
 from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
@@ -75,6 +76,8 @@ from freehold_controllers.snowflake.managed.read_only import (
     read_only_finalizer_result,
     read_only_result,
 )
+from freehold_controllers.snowflake.registry.guard import RegistryRefused
+from freehold_controllers.snowflake.registry.takeover import check_removal
 from freehold_controllers.snowflake.slices import TRANSFER_BATCH
 
 _MAX_DECISIONS = 4
@@ -130,6 +133,28 @@ async def remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Cl
 
     `claim` must come from a live read. Raise `ReconcileError` if the object or binding cannot be removed yet.
     """
+    await remove_unless_foreign(deps, managed.object, claim, partial(_remove_claimed, deps, managed, claim))
+
+
+async def remove_unless_foreign(
+    deps: Dependencies, resource: Object, claim: Claim, remove: Callable[[], Awaitable[None]]
+) -> None:
+    """Run `remove`. Only delete the claim instead if the registry shows that the installation has nothing to remove."""
+    try:
+        await check_removal(deps.registry, resource, claim.spec, read_only=deps.read_only)
+        await remove()
+    except RegistryRefused as error:
+        reason = error.blocked.reason
+        never_owned = reason is Reason.OWNED_BY_ANOTHER_INSTALLATION and claim.spec.ownership is None
+        if deps.read_only or not (reason is Reason.FENCED or never_owned):
+            raise
+        current = await deps.store.read(claim.name)
+        if current and current.spec.holder.is_same(claim.spec.holder):
+            await deps.store.delete(current)
+        deps.record_event(resource, Reason.RELEASED, f"{claim.spec.identity.fqn} is left to another installation")
+
+
+async def _remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Claim) -> None:
     identity = claim.spec.identity.identity
     handle = ClaimHandle(deps.store, claim)
     inputs = ReconcileInput(
@@ -153,6 +178,7 @@ async def remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Cl
         decision = await _await_successor(deps, managed, handle, inputs) or decision
     if isinstance(decision, Observe):
         rename.check_claims_moved(deps, managed, identity)
+        _check_registry_untouched(deps, managed, identity)
         # Wait for children before sending any statement, so that waiting does not tie up the login they need.
         raise_if_blocked(check_children(inputs, drop.child_resources(deps, managed, identity)))
         async with update.graph_lock(deps, managed.kind, identity):
@@ -182,6 +208,13 @@ async def remove_claimed(deps: Dependencies, managed: ManagedResource, claim: Cl
         )
     elif isinstance(decision, Blocked):
         raise ReconcileError.of(decision)
+
+
+def _check_registry_untouched(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:
+    """Block a removal that would damage the registry. The resource may be older than the registry."""
+    request = AccessRequest(managed.kind, managed.object.namespace, (identity.name,), managed.spec.use_role)
+    if (declared := deps.registry.find(identity.account)) and (denial := find_violation(declared.spec, request, None)):
+        raise ReconcileError(Reason.DELETE_BLOCKED, denial)
 
 
 async def _follow_column(deps: Dependencies, managed: ManagedResource, claim: Claim) -> Claim | None:

@@ -77,6 +77,7 @@ async def find_drop_blocker(
     if blocked := _drop_cap_blocker(deps, managed):
         return blocked
     if managed.force_destroy and inputs.claim:
+        await deps.registry.check_contents(inputs.claim.identity.identity)
         foreign = await retained.foreign_claims_inside(deps.store, inputs.claim)
         for each in foreign[:_MAX_TRACKED_CHILDREN]:
             deps.tracker.track(managed.key, Key(CLAIM.kind, "", each.identity.identity.hash))

@@ -21,6 +21,7 @@ from freehold.snowflake.client.errors import (
 )
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import context
+from freehold_controllers.snowflake.registry.guard import RegistryRefused
 
 T = TypeVar("T")
 
@@ -58,6 +59,8 @@ def blocked_by_error(
 
     Login details such as the user and Secret are hidden if the ProviderConfig is a `cross_namespace_provider`.
     """
+    if isinstance(error, RegistryRefused):
+        return error.blocked
     error_class, trace = (error.error_class, error.trace) if isinstance(error, SnowflakeError) else (None, "")
     if isinstance(error, LoginFailed | ConfigurationError):
         reason, message = Reason(error.reason), str(error)

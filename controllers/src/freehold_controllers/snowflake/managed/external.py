@@ -7,7 +7,7 @@ import logging
 import math
 import re
 import time
-from collections.abc import AsyncIterator, Callable, Hashable, Iterator, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Hashable, Iterator, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -24,6 +24,7 @@ from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, S
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Depth, Observation, Row
+from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.model.touched import TouchedObject
@@ -55,12 +56,17 @@ def _is_caused_by_policy(error: SnowflakeError) -> bool:
     return "column" in text and re.search(r"\bpolic(y|ies)\b", text) is not None
 
 
+async def _allow(_target: Target) -> None:
+    """Allow every write."""
+
+
 @dataclass(frozen=True, slots=True)
 class ExternalClient(Observer):
     """Observes and changes one Snowflake object using the role that owns it.
 
     Attributes:
         require_active: Raises if another process may be working on the same object.
+        check_registry: Raises `RegistryRefused` unless the registry, if there is one, allows a write to a target.
         user: Exact name of the Snowflake user.
         privileges: Account privileges that the spec needs, for the remedy of a permission error.
         touched: Returns the other objects that the spec names, for the same purpose.
@@ -69,6 +75,7 @@ class ExternalClient(Observer):
     """
 
     require_active: Callable[[], None] = field(kw_only=True)
+    check_registry: Callable[[Target], Awaitable[None]] = field(default=_allow, kw_only=True)
     user: str = field(default="", kw_only=True)
     privileges: frozenset[str] = field(default=frozenset(), kw_only=True)
     touched: Callable[[], tuple[TouchedObject, ...]] = field(default=tuple, kw_only=True)
@@ -92,8 +99,13 @@ class ExternalClient(Observer):
             raise_if_blocked(await lockout.review_change(self, spec, diffs))
             yield
 
+    async def authorize(self) -> None:
+        """Raise `RegistryRefused` unless this installation may write to the target or record that it owns it."""
+        await self.check_registry(self.target)
+
     async def execute(self, statement: Sql) -> None:
         """Execute a write statement."""
+        await self.authorize()
         timeout = self.kind.statement_timeout
         try:
             await self.snowflake.execute(

@@ -5,6 +5,7 @@ Snowflake. This module orders the steps, and the pure functions in `freehold.sno
 
 - Crash during CREATE: `create.py` records the attempt in the claim, and `planner/decide.py` recognizes its result.
 - Renames: `rename.py`.
+- Other clusters: `ExternalClient.execute` asks `registry/guard.py` before every write.
 - Permission to DROP: `delete.py` asks `planner/decide_deletion.py`, and `drop.py` makes the last checks.
 - Reading the resource, reporting errors and requeuing: `common/reconciler.py`.
 """
@@ -119,6 +120,7 @@ from freehold_controllers.snowflake.managed.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.read_only import reconcile_read_only
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
 from freehold_controllers.snowflake.managed.update import graph_lock, resuming, update
+from freehold_controllers.snowflake.registry.takeover import check_resource
 from freehold_controllers.snowflake.shard_key import check_shard, shard_annotation
 from freehold_controllers.snowflake.slices import TRANSFER_BATCH
 
@@ -301,6 +303,8 @@ async def reconcile(ctx: ReconcileContext) -> None:
     # 4. Claim before any write statement, so that two resources never change the same object. After a crash, the next
     # reconcile finds the claims, and the finalizer guarantees that deletion releases them.
     identities = prepare.verified_identities(resolved, login)
+    takeover = await check_resource(deps.registry, managed.object, identities, read_only=deps.read_only)
+    managed = replace(managed, takeover=takeover)
     await rename.check_names(deps, managed, identities)
     held, expanded = await _claim(ctx, managed, identities, login, client_for)
 
@@ -507,6 +511,7 @@ def _build_input(
         target=client.target,
         claim=claim,
         role=client.role,
+        takeover=managed.takeover,
         digests=ctx.writer.digests,
         overlap=overlap_state(ctx.writer.stored.previous_key_expires_at, ctx.deps.now),
         create_or_alter_unsupported=(account, managed.kind.object_type) in ctx.deps.create_or_alter_unsupported,

@@ -255,6 +255,8 @@ async def _send(
 ) -> None:
     deps.in_flight.begin(source.uid, "RENAME")
     try:
+        await deps.registry.check_contents(source.spec.identity.identity)
+        await deps.registry.authorize(target.spec)
         # Observe again, because the writes above took time.
         if is_owned(_build_input(deps, managed, client, source), await client.observe_or_absence("shallow")):
             await client.execute(managed.kind.build_rename(client.target, name))

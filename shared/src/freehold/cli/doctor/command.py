@@ -39,7 +39,7 @@ def doctor(
         str | None, typer.Option("--namespace", "-n", help="Namespace of the installation. Detected by default.")
     ] = None,
     provider: Annotated[
-        str | None, typer.Option(metavar="NAMESPACE/NAME", help="Check the privileges of only this ProviderConfig.")
+        str | None, typer.Option(metavar="NAMESPACE/NAME", help="Log in to Snowflake with only this ProviderConfig.")
     ] = None,
     output: console.OutputOption = console.OutputFormat.TABLE,
     context: ContextOption = None,
@@ -59,7 +59,8 @@ def doctor(
         "clock": sharding.check_clocks,
         "providers": resources.check_providers,
         "tenants": tenants.check_tenants,
-        "privileges": partial(_check_privileges_if_available, provider=provider),
+        "privileges": partial(_check_in_snowflake, provider=provider, name="privileges"),
+        "registry": partial(_check_in_snowflake, provider=provider, name="registry"),
         "resources": resources.check_resources,
         "claims": resources.check_claims,
     }
@@ -104,16 +105,17 @@ async def _run_check(name: str, check: Check, installation: Installation) -> Seq
         ]
 
 
-async def _check_privileges_if_available(installation: Installation, provider: str | None) -> Findings:
+async def _check_in_snowflake(installation: Installation, provider: str | None, name: str) -> Findings:
     try:
         # The Snowflake driver is an optional dependency of the CLI.
         from freehold.cli.doctor.privileges import check_privileges  # noqa: PLC0415
+        from freehold.cli.doctor.registry import check_registries  # noqa: PLC0415
     except ImportError:
         yield Finding(
             FindingStatus.UNKNOWN, "the Snowflake driver is not installed", "pip install 'freehold[snowflake]'"
         )
         return
-    async for each in check_privileges(installation, provider):
+    async for each in {"privileges": check_privileges, "registry": check_registries}[name](installation, provider):
         yield each
 
 

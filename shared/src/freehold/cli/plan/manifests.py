@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from freehold.api.resource import ResourceType
 from freehold.catalog.registry import DECLARED_KINDS
@@ -23,10 +23,10 @@ def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> R
 
 
 async def check_admission(
-    store: ClaimStore, resource: Object, stored: Object | None, notes: list[str]
+    store: ClaimStore, resource: Object, stored: Object | None, notes: list[str], configs: Sequence[Object] = ()
 ) -> PlanEntry | None:
     """Return the only entry of a resource that is denied or not reconciled, or None. Add warnings to `notes`."""
-    rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored)
+    rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored, configs)
     notes += [
         each.message for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls
     ]

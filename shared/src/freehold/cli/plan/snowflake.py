@@ -34,6 +34,7 @@ from freehold.cli.plan.grants import plan_scope
 from freehold.cli.plan.login import LoginResolver, PlanLogin
 from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import PlanAction, PlanEntry
+from freehold.cli.plan.registry import PlanRegistries
 from freehold.cli.plan.renames import PlannedRenames, merge_with_rename, plan_rename
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.conditions import get_conditions
@@ -164,6 +165,7 @@ class SnowflakePlanner:
     entries: dict[Key, tuple[PlanEntry, ...]] = field(default_factory=dict)
     drops: Counter[Key] = field(default_factory=Counter)
     renames: PlannedRenames = field(default_factory=PlannedRenames)
+    registries: PlanRegistries = field(default_factory=PlanRegistries)
     claimants: dict[str, Key] = field(default_factory=dict)
     removed: dict[Key, Sequence[Claim]] = field(default_factory=dict)
     started_at: float = field(default_factory=time.monotonic)
@@ -262,7 +264,9 @@ class SnowflakePlanner:
     async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
         key, kind = resource.key, KINDS[resource.kind]
         stored = await live_getter(self.kube)(kind.resource.path, key.namespace, key.name)
-        if entry := await check_admission(claim_store(self.kube, self.get), resource, stored, notes):
+        if entry := await check_admission(
+            claim_store(self.kube, self.get), resource, stored, notes, self.logins.configs
+        ):
             yield entry
             return
         spec: SnowflakeSpec = kind.spec.model_validate(resource.spec)
@@ -272,6 +276,7 @@ class SnowflakePlanner:
             causes = self._unapplied_provider_hint(resolved) or ([notes.pop()] if notes else [])
             raise ResourceDenied("; ".join(causes))
         self._check_manifest_conflicts(key, resolved.identities)
+        takeover = await self._check_registry(resource, spec, resolved, notes)
         status = SnowflakeStatus.model_validate(resource.status)
         tracked = status.tracked_parameters
         login = await self.logins.resolve(resolved.provider, spec.use_role, key.namespace)
@@ -319,6 +324,7 @@ class SnowflakePlanner:
                 force_new_hash=resource.annotations.get(FORCE_NEW_ANNOTATION),
                 confirmed_hash=resource.annotations.get(CONFIRM_CHANGE),
                 spec_hash=prepared.spec_hash,
+                takeover=takeover,
             )
             if (database := kind.created_with(identity)) and (
                 found := await claim_store(self.kube).read(database.hash)
@@ -347,6 +353,16 @@ class SnowflakePlanner:
             yield replace(entry, notes=(*notes, *entry.notes))
         if stale.bound:
             self.removed[key] = stale.bound
+
+    async def _check_registry(
+        self, resource: Object, spec: SnowflakeSpec, resolved: Resolved, notes: list[str]
+    ) -> datetime | None:
+        """Raise `ResourceDenied` under a foreign marker or a fence. Return `ReconcileInput.takeover`."""
+        registry = await self.registries.view(self.snowflake, self.logins, resolved.provider)
+        if not spec.management_policies.observe_only and (refusal := registry.refusal(resolved.identities or ())):
+            raise ResourceDenied(refusal.message)
+        notes += filter(None, [registry.note])
+        return registry.state.takeover_for(resource.created) if registry.state else None
 
     async def _expand(
         self,
@@ -426,8 +442,13 @@ class SnowflakePlanner:
         login = await self.logins.resolve(resolved.provider, spec.use_role, resource.namespace)
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters or {}
         detail_queries = frozenset(kind.query_names if kind.drop.veto else ())
+        registry = await self.registries.view(self.snowflake, self.logins, resolved.provider)
         for claim in claims:
             target = kind.target_for(claim.spec.identity.identity.name)
+            if claim.spec.may_own_object and (refusal := registry.refusal([claim.spec.identity.identity])):
+                action = PlanAction.NONE if refusal.reason is Reason.FENCED else PlanAction.DENY
+                yield PlanEntry(resource.key, str(target), action, reason=refusal.message)
+                continue
             if (successor := self.claimants.get(claim.name, resource.key)) != resource.key:
                 yield PlanEntry(resource.key, str(target), PlanAction.NONE, reason=f"kept, and moves to {successor}")
                 continue

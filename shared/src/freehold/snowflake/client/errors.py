@@ -253,6 +253,12 @@ class WorkloadIdentityNotAllowed(ConfigurationError):
     reason = "WorkloadIdentityNotAllowed"
 
 
+class RegistryNotAllowed(ConfigurationError):
+    """The installation does not allow this namespace to declare a registry."""
+
+    reason = "RegistryNotAllowed"
+
+
 def unrecognized_row_error(query: sql.Sql, problem: Exception) -> SnowflakeError:
     """Return the error for a query with a row that can be neither matched nor ignored."""
     return SnowflakeError(

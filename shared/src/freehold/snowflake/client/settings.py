@@ -12,13 +12,18 @@ from cryptography import x509
 
 from freehold.snowflake.client import credentials
 from freehold.snowflake.client.credentials import Credential
-from freehold.snowflake.client.errors import ConfigurationError, HostNotAllowed, WorkloadIdentityNotAllowed
+from freehold.snowflake.client.errors import (
+    ConfigurationError,
+    HostNotAllowed,
+    RegistryNotAllowed,
+    WorkloadIdentityNotAllowed,
+)
 from freehold.snowflake.provider import authentication, login_policy
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.provider.login_policy import LoginPolicy
 
 _POLICY_ERRORS: Mapping[str, type[ConfigurationError]] = {
-    each.reason: each for each in (HostNotAllowed, WorkloadIdentityNotAllowed)
+    each.reason: each for each in (HostNotAllowed, RegistryNotAllowed, WorkloadIdentityNotAllowed)
 }
 
 

@@ -371,7 +371,8 @@ async def first_claim(
     claim, binding = _claimed_grant(subject)
     overlaps = [*earlier, *await read_overlaps(store, claim.identity.identity)] if state.held(scope) else []
     baseline = scope_grants.find_baseline(scope, state, overlaps)
-    adopts = bool(baseline) and subject.spec.management_policies.adoption_policy == "adopt"
+    may_adopt = subject.spec.management_policies.adoption_policy == "adopt" or subject.takeover is not None
+    adopts = bool(baseline) and may_adopt
     if not adopts and (blocked := scope_grants.check_baseline(binding, baseline)):
         return blocked
     proof = OwnershipProof(

@@ -378,6 +378,7 @@ def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordO
         _should_adopt(subject, observed)
         or _is_already_ours(subject, observed)
         or _is_retained_binding(subject, observed)
+        or _is_taken_over_binding(subject, observed)
         or (replaced and subject.kind.value_names_columns and _has_declared_value(subject, observed))
     ):
         if observed.unreadable:
@@ -483,6 +484,13 @@ def _is_retained_binding(subject: ReconcileInput, observed: Observation) -> bool
     if not subject.on_own_object or (subject.claim and subject.claim.ownership):
         return False
     return _has_declared_value(subject, observed)
+
+
+def _is_taken_over_binding(subject: ReconcileInput, observed: Observation) -> bool:
+    """Return True if the installation that this one has taken over from may have set the binding."""
+    if subject.takeover is None or subject.target.binding is None or (subject.claim and subject.claim.ownership):
+        return False
+    return (subject.kind.is_grant and not subject.kind.transfer) or _has_declared_value(subject, observed)
 
 
 def _has_declared_value(subject: ReconcileInput, observed: Observation) -> bool:

@@ -351,7 +351,10 @@ def with_spec_changes(
     """
     # A restore from backup loses the status. Every diff then counts as drift, so that detect-only is honored.
     changed = hashes.changed_fields(tracked, applied) if tracked is not None else frozenset[str]()
-    resend_all = tracked is None and subject.spec.management_policies.drift_policy == "correct"
+    # A takeover must not reset passwords or restart anything, so what cannot be observed counts as applied.
+    proof = subject.claim.ownership if subject.claim else None
+    taken_over = proof is not None and subject.takeover is not None and proof.time <= subject.takeover
+    resend_all = tracked is None and not taken_over and subject.spec.management_policies.drift_policy == "correct"
     return replace(
         subject,
         tracked=tracked or {},

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from enum import Enum
 from typing import Literal
 
@@ -84,6 +85,7 @@ class ReconcileInput:
         withdrawn: The target is a privilege that was removed from the spec, so no deletion policy keeps it.
         granted_by_overlap: The grant exists because of a claim on all or future objects.
         on_own_object: The target is a protective binding on an object of the resource's namespace.
+        takeover: Time at which this installation took the resource over from another one, on Snowflake's clock.
     """
 
     kind: Kind
@@ -114,6 +116,7 @@ class ReconcileInput:
     granted_by_overlap: bool = False
     on_own_object: bool = False
     container: ClaimSpec | None = None
+    takeover: datetime | None = None
 
     def __str__(self) -> str:
         return str(self.target)

@@ -88,6 +88,22 @@ class DeletionSettings(Model):
     """
 
 
+class RegistrySpec(Model):
+    """A schema in which the installations that share the account record the objects that they own."""
+
+    database: Annotated[Name, Names("DATABASE", "use")]
+    """Database of the registry."""
+    schema_: Annotated[Name, Names("SCHEMA", "use")] = Field(alias="schema")
+    """Schema of the registry. No resource may touch it."""
+    role: Annotated[Name, Names("ROLE", "use")]
+    """Role that reads and writes the registry. It must be granted to the user. No resource may use or grant it."""
+
+    @property
+    def parts(self) -> tuple[str, str]:
+        """Exact names of the database and the schema."""
+        return self.database, self.schema_
+
+
 class ProviderConfigSpec(Model):
     """A connection to a Snowflake account, with its credentials and the permissions of the namespaces that use it. In
     an allow-list, names are case-sensitive and * stands for any characters. Unless stated otherwise, an empty list
@@ -180,6 +196,10 @@ class ProviderConfigSpec(Model):
     """
     deletion: DeletionSettings | None = None
     """Default deletion policy and deletion limits."""
+    registry: RegistrySpec | None = None
+    """Also records ownership in the account, so that each object has one owner across clusters. It applies to every
+    ProviderConfig of the account. Allowed only in the installation's registryNamespaces.
+    """
     resync_interval: Duration | None = None
     """Interval between drift checks that use SHOW only, from 10s to 24h. Defaults to the installation's setting, which
     is 5m unless changed.
@@ -219,6 +239,17 @@ class VerifiedAccount(Model):
 MAX_PRIVILEGED_ROLES = 500
 
 
+class InstallationStatus(Model):
+    """The installation of Freehold, as a registry records it."""
+
+    id: str
+    """Derived from the UID of the kube-system namespace and the release."""
+    name: str
+    """Display name, from the chart value installationID."""
+    release: str
+    """The Helm release, as namespace/name."""
+
+
 class ProviderConfigStatus(Status):
     """Result of the most recent login."""
 
@@ -237,6 +268,8 @@ class ProviderConfigStatus(Status):
     """Issuer of the login's OAuth token. The ExternalOAuthIntegration of this issuer is not changed or dropped."""
     version: str | None = None
     """Snowflake version, from CURRENT_VERSION()."""
+    installation: InstallationStatus | None = None
+    """The installation that uses the registry. Set only if spec.registry is."""
     secret_resource_version: str | None = None
     """resourceVersion of the Secret used for the login."""
     # Each drop is recorded by its own patch, so this field is excluded when the status is applied.

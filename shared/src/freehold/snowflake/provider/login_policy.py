@@ -70,6 +70,7 @@ class LoginPolicy:
         token_file: Path of the workload identity token, or None if there is none.
         cloud_provider: The cloud whose identity the pods have and may use, or None.
         allowed_impersonation: The AWS roles or GCP service accounts that the cloud identity may assume.
+        registry_namespaces: Namespaces whose ProviderConfigs may declare a registry, or None if they are unknown.
     """
 
     allowed_hosts: tuple[str, ...]
@@ -77,13 +78,14 @@ class LoginPolicy:
     token_file: Path | None = None
     cloud_provider: CloudProvider | None = None
     allowed_impersonation: frozenset[str] = frozenset()
+    registry_namespaces: frozenset[str] | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class LoginDenial:
     """A violation of the login policy, with the reason and message of the condition."""
 
-    reason: Literal["HostNotAllowed", "WorkloadIdentityNotAllowed"]
+    reason: Literal["HostNotAllowed", "WorkloadIdentityNotAllowed", "RegistryNotAllowed"]
     message: str
 
 
@@ -95,6 +97,13 @@ def check_login(policy: LoginPolicy, namespace: str, spec: ProviderConfigSpec) -
             f"spec.authenticationType: namespace {namespace} is not allowed to use the workload identity of this "
             "installation; use a Secret, or ask your Freehold administrator to add the namespace to "
             "workloadIdentity.namespaces",
+        )
+    if spec.registry and policy.registry_namespaces is not None and namespace not in policy.registry_namespaces:
+        return LoginDenial(
+            "RegistryNotAllowed",
+            f"spec.registry: namespace {namespace} is not allowed to declare a registry, which applies to every "
+            "ProviderConfig of the account; remove the field, or ask your Freehold administrator to add the namespace "
+            "to registryNamespaces",
         )
     for field, name, port in _destinations(spec):
         if reason := check_host(name, port, policy.allowed_hosts):

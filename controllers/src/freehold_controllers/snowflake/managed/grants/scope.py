@@ -43,7 +43,8 @@ class HeldScope:
 
     def inputs(self, managed: ManagedResource) -> ReconcileInput:
         """Return the reconcile input with the current claim."""
-        return ReconcileInput(managed.kind, managed.spec, self.client.target, self.handle.spec, self.client.role)
+        client, claim = self.client, self.handle.spec
+        return ReconcileInput(managed.kind, managed.spec, client.target, claim, client.role, takeover=managed.takeover)
 
 
 @dataclass(frozen=True, slots=True)

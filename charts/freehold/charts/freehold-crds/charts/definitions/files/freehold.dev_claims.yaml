@@ -436,7 +436,7 @@ spec:
                 properties:
                   namespaceUID:
                     description: UID of the holder's namespace. A namespace with the same name and another UID must adopt
-                      the object.
+                      the object. It is "*" if a takeover rebuilt the claim before the namespace existed.
                     type: string
                   holderUID:
                     description: UID of the deleted resource.

@@ -622,6 +622,34 @@ spec:
                       set to a future time.
                     format: int64
                 type: object
+              registry:
+                description: Also records ownership in the account, so that each object has one owner across clusters. It
+                  applies to every ProviderConfig of the account. Allowed only in the installation's registryNamespaces.
+                properties:
+                  database:
+                    description: Database of the registry.
+                    maxLength: 255
+                    minLength: 1
+                    pattern: ^[^\x00]+$
+                    type: string
+                  schema:
+                    description: Schema of the registry. No resource may touch it.
+                    maxLength: 255
+                    minLength: 1
+                    pattern: ^[^\x00]+$
+                    type: string
+                  role:
+                    description: Role that reads and writes the registry. It must be granted to the user. No resource may
+                      use or grant it.
+                    maxLength: 255
+                    minLength: 1
+                    pattern: ^[^\x00]+$
+                    type: string
+                required:
+                - database
+                - schema
+                - role
+                type: object
               resyncInterval:
                 maxLength: 7
                 pattern: ^[0-9]+(s|m|h)$
@@ -846,6 +874,23 @@ spec:
               version:
                 type: string
                 description: Snowflake version, from CURRENT_VERSION().
+              installation:
+                description: The installation that uses the registry. Set only if spec.registry is.
+                properties:
+                  id:
+                    description: Derived from the UID of the kube-system namespace and the release.
+                    type: string
+                  name:
+                    description: Display name, from the chart value installationID.
+                    type: string
+                  release:
+                    description: The Helm release, as namespace/name.
+                    type: string
+                required:
+                - id
+                - name
+                - release
+                type: object
               secretResourceVersion:
                 type: string
                 description: resourceVersion of the Secret used for the login.

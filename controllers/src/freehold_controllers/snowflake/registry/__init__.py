@@ -1,0 +1,9 @@
+"""The controllers' use of the registry, which gives each object one owner across clusters.
+
+- `guard.py` allows or refuses each write to Snowflake, and writes the markers.
+- `store.py` updates a marker whenever its claim changes.
+- `takeover.py` rebuilds a claim from the marker of an installation that this one has taken over from.
+- `sync.py` repairs all differences between claims and markers, once per resync.
+
+Without a declared registry, none of them sends a statement or a request.
+"""

@@ -1,0 +1,59 @@
+"""A claim store that keeps the markers in step with the claims.
+
+Every change of ownership is a write to a claim. The marker therefore gets the proof of ownership, follows transfers and
+renames, and is dropped with its claim, without any of those operations knowing of it. Only a new object or name is
+marked earlier, by `RegistryGuard.authorize`.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+from freehold.base.identifiers import InvalidName
+from freehold.catalog.resolve import resolve_holder
+from freehold.claims.model import Claim, ClaimSpec
+from freehold.claims.store import ClaimStore
+from freehold.snowflake.registry import markers
+from freehold.snowflake.registry.markers import Installation, Marker
+from freehold_controllers.snowflake.registry.guard import RegistryGuard
+
+_ANY = Installation(id="", name="")
+
+
+class MarkingClaimStore(ClaimStore):
+    """Writes the claim first and the marker second, except for a deletion. `sync.py` repairs a crash in between."""
+
+    def __init__(self, guard: RegistryGuard) -> None:
+        super().__init__(guard.kube, resolve_holder)
+        self._guard = guard
+
+    async def create(self, claim: Claim) -> Claim:
+        created = await super().create(claim)
+        if created.spec.ownership:
+            await self._mirror(created.spec, created.spec)
+        return created
+
+    async def replace(self, claim: Claim, spec: ClaimSpec) -> Claim:
+        replaced, before = await super().replace(claim, spec), claim.spec
+        if not self._guard.declarations:
+            return replaced
+        if not markers.needs_marker(spec):
+            changed = markers.needs_marker(before)
+        else:
+            # A marker without a proof of ownership is created just before the statement that it is for.
+            changed = spec.ownership is not None and Marker.of(_ANY, spec) != Marker.of(_ANY, before)
+        if changed:
+            await self._mirror(before, spec)
+        return replaced
+
+    async def delete(self, claim: Claim) -> None:
+        # A marker that a crash left without its claim would keep other installations from using the name.
+        if claim.spec.renamed_to is None:
+            await self._mirror(claim.spec, None)
+        await super().delete(claim)
+
+    async def _mirror(self, before: ClaimSpec, after: ClaimSpec | None) -> None:
+        with suppress(InvalidName):
+            if self._guard.declarations and markers.has_marker(identity := before.identity.identity):
+                adopts = before.ownership is None and after is not None
+                await self._guard.mirror(identity, after, follows_statement=before.in_flight or adopts)

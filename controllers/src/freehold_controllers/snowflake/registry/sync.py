@@ -1,0 +1,130 @@
+"""The periodic comparison of claims and markers. One process of each domain runs it, for the kinds of that domain.
+
+It marks what was owned before the registry was turned on, finishes a takeover, and repairs what a crash, an outage or
+`freehold claims release` has left.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable, Container, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import timedelta
+
+from freehold.base.identity import Identity
+from freehold.claims.model import ClaimSpec
+from freehold.claims.store import ClaimStore
+from freehold.kube.errors import ApiError
+from freehold.kube.informer import Reflector
+from freehold.snowflake.registry import markers
+from freehold.snowflake.registry.declaration import Declaration
+from freehold.snowflake.registry.markers import Marker, RegistryState, Standing
+from freehold_controllers.runtime.sharding.owned_shards import NotActive
+from freehold_controllers.snowflake.registry.guard import RegistryGuard, RegistryRefused
+from freehold_controllers.snowflake.registry.takeover import inherit
+
+POLL_INTERVAL = timedelta(seconds=2)
+"""Time between two checks whether a listing is due. A check reads only the cache."""
+
+RETRY_INTERVAL = timedelta(seconds=15)
+
+_log = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True, slots=True)
+class RegistrySync:
+    """Compares each new listing with the claims.
+
+    Attributes:
+        claims: Informer cache of the claims. It selects the candidates, and live reads decide.
+        kinds: Kinds that the domain reconciles, including disabled ones.
+        covers: Returns True for namespaces that this installation manages.
+    """
+
+    guard: RegistryGuard
+    store: ClaimStore
+    claims: Reflector
+    kinds: Container[str]
+    covers: Callable[[str], bool] = lambda _: True
+    _compared: dict[str, RegistryState] = field(default_factory=dict)
+
+    async def run(self) -> None:
+        """Compare until canceled."""
+        while True:
+            succeeded = not self.claims.complete or await self.sync_due()
+            await asyncio.sleep((POLL_INTERVAL if succeeded else RETRY_INTERVAL).total_seconds())
+
+    async def sync_due(self) -> bool:
+        """Compare the registries whose listing is new. Return False if one must be tried again."""
+        succeeded = True
+        for account in {each.account for each in self.guard.declarations if each.account}:
+            try:
+                if declared := self.guard.find(account):
+                    succeeded &= await self._sync(declared)
+            except (RegistryRefused, ApiError, NotActive) as error:
+                _log.info("cannot compare the registry of account %s with the claims: %s", account, error)
+                succeeded = False
+        return succeeded
+
+    async def _sync(self, declared: Declaration) -> bool:
+        listing, succeeded = await self.guard.listing(declared), True
+        if listing is self._compared.get(declared.account) or listing.is_fenced:
+            return True
+        for identity in self._candidates(declared.account, listing):
+            # Thousands of comparisons must not block the event loop.
+            await asyncio.sleep(0)
+            try:
+                if identity:
+                    await self._repair(declared, identity)
+            except ApiError as error:
+                _log.info("cannot compare the marker of %s with its claim: %s", identity and identity.fqn, error)
+                succeeded = False
+        if succeeded:
+            self._compared[declared.account] = listing
+        return succeeded
+
+    def _candidates(self, account: str, listing: RegistryState) -> Iterator[Identity | None]:
+        """Yield, for each claim and marker, its identity if the two differ according to the caches, or else None."""
+        for name in sorted({*listing.comments, *(name for _, name in self.claims.store)}):
+            claim, marker = self._cached_claim(name, account), listing.marker(name)
+            subject = marker.claim if marker else claim
+            if subject is None or subject.holder.kind not in self.kinds or not self.covers(subject.holder.namespace):
+                yield None
+                continue
+            standing = listing.standing(name)
+            if claim is None or standing is Standing.INHERITED:
+                differs = standing in (Standing.OURS, Standing.INHERITED)
+            else:
+                differs = standing in (Standing.OURS, Standing.UNMARKED) and _is_outdated(listing, marker, claim)
+            yield subject.identity.identity if differs else None
+
+    def _cached_claim(self, name: str, account: str) -> ClaimSpec | None:
+        stored = self.claims.store.get(("", name))
+        with suppress(ValueError):
+            if stored and stored.spec["identity"]["account"]["key"] == account:
+                claim = ClaimSpec.model_validate(stored.spec)
+                return claim if markers.has_marker(claim.identity.identity) else None
+        return None
+
+    async def _repair(self, declared: Declaration, identity: Identity) -> None:
+        # The marker is read first. Its claim was created before it, so a marker without a claim is unused.
+        state = await self.guard.look_up(declared, identity)
+        standing = state.standing(identity.hash)
+        if standing is Standing.INHERITED:
+            await inherit(self.guard, declared, state, identity)
+        elif standing in (Standing.OURS, Standing.UNMARKED):
+            claim = await self.store.read(identity.hash)
+            if claim is None or _is_outdated(state, state.marker(identity.hash), claim.spec):
+                await self.guard.write(declared, state, identity, claim.spec if claim else None)
+
+
+def _is_outdated(state: RegistryState, marker: Marker | None, claim: ClaimSpec) -> bool:
+    """Return True if a marker differs from a claim that no reconcile is about to change."""
+    if claim.in_flight:
+        return False
+    if claim.ownership and markers.needs_marker(claim):
+        return marker != Marker.of(state.installation, claim)
+    # A marker without a proof of ownership may precede an adoption. It is dropped with its claim.
+    return marker is not None and (marker.claim.ownership is not None or claim.renamed_to is not None)

@@ -1,0 +1,1 @@
+"""The registry, which records ownership in the account so that it holds across clusters. Pure."""

@@ -1,0 +1,296 @@
+"""Markers and fences: their format, their statements, and the decision that they lead to.
+
+A marker is a view in the registry's schema that records which installation owns one object. A fence is a view that
+records that one installation has taken over from another. A plain CREATE makes both, so Snowflake decides who is first.
+The content is JSON in the comment. Views exist in every edition, their DDL needs no warehouse, and SHOW VIEWS has
+LIMIT ... FROM (CREATE VIEW, ALTER VIEW and SHOW VIEWS in the SQL reference).
+
+The fence decides a takeover. The markers of a fenced installation belong to its successor, whether or not they have
+been rewritten. A statement that the old installation sent just before the fence can therefore not take a marker back.
+
+SHOW takes one pattern, and one read must return an object's marker and all fences. The name of a marker therefore ends
+with a code of digits that no hash contains. The pattern asks for these digits in order, with any text between them.
+The name of a fence repeats all the digits, so it matches the pattern of every marker.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from enum import Enum, auto
+
+from pydantic import ValidationError
+
+from freehold.api.model import Model
+from freehold.api.reasons import Blocked, Reason
+from freehold.base import sql
+from freehold.base.identity import HASH_LENGTH, Identity, Name
+from freehold.base.sql import Sql
+from freehold.claims.model import ClaimSpec
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.provider.config import RegistrySpec
+
+TAKEOVER_PERIOD = timedelta(hours=24)
+"""Time after a takeover in which a new resource is assumed to have existed in the old cluster."""
+
+_DIGITS, _CODE_LENGTH = "0189", 8
+_FENCE_PREFIX = "fence_"
+
+_LOCAL_FIELDS = frozenset(
+    {"create_attempt", "intent", "progress", "suspended", "released", "withdrawn_at", "applied", "rename"}
+)
+"""Fields of a claim that describe work in progress or objects of one cluster. A change to them costs no statement."""
+
+
+class Installation(Model):
+    """An installation of Freehold. `name` is for display only."""
+
+    id: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"{self.name} (ID {self.id})"
+
+
+class Marker(Model):
+    """The content of a marker. `claim` has no proof of ownership while the object is being created or adopted."""
+
+    installation: Installation
+    claim: ClaimSpec
+
+    @classmethod
+    def of(cls, installation: Installation, claim: ClaimSpec) -> Marker:
+        """Return the marker that records a claim."""
+        changes = {
+            **dict.fromkeys(_LOCAL_FIELDS),
+            "holder": claim.holder.model_copy(update={"uid": "", "since": None}),
+            "ownership": claim.ownership and claim.ownership.model_copy(update={"redefinition": None}),
+        }
+        return cls(installation=installation, claim=claim.model_copy(update=changes))
+
+
+class Fence(Model):
+    """The content of a fence."""
+
+    installation: Installation
+    successor: Installation
+
+
+class Standing(Enum):
+    """The relation of an installation to one object or binding."""
+
+    UNMARKED = auto()
+    OURS = auto()
+    INHERITED = auto()
+    """The installation has taken over from the one in the marker, and has not rebuilt the claim yet."""
+    FOREIGN = auto()
+    UNREADABLE = auto()
+    FENCED = auto()
+
+
+def has_marker(identity: Identity) -> bool:
+    """Return True for an object. A binding has no marker."""
+    return isinstance(identity.name, Name)
+
+
+def needs_marker(claim: ClaimSpec) -> bool:
+    """Return True if the claim of an object must have a marker."""
+    return claim.may_own_object and (claim.renamed_to is None or claim.rename is not None)
+
+
+def marker_name(identity_hash: str) -> str:
+    """Return the name of the view that marks an object."""
+    return f"{identity_hash}_{_code(identity_hash)}"
+
+
+def fence_name(installation_id: str) -> str:
+    """Return the name of the view that fences an installation."""
+    return f"{_FENCE_PREFIX}{installation_id}_{_DIGITS * _CODE_LENGTH}"
+
+
+def _code(identity_hash: str) -> str:
+    return "".join(_DIGITS[ord(each) % len(_DIGITS)] for each in identity_hash[:_CODE_LENGTH])
+
+
+def build_listing(registry: RegistrySpec) -> Sql:
+    """Build the query for all markers and fences, without pagination."""
+    return sql.sql("SHOW VIEWS IN SCHEMA {schema}", schema=sql.identifier(*registry.parts))
+
+
+def build_lookup(registry: RegistrySpec, identity_hash: str) -> Sql:
+    """Build the query for one marker and all fences. It also returns about one in 65,000 other markers."""
+    pattern = sql.literal(f"%{'%'.join(_code(identity_hash))}%")
+    return sql.sql("SHOW VIEWS LIKE {like} IN SCHEMA {schema}", like=pattern, schema=sql.identifier(*registry.parts))
+
+
+def build_create(registry: RegistrySpec, name: str, content: Marker | Fence) -> Sql:
+    """Build the plain CREATE of a marker or fence."""
+    view = sql.identifier(*registry.parts, name)
+    return sql.sql("CREATE VIEW {view} COMMENT = {text} AS SELECT 1 AS ID", view=view, text=sql.literal(_text(content)))
+
+
+def build_update(registry: RegistrySpec, name: str, content: Marker) -> Sql:
+    """Build the statement that replaces the content of a marker."""
+    view = sql.identifier(*registry.parts, name)
+    return sql.sql("ALTER VIEW {view} SET COMMENT = {text}", view=view, text=sql.literal(_text(content)))
+
+
+def build_drop(registry: RegistrySpec, name: str) -> Sql:
+    """Build the statement that removes a marker or fence."""
+    return sql.sql("DROP VIEW IF EXISTS {view}", view=sql.identifier(*registry.parts, name))
+
+
+def _text(content: Marker | Fence) -> str:
+    return content.model_dump_json(by_alias=True, exclude_none=True)
+
+
+@dataclass(slots=True)
+class RegistryState:
+    """Markers and fences that were read from a registry, as one installation sees them.
+
+    Attributes:
+        comments: The comment of each marker, by identity hash. Parsed markers would take several times the memory.
+        fences: The fences by the ID of the fenced installation. None marks one that cannot be read.
+        taken_over_at: Time of the installation's latest takeover, on Snowflake's clock, or None.
+    """
+
+    installation: Installation
+    comments: dict[str, str] = field(default_factory=dict)
+    fences: dict[str, Fence | None] = field(default_factory=dict)
+    taken_over_at: datetime | None = None
+
+    def add(self, rows: Iterable[Row]) -> None:
+        """Add rows of SHOW VIEWS. Views with other names are ignored."""
+        for row in rows:
+            name, comment = str(row.get("name")), str(row.get("comment") or "")
+            if name == marker_name(name[:HASH_LENGTH]):
+                self.comments[name[:HASH_LENGTH]] = comment
+            elif name == fence_name(fenced := name.removeprefix(_FENCE_PREFIX).partition("_")[0]):
+                self.fences[fenced] = None
+                with suppress(ValidationError):
+                    self.fences[fenced] = fence = Fence.model_validate_json(comment)
+                    if fence.successor.id == self.installation.id and isinstance(at := row.get("created_on"), datetime):
+                        self.taken_over_at = max(at, self.taken_over_at or at)
+
+    def merge(self, lookup: RegistryState, identity_hash: str) -> None:
+        """Replace the fences and one marker with the result of a newer lookup."""
+        self.fences, self.taken_over_at = lookup.fences, lookup.taken_over_at
+        self.comments.pop(identity_hash, None)
+        self.comments |= lookup.comments
+
+    def record(self, identity_hash: str, marker: Marker | None) -> None:
+        """Record that a marker was written, or dropped if it is None."""
+        self.comments.pop(identity_hash, None)
+        if marker:
+            self.comments[identity_hash] = _text(marker)
+
+    @property
+    def is_fenced(self) -> bool:
+        """True if another installation has taken over."""
+        return self.installation.id in self.fences
+
+    @property
+    def is_taking_back(self) -> bool:
+        """True if the installation is fenced and has fenced its successor, directly or through other ones."""
+        current = self.installation
+        for _ in self.fences:
+            if (fence := self.fences.get(current.id)) and (current := fence.successor).id == self.installation.id:
+                return True
+        return False
+
+    def count_by_standing(self) -> Counter[Standing]:
+        """Return the number of markers with each standing."""
+        return Counter(map(self.standing, self.comments))
+
+    def count_by_owner(self) -> Counter[Installation]:
+        """Return the number of readable markers of each installation, after all takeovers."""
+        return Counter(self.owner(each.installation) for each in map(self.marker, self.comments) if each)
+
+    def marker(self, identity_hash: str) -> Marker | None:
+        """Return a marker, or None if it is missing, cannot be parsed or describes another object."""
+        with suppress(KeyError, ValueError):
+            marker = Marker.model_validate_json(self.comments[identity_hash])
+            if marker.claim.identity.identity.hash == identity_hash:
+                return marker
+        return None
+
+    def owner(self, installation: Installation) -> Installation:
+        """Return the installation that has an installation's objects now, after all takeovers."""
+        # The fences form a cycle while an installation takes its objects back.
+        for _ in self.fences:
+            if fence := self.fences.get(installation.id):
+                installation = fence.successor
+        return installation
+
+    def standing(self, identity_hash: str) -> Standing:
+        """Return the installation's relation to an object or binding."""
+        if self.is_fenced:
+            return Standing.FENCED
+        if identity_hash not in self.comments:
+            return Standing.UNMARKED
+        if (marker := self.marker(identity_hash)) is None:
+            return Standing.UNREADABLE
+        if marker.installation.id == self.installation.id:
+            return Standing.OURS
+        return Standing.INHERITED if self.owner(marker.installation).id == self.installation.id else Standing.FOREIGN
+
+    def refusal(self, identity: Identity) -> Blocked | None:
+        """Return the reason that the installation may not write to an object or binding, or None."""
+        standing, marker = self.standing(identity.hash), self.marker(identity.hash)
+        subject = f"{identity.namespace_class.lower()} {identity.fqn}"
+        if standing is Standing.FENCED:
+            fence = self.fences[self.installation.id]
+            successor = f"Installation {fence.successor}" if fence else "Another installation"
+            return Blocked(
+                Reason.FENCED,
+                f"{successor} has taken over the account, so this installation sends no statements. Apply the "
+                "resource in that cluster. Deleting it here changes nothing in Snowflake.",
+            )
+        if standing is Standing.UNREADABLE:
+            return unreadable_marker(identity)
+        if standing is Standing.INHERITED:
+            message = f"the takeover of {subject} is not finished, because its claim is not rebuilt yet"
+            return Blocked(Reason.DEPENDENCY_NOT_READY, message, suppress_event=True)
+        if standing is Standing.FOREIGN and marker:
+            return Blocked(
+                Reason.OWNED_BY_ANOTHER_INSTALLATION,
+                f"{subject} belongs to installation {self.owner(marker.installation)}, so it is not created, adopted, "
+                "altered or dropped. Use another name, or ask your Freehold administrator to run `freehold claims "
+                "takeover` if this cluster replaces that one.",
+            )
+        return None
+
+    def contents_refusal(self, container: Identity) -> Blocked | None:
+        """Return the reason that a container may not be dropped with its contents or renamed, or None."""
+        inside = [
+            each
+            for each in filter(None, map(self.marker, self.comments))
+            if self.owner(each.installation).id != self.installation.id
+            and container.contains(each.claim.identity.identity)
+        ]
+        if not inside:
+            return None
+        return Blocked(
+            Reason.OWNED_BY_ANOTHER_INSTALLATION,
+            f"{container.namespace_class.lower()} {container.fqn} contains objects of installation "
+            f"{self.owner(inside[0].installation)}. Delete or abandon their resources in that cluster first.",
+            retryable=True,
+        )
+
+    def takeover_for(self, created: datetime | None) -> datetime | None:
+        """Return the time of the takeover that applies to a resource with this creation time, or None."""
+        at = self.taken_over_at
+        return at if at and (created is None or created < at + TAKEOVER_PERIOD) else None
+
+
+def unreadable_marker(identity: Identity) -> Blocked:
+    """Return the refusal for a marker that exists and cannot be read."""
+    return Blocked(
+        Reason.OWNED_BY_ANOTHER_INSTALLATION,
+        f"the marker of {identity.namespace_class.lower()} {identity.fqn} cannot be read, so the object is not "
+        f"created, adopted, altered or dropped. Ask your Freehold administrator to check the view "
+        f"{sql.identifier(marker_name(identity.hash))} in the registry. A newer release may have written it.",
+    )

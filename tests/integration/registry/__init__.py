@@ -1,0 +1,1 @@
+"""Tests of the registry with several control planes and one account."""

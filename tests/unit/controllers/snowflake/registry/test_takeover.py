@@ -1,0 +1,168 @@
+"""Tests of `freehold claims takeover` and of the fence."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+import typer
+
+from freehold.cli.doctor.findings import FindingStatus
+from freehold.cli.doctor.registry import evaluate_registry
+from freehold.cli.plan.output import PlanAction
+from freehold.kube.objects import NAMESPACES
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner import role_script
+from freehold.snowflake.registry.markers import RegistryState
+from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample
+from tests.harness.tenants.clusters import IN_REGISTRY, Cluster, on_objects
+from tests.harness.tenants.seed import sample_accounts
+
+GRANT = "GrantPrivilegesToAccountRole"
+USAGE = {
+    "accountRole": "PUBLIC",
+    "privileges": ["USAGE"],
+    "onAccountObject": {"objectType": "DATABASE", "objectName": "D"},
+}
+ON_ALL = {"accountRole": "PUBLIC", "privileges": ["USAGE"], "onSchema": {"allSchemasInDatabase": "D"}}
+
+
+@pytest.fixture
+async def old() -> Cluster:
+    """A cluster with a database, a schema and two grants."""
+    cluster = Cluster()
+    cluster.apply("Database", "d", {"name": "D", "comment": "ours"})
+    cluster.apply("Schema", "s", {"name": "S", "databaseName": "D"})
+    cluster.apply(GRANT, "g", USAGE)
+    cluster.apply(GRANT, "all", ON_ALL)
+    await cluster.settle()
+    assert not cluster.errors
+    return cluster
+
+
+async def delete_all(cluster: Cluster) -> list[str]:
+    for key in cluster.keys:
+        cluster.delete(key)
+    return await cluster.settle()
+
+
+def findings(cluster: Cluster) -> list[FindingStatus]:
+    state = RegistryState(cluster.installation)
+    state.add(cluster.sql(f"SHOW VIEWS IN SCHEMA {IN_REGISTRY}"))
+    return [each.status for each in evaluate_registry("n/default", state)]
+
+
+async def test_cluster_with_every_sample_is_rebuilt_without_a_write() -> None:
+    absence = role_script.AbsenceProof.RESOLVE_ALL
+    grants = role_script.required_grants(KINDS.values(), "R", absence, warehouse="READING")
+    script = ["CREATE ROLE R", "CREATE WAREHOUSE READING", *(each.statement.text for each in grants)]
+    old = Cluster([*script, *create_sample_roles(), *GATEWAY_INTEGRATION], *sample_accounts())
+    old.warehouse = "READING"
+    for sample in (load_sample(kind.name) for kind in grantable_kinds()):
+        old.apply(sample["kind"], sample["metadata"]["name"], sample["spec"])
+    await old.settle()
+    assert not old.errors
+    new = old.other()
+    await new.take_over(old)
+    new.copy_manifests(old)
+    assert await new.settle() == []
+    assert not new.errors
+    assert new.markers == new.expected_markers
+    assert {name: each.claim for name, each in new.markers.items()} == {
+        name: each.claim for name, each in old.expected_markers.items()
+    }
+
+
+@pytest.mark.parametrize("order", ["manifests first", "takeover first", "takeover before the namespace"])
+async def test_new_cluster_owns_everything_and_the_old_one_sends_nothing(old: Cluster, order: str) -> None:
+    new = old.other()
+    new.kube.remove(NAMESPACES, "n")
+    if order != "takeover before the namespace":
+        new.kube.put(NAMESPACES, "n")
+    if order == "manifests first":
+        new.copy_manifests(old)
+        assert await new.settle() == []
+    await new.take_over(old)
+    if order == "takeover before the namespace":
+        new.kube.put(NAMESPACES, "n")
+    if order != "manifests first":
+        new.copy_manifests(old)
+    assert (await new.settle(), new.errors) == ([], {})
+    assert {each.ownership.origin for each in new.claim_specs if each.ownership and each.identity.identity.parts} == {
+        "created"
+    }
+    assert await delete_all(old) == await old.sync() == []
+    assert (old.keys, old.claims, findings(old), findings(new)) == ([], [], [FindingStatus.ERROR], [FindingStatus.OK])
+    assert {each.split()[0] for each in on_objects(await delete_all(new))} == {"REVOKE", "DROP"}
+    assert (new.keys, new.markers) == ([], {})
+
+
+async def test_fence_alone_stops_every_write_of_the_old_cluster(old: Cluster) -> None:
+    new = old.other()
+    with pytest.raises(typer.Exit):
+        await new.take_over(old, finish=False)
+    assert findings(new) == [FindingStatus.WARNING, FindingStatus.OK]
+    # The listing is from before the fence, so only the read before each write can show it.
+    old.rewrite_rows = lambda query, rows: [row for row in rows if "LIMIT" not in query or "fence" not in row["name"]]
+    old.edit("d", comment=None)
+    old.edit("s", name="T", previousName="S")
+    old.edit("g", privileges=["MONITOR"])
+    old.edit("all", privileges=["MONITOR"])
+    old.apply("Warehouse", "w", {"name": "W"})
+    assert await old.settle() == []
+    assert {each.partition(":")[0] for each in old.errors.values()} == {"Fenced"}
+    assert await delete_all(old) == []
+    old.rewrite_rows = lambda _query, rows: rows
+    assert (await old.settle(), old.keys) == ([], [])
+
+
+async def test_plan_and_read_only_mode_show_the_fence(old: Cluster) -> None:
+    new = old.other()
+    await new.take_over(old)
+    planned = await old.plan({old.key("g"): USAGE}, prune=True)
+    assert [each.action for each in planned] == [PlanAction.DENY, *[PlanAction.NONE] * 3]
+    assert all(new.installation.id in each.reason for each in planned)
+    await old.reconcile(old.key("g"), old.delete(old.key("s")), read_only=True)
+    assert all(new.installation.id in old.errors[each] for each in ("g", "s"))
+    (entry,) = await new.plan({old.key("g"): USAGE})
+    assert (entry.action, entry.statements) == (PlanAction.ADOPT, ())
+
+
+async def test_grant_of_a_resource_from_after_the_takeover_is_not_adopted(old: Cluster) -> None:
+    new = old.other()
+    await new.take_over(old)
+    new.kube.advance(timedelta(days=2))
+    await new.reconcile(new.apply(GRANT, "g", USAGE))
+    assert new.errors["g"].startswith("ResourceAlreadyExists")
+
+
+async def test_old_cluster_takes_back_an_object_that_was_recreated(old: Cluster) -> None:
+    new = old.other()
+    await new.take_over(old)
+    new.copy_manifests(old)
+    await new.settle()
+    await new.reconcile(new.delete(new.key("s")))
+    new.apply("Schema", "s", {"name": "S", "databaseName": "D"})
+    await new.settle()
+    await old.take_over(new)
+    assert (await old.settle(), old.errors) == ([], {})
+    assert old.markers == old.expected_markers
+    assert await delete_all(new) == []
+
+
+async def test_only_one_of_two_clusters_takes_over(old: Cluster) -> None:
+    second, third = old.other(), old.other("third")
+    await second.take_over(old)
+    await second.take_over(old)
+    for source in (old, None, "test", third):
+        with pytest.raises(typer.Exit):
+            await third.take_over(source)
+    assert (third.claims, second.markers) == ([], second.expected_markers)
+
+
+async def test_status_that_was_restored_from_another_cluster_is_refused(old: Cluster) -> None:
+    new = old.other()
+    new.config["status"] = old.other("third").config["status"]
+    with pytest.raises(typer.Exit):
+        await new.take_over(old)
+    assert findings(old) == [FindingStatus.OK]

@@ -31,6 +31,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold_devstack.base import progress
 from tests.harness.paths import SAMPLES
+from tests.harness.permissions import ACCESS_FOR_ALL
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.processes.etcd import EtcdClient, resource_key
 
@@ -130,7 +131,8 @@ class Dataset:
         self._etcd = EtcdClient(self._control_plane)
         replica = installation.start_replica()
         self.tenant = installation.create_tenant(NAMESPACE)
-        self.tenant.apply("Database", DATABASE, spec={"name": DATABASE.upper()})
+        # The latency benchmark creates objects in it from another namespace.
+        self.tenant.apply("Database", DATABASE, spec={"name": DATABASE.upper(), "access": ACCESS_FOR_ALL})
         items = [
             DatasetItem(SCHEMA, TEMPLATE_SCHEMA),
             *(DatasetItem(kind, f"{TEMPLATE_PREFIX}{kind.name.lower()}") for kind in SEEDED_KINDS),

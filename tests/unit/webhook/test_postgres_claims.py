@@ -85,18 +85,18 @@ async def test_recreated_cluster_has_new_account_key(kube: MemoryKube) -> None:
 
 
 async def test_database_without_cluster_claims_nothing_yet(kube: MemoryKube) -> None:
-    result = await admit(kube, "a", "first", _spec("app", cluster="missing"))
+    result = await admit(kube, "dbs", "first", _spec("app", cluster="missing"))
     assert result.outcome is Outcome.UNDECIDED
     assert "PostgresCluster dbs/missing in spec.clusterRef not found" in result.message
     spec = PostgresDatabaseSpec.model_validate(_spec("app", cluster="missing"))
-    assert isinstance(await resolve_account(DATABASE, spec, "a", live_getter(kube)), Unresolved)
+    assert isinstance(await resolve_account(DATABASE, spec, "dbs", live_getter(kube)), Unresolved)
 
 
 async def test_update_without_new_claims_needs_no_cluster(kube: MemoryKube) -> None:
     old = _spec("app", cluster="missing")
-    result = await admit(kube, "a", "first", {**old, "paused": True}, old)
+    result = await admit(kube, "dbs", "first", {**old, "paused": True}, old)
     assert (result.outcome, result.warnings) == (Outcome.ALLOWED, ())
-    added = await admit(kube, "a", "first", _spec("app", "web", cluster="missing"), old)
+    added = await admit(kube, "dbs", "first", _spec("app", "web", cluster="missing"), old)
     assert added.outcome is Outcome.UNDECIDED
 
 

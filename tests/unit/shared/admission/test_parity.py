@@ -191,7 +191,7 @@ CASES = {
         then=ONLY_WAREHOUSES,
     ),
     "comment in a namespace that is no longer allowed": Case(
-        "provider_allows", "Warehouse", {"name": "W", "comment": "new", **SHARED}, ALLOWED, "NamespaceNotAllowed",
+        "provider_usable", "Warehouse", {"name": "W", "comment": "new", **SHARED}, ALLOWED, "NamespaceNotAllowed",
         old={"name": "W", **SHARED}, given=_shared(allowedWarehouses=["W"]), then=TWO_TEAMS,
     ),
     "reference to an unlisted namespace": Case(

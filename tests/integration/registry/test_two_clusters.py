@@ -76,7 +76,7 @@ class Cluster:
             "KUBECONFIG": str(self.team.control_plane.kubeconfig),
             "SNOWFLAKE_DISABLE_PLATFORM_DETECTION": "true",
         }
-        command = [BIN / "freehold", "claims", "takeover", *options, f"--timeout={DEADLINE:.0f}"]
+        command = [str(BIN / "freehold"), "claims", "takeover", *options, f"--timeout={DEADLINE:.0f}"]
         result = subprocess.run(command, env=os.environ | environment, capture_output=True, text=True, check=False)
         assert result.returncode == 0, result.stderr
 

@@ -19,7 +19,7 @@ _DEFAULT_ROLE = "FREEHOLD"
 
 def _parse_registry(schema: str, role: str) -> RegistrySpec:
     database, name = split_in_database(qualified(split(schema)))
-    return RegistrySpec(database=database, schema=name, role=validate_name(role))
+    return RegistrySpec.model_validate({"database": database, "schema": name, "role": validate_name(role)})
 
 
 def role_script(

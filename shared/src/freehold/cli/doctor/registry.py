@@ -11,7 +11,7 @@ from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import Installation
 from freehold.cli.doctor.resources import not_ready_reason
 from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
-from freehold.cli.registry import open_registry
+from freehold.cli.plan.registry import open_registry
 from freehold.kube.client import live_getter
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, LoginFailed, RoleNotGranted, SnowflakeError

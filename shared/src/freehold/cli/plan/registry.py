@@ -1,4 +1,4 @@
-"""The markers and fences that affect a plan."""
+"""Access to the registry from the CLI, and the markers and fences that affect a plan."""
 
 from __future__ import annotations
 
@@ -10,12 +10,20 @@ from freehold.api.reasons import Blocked
 from freehold.base.identity import Identity
 from freehold.catalog.resolve import Provider
 from freehold.cli.plan.login import LoginResolver
-from freehold.cli.registry import open_registry
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.observer.registry import RegistryClient
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.declaration import Declaration, find_registry
-from freehold.snowflake.registry.markers import RegistryState
+from freehold.snowflake.registry.markers import Installation, RegistryState
+
+
+async def open_registry(snowflake: SnowflakeClient, logins: LoginResolver, declared: Declaration) -> RegistryClient:
+    """Return a client that acts as the cluster's installation. Raise `ConfigurationError` without a usable login."""
+    if (reported := declared.installation) is None:
+        raise ConfigurationError(f"ProviderConfig {declared.provider} is not verified with its registry yet")
+    login = await logins.resolve(Provider.from_object(declared.config), None)
+    return RegistryClient(snowflake, declared, login.settings, Installation(id=reported.id, name=reported.name))
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,8 +49,9 @@ class PlanRegistries:
     async def view(self, snowflake: SnowflakeClient, logins: LoginResolver, provider: Provider) -> RegistryView:
         """Return the registry that applies to a ProviderConfig."""
         # A user who may not list all ProviderConfigs can still read this one.
-        configs = logins.configs or [await logins.get(PROVIDER_CONFIG.path, provider.namespace, provider.name)]
-        found = provider.account and find_registry(list(filter(None, configs)), None, provider.account.key)
+        own = None if logins.configs else await logins.get(PROVIDER_CONFIG.path, provider.namespace, provider.name)
+        configs = [own] if own else logins.configs
+        found = find_registry(configs, None, provider.account.key) if provider.account else None
         if not isinstance(found, Declaration):
             return RegistryView(blocked=found)
         async with self._lock:

@@ -21,7 +21,7 @@ from freehold.api.reasons import Blocked
 from freehold.base.text import pluralize
 from freehold.cli import console
 from freehold.cli.plan.login import LoginResolver
-from freehold.cli.registry import open_registry
+from freehold.cli.plan.registry import open_registry
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.objects import NAMESPACES
 from freehold.snowflake.client.client import SnowflakeClient

@@ -2,20 +2,28 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 import typer
+from typer.testing import CliRunner
 
+from freehold.cli.doctor import registry as doctor
 from freehold.cli.doctor.findings import FindingStatus
-from freehold.cli.doctor.registry import evaluate_registry
+from freehold.cli.doctor.installation import Installation
+from freehold.cli.main import app
 from freehold.cli.plan.output import PlanAction
-from freehold.kube.objects import NAMESPACES
+from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script
 from freehold.snowflake.registry.markers import RegistryState
+from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
+from tests.harness.fakes.reconciler import DEFINITIONS, build_dependencies
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample
-from tests.harness.tenants.clusters import IN_REGISTRY, Cluster, on_objects
+from tests.harness.tenants.clusters import IN_REGISTRY, Cluster, on_objects, setup_statements
 from tests.harness.tenants.seed import sample_accounts
 
 GRANT = "GrantPrivilegesToAccountRole"
@@ -49,7 +57,7 @@ async def delete_all(cluster: Cluster) -> list[str]:
 def findings(cluster: Cluster) -> list[FindingStatus]:
     state = RegistryState(cluster.installation)
     state.add(cluster.sql(f"SHOW VIEWS IN SCHEMA {IN_REGISTRY}"))
-    return [each.status for each in evaluate_registry("n/default", state)]
+    return [each.status for each in doctor.evaluate_registry("n/default", state)]
 
 
 async def test_cluster_with_every_sample_is_rebuilt_without_a_write() -> None:
@@ -103,7 +111,9 @@ async def test_fence_alone_stops_every_write_of_the_old_cluster(old: Cluster) ->
         await new.take_over(old, finish=False)
     assert findings(new) == [FindingStatus.WARNING, FindingStatus.OK]
     # The listing is from before the fence, so only the read before each write can show it.
-    old.rewrite_rows = lambda query, rows: [row for row in rows if "LIMIT" not in query or "fence" not in row["name"]]
+    old.rewrite_rows = lambda query, rows: [
+        row for row in rows if "LIMIT" not in query or "fence" not in str(row["name"])
+    ]
     old.edit("d", comment=None)
     old.edit("s", name="T", previousName="S")
     old.edit("g", privileges=["MONITOR"])
@@ -166,3 +176,53 @@ async def test_status_that_was_restored_from_another_cluster_is_refused(old: Clu
     with pytest.raises(typer.Exit):
         await new.take_over(old)
     assert findings(old) == [FindingStatus.OK]
+
+
+async def run_statement(cluster: Cluster) -> list[str]:
+    """Reconcile the SQLStatement x, and return the statements of its scripts that were sent."""
+    sent: list[str] = []
+    cluster.before_write = sent.append
+    async with cluster.client() as client:
+        deps = replace(build_dependencies(cluster.kube, client, lambda: 0.0, []), sql_policy=ScriptPolicy(enabled=True))
+        await SQLStatementReconciler(deps)(Key(SQL_STATEMENT.name, "n", "x"), 0.0)
+    return on_objects(sent)
+
+
+async def test_sql_statement_runs_once_and_is_reverted_only_by_the_new_cluster() -> None:
+    old, path = Cluster(), SQL_STATEMENT.resource.path
+    new, spec = old.other(), {"execute": "CREATE ROLE X", "revert": "DROP ROLE X", "dangerousAllowDestructive": True}
+    for each in (old, new):
+        each.kube.put(DEFINITIONS, path.crd_name)
+        each.kube.put(path, "x", "n", metadata={"generation": 1}, spec=spec)
+    assert (await run_statement(old), await run_statement(new)) == (["CREATE ROLE X"], [])
+    with pytest.raises(typer.Exit):
+        await new.take_over(old, finish=False)
+    assert await run_statement(new) == []
+    for each in (old, new):
+        each.kube.objects[path.plural, "n", "x"]["metadata"]["deletionTimestamp"] = "2026-11-30T11:00:00Z"
+    assert (await run_statement(old), await run_statement(new)) == ([], ["DROP ROLE X"])
+    assert (old.claims, new.claims, new.markers) == ([], [], {})
+
+
+@pytest.mark.parametrize(
+    ("statement", "expected"),
+    [("SELECT 1", "ok: n/default: this installation"), ("DROP SCHEMA REG.MARKERS", "error: n/default: cannot read")],
+)
+async def test_doctor_reads_the_registry(statement: str, expected: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = Cluster()
+    cluster.sql(statement)
+    container = {"args": ["--registry-namespaces=n", "--allowed-hosts=.snowflakecomputing.com"]}
+    deployments = {"account": Object({"spec": {"template": {"spec": {"containers": [container]}}}})}
+    monkeypatch.setattr(doctor, "SnowflakeClient", lambda _: cluster.client())
+    monkeypatch.setattr(doctor, "not_ready_reason", lambda _: None)
+    monkeypatch.setenv("SNOWFLAKE_USER", "ADMIN")
+    monkeypatch.setenv("SNOWFLAKE_PASSWORD", "password")
+    installation = Installation(cluster.kube, "freehold", "freehold", deployments)
+    (finding,) = [each async for each in doctor.check_registries(installation, "n/default")]
+    assert f"{finding.status}: {finding.message}".startswith(expected)
+
+
+def test_role_script_sets_the_registry_up() -> None:
+    options = ["--user=U", "--registry=REG.MARKERS", "--registry-role=REGISTRAR"]
+    printed = CliRunner().invoke(app, ["role-script", *options]).stdout.splitlines()
+    assert [each.removesuffix(";") for each in printed if '"REG' in each] == setup_statements("U")

@@ -227,6 +227,13 @@ spec:
                     type: object
                 type: object
               region: {maxLength: 255, minLength: 1, type: string}
+              registry:
+                properties:
+                  database: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  role: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  schema: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                required: [database, schema, role]
+                type: object
               requestTimeoutSeconds: {format: int64, maximum: 3600, minimum: 1, type: integer}
               resyncInterval: {maxLength: 7, pattern: '^[0-9]+(s|m|h)$', type: string}
               role: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
@@ -312,6 +319,13 @@ spec:
                 x-kubernetes-list-map-keys: [type]
                 x-kubernetes-list-type: map
               heldSecret: {type: string}
+              installation:
+                properties:
+                  id: {type: string}
+                  name: {type: string}
+                  release: {type: string}
+                required: [id, name, release]
+                type: object
               oauthIssuer: {type: string}
               observedGeneration: {format: int64, type: integer}
               privilegedRoles:

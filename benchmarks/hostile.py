@@ -32,6 +32,7 @@ from rich.table import Table
 
 from benchmarks.harness import results
 from benchmarks.harness.usage import ProcessUsage
+from freehold.admission.subject import MAX_NAMED_OBJECTS
 from freehold.base.large_inputs import MAX_SMALL_KIB
 from freehold_webhook.review import parse_review
 from freehold_webhook.tuning import tune_interpreter
@@ -106,6 +107,10 @@ def _builders(field: Field, shape: str) -> Iterator[tuple[str, Builder, int]]:
         yield "full", lambda count: specs.grow(base, field, shape, limit, [count, *counts[1:]]), counts[0]
 
 
+def _numbered_builder(field: Field) -> Builder:
+    return lambda count: specs.grow(field.base, field, "numbered", 0, [count])
+
+
 def _pair_builder(items: Field, text: Field) -> Builder:
     return lambda size: specs.grow_pair(items, text, min(items.limit or 0, size // 100 + 1), size)
 
@@ -116,6 +121,8 @@ def _cases() -> Iterator[tuple[str, str, Builder, int]]:
         for shape in shapes:
             for name, build, limit in _builders(field, shape):
                 yield f"{field} ({shape}, {name})", field.kind.name, build, limit
+        if field.is_text and field.path[1:2] == (ITEM,) and (count := specs.limit_of(field.schemas[0])):
+            yield f"{field} (numbered)", field.kind.name, _numbered_builder(field), min(count, MAX_NAMED_OBJECTS - 20)
     for items, text in specs.pairs():
         yield f"{items} and {text}", items.kind.name, _pair_builder(items, text), text.limit or 0
 

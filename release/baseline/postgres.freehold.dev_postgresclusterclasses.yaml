@@ -225,7 +225,7 @@ spec:
                                     type: array
                                 required: [key, operator]
                                 type: object
-                              maxItems: 50
+                              maxItems: 10
                               type: array
                             matchLabels:
                               additionalProperties: {maxLength: 4096, type: string}

@@ -6,6 +6,7 @@ takes part by being declared.
 
 from __future__ import annotations
 
+import itertools
 import re
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -252,9 +253,12 @@ def grow(spec: Mapping[str, Any], field: Field, shape: str, size: int, counts: S
     """Return a spec in which a field has about `size` characters or items, within its limit.
 
     Args:
-        shape: A key of `SHAPES` for a string. Otherwise `distinct` or `equal`, which describes the items.
+        shape: For a string, a key of `SHAPES`, or `numbered` for a different valid value in each item.
+            Otherwise `distinct` or `equal`, which describes the items.
         counts: Number of items of each list or map that contains the field, outermost first. The default is one.
     """
+
+    numbers = itertools.count()
 
     def repeat(item: Any, schema: Schema, count: int, key: str) -> Any:
         count = min(count, limit_of(schema) or count)
@@ -270,6 +274,8 @@ def grow(spec: Mapping[str, Any], field: Field, shape: str, size: int, counts: S
     def visit(value: Any, depth: int, counts: Sequence[int]) -> Any:
         schema = field.schemas[depth - 1]
         if depth == len(field.path):
+            if shape == "numbered":
+                return numbered(value, schema, next(numbers))
             if field.is_text:
                 # Leave room for the number that makes an item distinct.
                 limit = field.limit or size
@@ -279,6 +285,9 @@ def grow(spec: Mapping[str, Any], field: Field, shape: str, size: int, counts: S
             return repeat(item, schema, size, key)
         if (step := field.path[depth]) in (ITEM, ENTRY):
             key, item = first(value, schema, field.path[depth + 1 :])
+            if shape == "numbered" and step == ITEM:
+                items = (visit(item, depth + 1, counts[1:]) for _ in range(counts[0] if counts else 1))
+                return [numbered(each, schema["items"], number) for number, each in enumerate(items)]
             return repeat(visit(item, depth + 1, counts[1:]), schema, counts[0] if counts else 1, key)
         return {**value, step: visit(value.get(step) or _smallest(field.schemas[depth]), depth + 1, counts)}
 

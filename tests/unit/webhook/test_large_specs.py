@@ -86,6 +86,16 @@ def test_number_of_unknown_annotations_does_not_increase_the_work() -> None:
     assert len(list(annotation_warnings(KINDS["View"].resource.path, resource))) == 10
 
 
+@pytest.mark.parametrize("by_reference", [False, True])
+async def test_spec_that_names_too_many_objects_is_denied(by_reference: bool) -> None:
+    """Each object costs a read of its claim."""
+    policies = ({"policyRef": {"name": f"p{n}"}} if by_reference else {"policy": f"D.S.P{n}"} for n in range(1300))
+    columns = [{"name": f"C{n}", "maskingPolicy": each} for n, each in enumerate(policies)]
+    result = await AdmissionEnv().submit("View", "a", "v", {**IN_SCHEMA, "statement": "SELECT 1", "columns": columns})
+    assert result.outcome is Outcome.DENIED
+    assert "other objects, but the limit is 1,200" in result.message
+
+
 async def test_spec_below_the_limit_is_checked_in_full() -> None:
     spec = {**IN_SCHEMA, "statement": f"SELECT '{'x' * 102_000}'; DROP DATABASE D"}
     assert (await AdmissionEnv().submit("View", "a", "v", spec)).cause == Cause.INVALID

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import partial
+from functools import cache, partial
+from operator import attrgetter
 
 from pydantic import TypeAdapter
 
@@ -13,6 +14,7 @@ from freehold.api.access import AccessRule
 from freehold.api.resource import ResourceType
 from freehold.api.text import Verb
 from freehold.base.concurrency import run_concurrently
+from freehold.base.identity import Identity
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.claims.rules import transfer_target
 from freehold.claims.succession import namespace_target
@@ -53,12 +55,13 @@ class OwnerLookup:
 
     def __init__(self, get: ResourceGetter, account: str, namespace: str) -> None:
         self._get, self._account, self._namespace = get, account, namespace
+        self._hash: Callable[[Identity], str] = cache(attrgetter("hash"))
         self._read: dict[tuple[str, str, str], Object | None] = {}
 
     async def prefetch(self, actions: Sequence[TouchedObject]) -> None:
         """Read the claims on the objects themselves concurrently."""
         if len(actions) > 1:
-            names = {next(consent.identities_to_ask(self._account, each)).hash for each in actions}
+            names = {self._hash(next(consent.identities_to_ask(self._account, each))) for each in actions}
             await run_concurrently([partial(self._once, CLAIM.path, "", each) for each in sorted(names)])
 
     async def ask(self, touched: TouchedObject) -> Answer:
@@ -100,7 +103,7 @@ class OwnerLookup:
         """Return the claims on an object and its containers, nearest first, or None if the nearest is our own."""
         claims: list[ClaimSpec] = []
         for identity in consent.identities_to_ask(self._account, touched):
-            stored = await self._once(CLAIM.path, "", identity.hash)
+            stored = await self._once(CLAIM.path, "", self._hash(identity))
             if stored is None or "renamedTo" in stored.spec:
                 continue
             claim = ClaimSpec.model_validate(stored.spec)

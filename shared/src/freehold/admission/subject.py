@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sized
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Any, Generic, Self, TypeVar
@@ -34,6 +34,9 @@ from freehold.snowflake.tenancy.request import AccessRequest
 K = TypeVar("K", bound=DeclaredKind)
 S = TypeVar("S", bound=Model)
 
+MAX_NAMED_OBJECTS = 1200
+"""Limit on the different objects that a spec names. Each costs a read of its claim. The longest lists have 1,000."""
+
 
 @dataclass(frozen=True, slots=True)
 class Policy:
@@ -56,6 +59,14 @@ class InvalidIdentity:
 
 
 Resolution = Resolved | Unresolved | InvalidIdentity
+
+
+def _check_count(objects: Sized) -> None:
+    if len(objects) > MAX_NAMED_OBJECTS:
+        raise InvalidName(
+            f"the spec names {len(objects):,} other objects, but the limit is {MAX_NAMED_OBJECTS:,}; "
+            "name fewer objects, or split the resource"
+        )
 
 
 async def _no_reads(path: ResourceType, _namespace: str, _name: str) -> Object | None:
@@ -145,7 +156,7 @@ class Subject(Generic[K, S]):
         """Return everything that the resource needs permission for, and the references that cannot be resolved yet.
 
         Raises:
-            InvalidName: A field or a referenced resource has an invalid name.
+            InvalidName: A field or a referenced resource has an invalid name, or the spec names too many objects.
         """
         if self._request is None:
             kind, spec, is_declared = self.kind, self.spec, isinstance(self.kind, Kind)
@@ -153,9 +164,11 @@ class Subject(Generic[K, S]):
             references = [
                 each for each in find_references(spec, self.namespace) if each.kind not in self.policy.disabled_kinds
             ]
+            _check_count({(each.kind, each.namespace, each.name) for each in references})
             resolved = await resolve_references(references, self.cached_get or self.get)
             names = {ref.field: each for ref, each in resolved.items() if isinstance(each, Name)}
             touched = touched_objects(spec, {path: each.parts for path, each in names.items()})
+            _check_count({(each.type, each.name) for each in touched})
             request = AccessRequest(
                 kind,
                 self.namespace,

@@ -11,10 +11,14 @@ from collections import Counter
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from typing import TypeVar
 
+from freehold.base.text_cache import text_cache
+
 H = TypeVar("H", bound=Hashable)
 
 MAX_LENGTH = 255
 """Maximum length of a name in Snowflake, in code points, excluding quotes."""
+_MAX_PARTS = 8
+"""Limit on the parts of a dotted name. That of a column has four."""
 
 _UNQUOTED = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*")
 _SQL_PART = re.compile(r'"((?:[^"]|"")+)"|([A-Za-z_][A-Za-z0-9_$]*)')
@@ -66,6 +70,7 @@ def split(text: str) -> tuple[str, ...]:
     raise InvalidName(f"invalid identifier {text!r}")
 
 
+@text_cache
 def split_exact(text: str) -> tuple[str, ...]:
     """Split a dotted name from a spec into exact names, or raise InvalidName. Every part keeps its case."""
     if parts := _match_parts(text, _EXACT_PART.match, str):
@@ -81,7 +86,7 @@ def _match_parts(
 ) -> tuple[str, ...] | None:
     parts: list[str] = []
     position = 0
-    while match := match_part(text, position):
+    while len(parts) < _MAX_PARTS and (match := match_part(text, position)):
         quoted, bare = match.groups()
         parts.append(validate_name(quoted.replace('""', '"') if quoted is not None else unquoted(bare)))
         position = match.end()

@@ -168,6 +168,16 @@ async def test_work_on_a_list_is_linear_for_each_attribute_of_its_items() -> Non
     assert not {case: functions for case, functions in found.items() if functions}
 
 
+async def test_work_on_a_list_whose_items_name_different_objects_is_linear() -> None:
+    found = {}
+    for field in (each for each, _ in specs.distinct_fields() if each.path[1:2] == (specs.ITEM,) and each.is_text):
+        if len(field.path) > len(("columns", specs.ITEM, "name")) and field.path.count(specs.ITEM) == 1:
+            grown = {factor: specs.grow(field.base, field, "numbered", 0, [ITEMS * factor]) for factor in (1, 4)}
+            found[str(field)] = await _superlinear(_update(field.kind.name, dict.fromkeys(grown, field.base), grown))
+    assert found
+    assert not {case: functions for case, functions in found.items() if functions}
+
+
 def _update(kind: str, olds: Mapping[int, Any], news: Mapping[int, Any]) -> Callable[[int], Awaitable[None]]:
     return lambda factor: _admit_and_plan(kind, olds[factor], news[factor], factor)
 

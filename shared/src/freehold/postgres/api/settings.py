@@ -243,7 +243,7 @@ class PodSelector(Model):
 
     match_labels: StringMap | None = None
     """Labels that a pod must have."""
-    match_expressions: Annotated[list[PodRequirement], Field(max_length=50)] | None = None
+    match_expressions: Annotated[list[PodRequirement], Field(max_length=10)] | None = None
     """Label requirements that a pod must all meet."""
 
 

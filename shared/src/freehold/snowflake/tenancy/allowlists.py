@@ -81,11 +81,13 @@ class _Names:
     """The entries of an allow-list, indexed so that only patterns are compared one by one."""
 
     def __init__(self, entries: Sequence[str]) -> None:
-        self._exact = frozenset(entries)
+        self._known = dict.fromkeys(entries, True)
         self._patterns = [each for each in entries if WILDCARD in each]
 
     def __contains__(self, name: str) -> bool:
-        return name in self._exact or any(matches(each, name) for each in self._patterns)
+        if name not in self._known:
+            self._known[name] = any(matches(each, name) for each in self._patterns)
+        return self._known[name]
 
 
 class _Schemas:
@@ -94,6 +96,7 @@ class _Schemas:
     def __init__(self, entries: Sequence[str]) -> None:
         self._exact: set[tuple[str, ...]] = set()
         self._patterns: list[tuple[str, ...]] = []
+        self._matched: dict[tuple[str, str | None], bool] = {}
         for entry in entries:
             with suppress(InvalidName):
                 if len(parts := split_exact(entry)) <= Scope.DATABASE.value:
@@ -103,11 +106,13 @@ class _Schemas:
         """Return True if the schema is listed. None stands for every schema that the database can have."""
         if schema is not None and not self._exact.isdisjoint([(schema,), (database, schema)]):
             return True
-        return any(
-            (each[-1] == WILDCARD if schema is None else matches(each[-1], schema))
-            and (len(each) == 1 or matches(each[0], database))
-            for each in self._patterns
-        )
+        if (database, schema) not in self._matched:
+            self._matched[database, schema] = any(
+                (each[-1] == WILDCARD if schema is None else matches(each[-1], schema))
+                and (len(each) == 1 or matches(each[0], database))
+                for each in self._patterns
+            )
+        return self._matched[database, schema]
 
     @property
     def allows_all(self) -> bool:
@@ -138,7 +143,7 @@ class Permissions:
         """True if the namespace is not that of the ProviderConfig."""
         return self.namespace != self.provider[0]
 
-    @property
+    @cached_property
     def restricts_objects(self) -> bool:
         """True if some list limits the objects."""
         return any(WILDCARD not in self._entries(each) for each in OBJECT_LISTS)

@@ -763,7 +763,7 @@ spec:
                                 - key
                                 - operator
                                 type: object
-                              maxItems: 50
+                              maxItems: 10
                               type: array
                               description: Label requirements that a pod must all meet.
                           type: object

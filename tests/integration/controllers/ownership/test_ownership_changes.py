@@ -72,10 +72,11 @@ def test_transfer_to_other_namespace_sends_no_ddl(tenants: TenantPair, name: str
     old.wait_ready("database", resource)
     (before,), since = old.claims(name), old.emulator.sequence
     old.annotate("database", resource, transfer_to=f"{new.namespace}/{resource}")
+    with pytest.raises(ApiError, match="is offered to this namespace"):
+        new.apply("Database", resource, spec={"name": name, "comment": "ours"})
+    new.annotate("Namespace", new.namespace, transfer_from=f"{old.namespace}/{resource}")
     if first == "create":
         new.apply("Database", resource, spec={"name": name, "comment": "ours"})
-        assert "is offered" in new.wait_for_reason("database", resource, "ConflictDetected")[0]
-        new.annotate("database", resource, transfer_from=f"{old.namespace}/{resource}")
         (message,) = new.wait_for_reason("database", resource, "TransferPending")
         assert "a Database in another namespace" in message
         old.delete("database", resource)
@@ -84,7 +85,6 @@ def test_transfer_to_other_namespace_sends_no_ddl(tenants: TenantPair, name: str
         (message,) = old.wait_for_reason("database", resource, "DeleteBlocked")
         assert f"Database {new.namespace}/{resource}" in message
         new.apply("Database", resource, spec={"name": name, "comment": "ours"})
-        new.annotate("database", resource, transfer_from=old.namespace)
     old.wait_deleted("database", resource)
     new.wait_ready("database", resource)
     (after,) = new.claims(name)

@@ -102,6 +102,7 @@ spec:
                   kind: {type: string}
                   name: {type: string}
                   namespace: {type: string}
+                  reservation: {type: boolean}
                   since: {format: date-time, type: string}
                   uid: {type: string}
                 required: [group, kind, namespace, name, uid]

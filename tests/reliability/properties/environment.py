@@ -190,8 +190,13 @@ class PropertyEnvironment:
         return [Object(self._kube.objects[key]) for key in new if key[0] == CLAIM.path.plural]
 
     def claimed(self, kind: Kind) -> list[Target]:
-        """Return the targets of the existing claims that were created since the last `reset`."""
-        return [kind.target_for(ClaimSpec.model_validate(each.spec).identity.identity.name) for each in self._claims()]
+        """Return the targets of the existing claims that were created since the last `reset`.
+
+        A reservation counts only if its resource is gone.
+        """
+        specs = (ClaimSpec.model_validate(each.spec) for each in self._claims())
+        kept = (each for each in specs if not (each.holder.reservation and self.get(each.holder.resource_key)))
+        return [kind.target_for(each.identity.identity.name) for each in kept]
 
     async def observe(self, kind: Kind, target: Target) -> Observation | None:
         """Observe an object or binding, including all detail queries."""

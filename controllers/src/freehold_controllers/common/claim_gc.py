@@ -123,6 +123,10 @@ class ClaimCollector:
             if holder[1] in orphaned and holder not in existing:
                 orphaned[holder[1]] += sum(claims.values())
         candidates = [name for claims in holders.values() for name, may_own in claims.items() if not may_own]
+        # A resource that exists releases its own reservations.
+        for holder, names in self.claim_index.reservations.items():
+            if self.covers(holder[2]) and holder not in existing:
+                candidates += names
         return ClaimStats(unclaimed, orphaned, candidates)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Set as AbstractSet
 from typing import NamedTuple
 
 from pydantic import ValidationError
@@ -37,6 +38,7 @@ class ClaimIndex:
         self._by_container: defaultdict[_ContainerKey, dict[str, tuple[Identity, Key | None]]] = defaultdict(dict)
         self._by_holder: defaultdict[_HolderKey, dict[str, bool]] = defaultdict(dict)
         self._by_grantee: defaultdict[tuple[str, bool], dict[Identity, Key]] = defaultdict(dict)
+        self._reservations: dict[_HolderKey, set[str]] = {}
         self._followers: dict[str, Follower] = {}
         self._renames: dict[Identity, ClaimSpec] = {}
         self._former: dict[str, Identity] = {}
@@ -75,11 +77,19 @@ class ClaimIndex:
                     container[claim.name] = identity, None if spec.released else spec.holder.resource_key
                 if claim is after and spec.held:
                     held[claim.name] = spec.may_own_object
+                if spec.holder.reservation:
+                    self._index_reservation(claim.name, spec.holder, exists=claim is after)
                 self._index_grant(identity, spec.holder.resource_key if claim is after else None)
                 if not held:
                     del self._by_holder[spec.holder.key]
                 if not container:
                     del self._by_container[_container_key(identity)]
+
+    def _index_reservation(self, name: str, holder: Holder, *, exists: bool) -> None:
+        names = self._reservations.setdefault(holder.key, set())
+        (names.add if exists else names.discard)(name)
+        if not names:
+            del self._reservations[holder.key]
 
     def _index_grant(self, identity: Identity, holder: Key | None) -> None:
         if grantee := identity.grantee_hash:
@@ -96,7 +106,7 @@ class ClaimIndex:
             yield from self._by_grantee.get((grant.grantee_hash or "", is_bulk), {}).items()
 
     def held_by(self, holder: Holder) -> frozenset[str]:
-        """Return the names of the claims that a resource holds, except Released ones and pointers."""
+        """Return the names of the claims that a resource holds, except Released ones, pointers and reservations."""
         return frozenset(self._by_holder.get(holder.key, ()))
 
     def identities_of(self, holder: Holder) -> Iterator[Identity]:
@@ -108,6 +118,11 @@ class ClaimIndex:
     def holders(self) -> Mapping[_HolderKey, Mapping[str, bool]]:
         """Claim names by holder key, each mapped to the claim's `may_own_object`."""
         return self._by_holder
+
+    @property
+    def reservations(self) -> Mapping[_HolderKey, AbstractSet[str]]:
+        """Names of the reservations by holder key."""
+        return self._reservations
 
     @property
     def renames(self) -> Mapping[Identity, ClaimSpec]:

@@ -6,23 +6,33 @@ from collections.abc import AsyncIterator, Collection
 from dataclasses import dataclass
 from typing import Any
 
-from freehold.admission.result import Cause, Finding, Severity, missing_dependency
+from freehold.admission.result import Cause, Finding, Severity, missing_dependency, warning
 from freehold.admission.subject import CustomSubject, SnowflakeSubject, Subject
 from freehold.base.identity import Identity
-from freehold.catalog import conflicts
+from freehold.catalog import conflicts, reservations
 from freehold.catalog.resolve import Resolved, Unresolved, requester_of, resolve_account
 from freehold.claims.acquire import Acquired, ClaimConflict, HolderUnknown, TransferPending, acquire_all
-from freehold.claims.model import Account, new_claim
+from freehold.claims.model import Account, Claim, new_claim
 from freehold.claims.store import ClaimStore
 from freehold.custom_kind import CustomKind
+from freehold.snowflake.model.kind import Kind
+
+MAX_ADMITTED_RESERVATIONS = 32
+"""Number of reservations that the webhook acquires for one request. Each costs three requests to the API server."""
+
+_DEFERRED = (
+    "not all added policies and keys were checked for another owner. The controller checks the others; see the Ready "
+    "condition, or run `freehold plan`"
+)
 
 
 @dataclass(frozen=True, slots=True)
 class Claims:
-    """Access to the claims. A dry run performs the same reads, but writes nothing."""
+    """Access to the claims. A dry run performs the same reads, but writes nothing. The webhook is `time_limited`."""
 
     store: ClaimStore
     dry_run: bool
+    time_limited: bool = False
 
 
 async def claimed_identities(subject: SnowflakeSubject) -> frozenset[Identity]:
@@ -41,9 +51,41 @@ async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIt
     elif added:
         account, identities = added
         requested = [new_claim(each, account.name, subject.holder) for each in identities]
-        outcome = await acquire_all(claims.store, requested, requester_of(subject.resource), dry_run=claims.dry_run)
+        extra, deferred = await _new_reservations(subject, account, claims)
+        outcome = await acquire_all(
+            claims.store, [*requested, *extra], requester_of(subject.resource), dry_run=claims.dry_run
+        )
+        # An acquired reservation is not reported, and one that is pending stands for all.
+        own, reported = {each.name for each in requested}, False
         for each in outcome if isinstance(outcome, tuple) else (outcome,):
-            yield _claim_finding(subject, each)
+            if each.claim.name in own or not (isinstance(each, Acquired) or reported):
+                reported = reported or not isinstance(each, Acquired)
+                yield _claim_finding(subject, each)
+        if deferred and not reported:
+            yield warning(_DEFERRED)
+
+
+async def _new_reservations(subject: Subject[Any, Any], account: Account, claims: Claims) -> tuple[list[Claim], bool]:
+    """Return the reservations to acquire, and whether others are left to the reconciler."""
+    added = await _added_reservations(subject, account, claims.store) if isinstance(subject.kind, Kind) else []
+    limit = MAX_ADMITTED_RESERVATIONS if claims.time_limited else len(added)
+    requested = (reservations.new_reservation(each, account.name, subject.holder) for each in added[:limit])
+    missing, foreign = await reservations.without_held(claims.store, requested)
+    # Checking another holder parses its spec. It is nearly always live, so the first one decides.
+    checked = foreign[:1] if claims.time_limited else foreign
+    return [*missing, *checked], len(added) > limit or len(checked) < len(foreign)
+
+
+async def _added_reservations(subject: SnowflakeSubject, account: Account, store: ClaimStore) -> list[Identity]:
+    """Return the identities that the subject newly reserves. There are none unless it gets its own claim."""
+    if not subject.kind.reservations:
+        return []
+    own, old = await claimed_identities(subject), subject.old
+    before = set(reservations.declared_by(old.kind, old.spec, await claimed_identities(old)) if old else ())
+    added = [each for each in reservations.declared_by(subject.kind, subject.spec, own) if each not in before]
+    requested = [new_claim(each, account.name, subject.holder) for each in own] if added else []
+    preview = await acquire_all(store, requested, requester_of(subject.resource), dry_run=True)
+    return added if isinstance(preview, tuple) and all(isinstance(each, Acquired) for each in preview) else []
 
 
 _Added = tuple[Account, Collection[Identity]] | Finding | None

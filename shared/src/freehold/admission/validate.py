@@ -119,7 +119,7 @@ CLAIM_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
 async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_large: bool = False) -> list[Finding]:
     """Run all checks, acquiring the claims last. Only the last finding can block. A dry run writes nothing.
 
-    With `defer_large`, a warning replaces the costly checks of a large spec.
+    With `defer_large`, a warning replaces the costly checks of a large spec, and most of its reservations.
     """
     if denials := await _check_async(PERMISSION_CHECKS, subject, advisory=True):
         return denials
@@ -140,7 +140,7 @@ async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_
     if not _blocker(findings):
         findings += await _check_async(REFERENCE_CHECKS, subject, advisory=True)
     if not _blocker(findings) and not any(each.final for each in findings):
-        findings += await _check_async(CLAIM_CHECKS, subject, claim.Claims(store, dry_run), advisory=True)
+        findings += await _check_async(CLAIM_CHECKS, subject, claim.Claims(store, dry_run, defer_large), advisory=True)
     return findings
 
 

@@ -26,8 +26,10 @@ HASH_LENGTH = 52
 """Length of a hash: 256 bits in unpadded base32."""
 
 _KEYWORDS = re.compile(r"[A-Z][A-Z0-9_.]*(?: [A-Z][A-Z0-9_.]*)*")
-_TABLE_LIKE = re.compile(r"\b(?:(?:DYNAMIC|EVENT|EXTERNAL|ICEBERG|INTERACTIVE) TABLE|(?:SEMANTIC )?VIEW)$")
-"""Keywords of the object types that share a namespace with tables."""
+_TABLE_LIKE = re.compile(
+    r"\b(?:(?:DYNAMIC|EVENT|EXTERNAL|ICEBERG|INTERACTIVE) TABLE|(?:SEMANTIC |(?<=POLICY OF )MATERIALIZED )?VIEW)$"
+)
+"""Keywords of the object types that share a namespace with tables. ALTER VIEW sets a materialized view's policies."""
 _CONSTRAINT = re.compile(r"^(?:PRIMARY KEY|UNIQUE|FOREIGN KEY)$")
 """Constraint types, which share one namespace."""
 _PRIVILEGE = re.compile(r"^(INHERITED )?.+? ON ")

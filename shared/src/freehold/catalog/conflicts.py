@@ -8,6 +8,7 @@ from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, T
 from freehold.base.identity import Binding, Identity
 from freehold.base.text import with_article
 from freehold.catalog.registry import CUSTOM_KINDS
+from freehold.catalog.reservations import is_separate
 from freehold.claims.acquire import ClaimConflict, HolderUnknown, TransferPending
 from freehold.claims.model import Claim, Holder
 from freehold.claims.succession import BindDenial, Succession
@@ -31,6 +32,9 @@ def describe(outcome: TransferPending | ClaimConflict | HolderUnknown, requester
     match outcome:
         case TransferPending(after=Succession.REMOVAL):
             return _move_pending_message(*about)
+        case TransferPending(claim=claim) if claim.spec.holder.reservation or claim.spec.holder.kind != requester.kind:
+            subject, owner = _format_object(claim, requester), _format_owner(*about)
+            return f"{subject} is owned by {owner}. This resource waits until that one is deleted."
         case TransferPending():
             return transfer_pending_message(*about)
         case ClaimConflict(offered=True):
@@ -55,6 +59,10 @@ def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> st
         message = f"{owned} Choose another name, or make the change in that resource."
     else:
         message = f"{owned} Choose another name, or ask your Freehold administrator to release it."
+    holder = claim.spec.holder
+    if named and holder.namespace == requester.namespace and is_separate(holder) != is_separate(requester):
+        annotation = f"{REPLACES_ANNOTATION}={holder.name}"
+        return f"{message} To move it to this resource without detaching it, annotate this one with {annotation}."
     # Only a resource of the same kind can be a transfer target, so this remedy reveals the owner's kind.
     if detail is OwnerDetail.NONE or claim.spec.holder.kind != requester.kind:
         return message
@@ -114,6 +122,9 @@ def _format_object(claim: Claim, requester: Holder) -> str:
     claimed, custom_kind = claim.spec.identity, CUSTOM_KINDS.get(requester.kind)
     if custom_kind and custom_kind.format_identity:
         return custom_kind.format_identity(claimed)
+    if requester.kind in KINDS and claimed.namespace_class != KINDS[requester.kind].object_class:
+        # A field of the requester declares the binding.
+        return f"{claimed.fqn} in account {claimed.account.name}"
     return f"{requester.kind} {claimed.fqn} in account {claimed.account.name}"
 
 

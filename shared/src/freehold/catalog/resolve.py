@@ -7,6 +7,7 @@ that is invalid in Snowflake raises `InvalidName`.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import TypeVar, cast
@@ -16,8 +17,9 @@ from pydantic import ValidationError
 from freehold.api.common import ProviderReference, ResourceRef
 from freehold.api.model import Model, format_validation_error
 from freehold.api.resource import ResourceType
-from freehold.base.identifiers import qualified
+from freehold.base.identifiers import InvalidName, qualified
 from freehold.base.identity import Binding, Identity, Name
+from freehold.catalog import reservations
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
 from freehold.claims.model import Account, Claim
 from freehold.claims.rules import transfer_target
@@ -199,7 +201,7 @@ async def resolve_holder(claim: Claim, get: ResourceGetter) -> HolderState:
         return HolderState()
     if resource is None:
         return HolderState(exists=False)
-    resolves = await resolves_to(resource, claim.spec.identity.identity, get)
+    resolves = await (_reserves if holder.reservation else resolves_to)(resource, claim.spec.identity.identity, get)
     if not claim.spec.may_own_object and await is_namespace_denied(resource, get):
         # The holder cannot create the object, so it must not keep the name from those who can.
         resolves = False
@@ -210,7 +212,9 @@ async def resolve_holder(claim: Claim, get: ResourceGetter) -> HolderState:
 def requester_of(resource: Object) -> Requester:
     """Return the properties that decide whether a resource of any kind may succeed the holder of a claim."""
     kind = KINDS.get(resource.kind)
-    return Requester.of(resource, moves_grants=isinstance(kind, BindingKind) and kind.statements.is_grant)
+    if not isinstance(kind, BindingKind):
+        return Requester.of(resource)
+    return Requester.of(resource, moves_grants=kind.statements.is_grant, has_bindings=True)
 
 
 async def resolves_to(resource: Object, identity: Identity, get: ResourceGetter) -> bool | None:
@@ -233,6 +237,32 @@ async def resolves_to(resource: Object, identity: Identity, get: ResourceGetter)
     if previous := kind.previous_name(spec):
         declared += (declared[0].with_name(previous),)
     return any(each.hash == identity.hash or _covers(each, identity) for each in declared)
+
+
+async def _reserves(resource: Object, identity: Identity, get: ResourceGetter) -> bool | None:
+    """Return whether a resource declares a reserved binding or has yet to reset it, or None if that is not known."""
+    if (kind := KINDS.get(resource.kind)) is None:
+        return None
+    if resource.deleting:
+        # The deletion releases the reservation last.
+        return True
+    try:
+        spec = resource.parsed(kind.spec)
+        resolved = await resolve(kind, resource.namespace, spec, get)
+        if spec.management_policies.observe_only:
+            return False
+        if isinstance(resolved, Unresolved) or resolved.identities is None:
+            return None
+        declared = reservations.declared_by(kind, spec, resolved.identities)
+    except (ApiError, ValueError):
+        return None
+    own = set(resolved.identities)
+    # The object keeps its last name while a rename is pending, or while the spec names another object.
+    with suppress(InvalidName):
+        own.add(Identity.parse(identity.account, kind.object_class, resource.status.get("fullyQualifiedName", "")))
+    names = resource.status.get("trackedParameters") or ()
+    tracked = (each for one in own for each in reservations.tracked_by(kind, names, one).values())
+    return identity.hash in (each.hash for each in {*declared, *tracked})
 
 
 def _covers(declared: Identity, identity: Identity) -> bool:

@@ -221,6 +221,9 @@ async def _acquire_existing(
         if holder.exists and holder.resolves and not differs_in_spelling(existing.spec, requested.spec):
             return Acquired(existing, AcquireMode.KEPT)
         # The holder is about to be created or to resolve to this identity again, so restart the grace period.
+    elif succession.takes_reservation(existing.spec.holder, successor, requester):
+        # The request may still be rejected after the webhook, so only a controller takes the claim.
+        dry_run = dry_run or not requester.takes_over
     elif state is Liveness.LIVE:
         return await _succeed(store, existing, holder, successor, requester, dry_run=dry_run)
     elif state is Liveness.UNKNOWN:
@@ -248,7 +251,8 @@ async def _succeed(
         return ClaimConflict(existing)
     if not await has_accepted(store, holder, successor, requester):
         return ClaimConflict(existing, offered=True)
-    if existing.spec.released or not (requester.takes_over and succession.is_vacated(existing.spec, state, requester)):
+    vacated = holder.has_kind_of(successor) and succession.is_vacated(existing.spec, state, requester)
+    if existing.spec.released or not (requester.takes_over and vacated):
         return TransferPending(existing, after)
     # The holder records its intent to drop by compare-and-set too, so only one of the two writes succeeds.
     spec = succession.pass_on(existing, successor, store.now(), state.applied)

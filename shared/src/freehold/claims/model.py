@@ -60,6 +60,10 @@ class Holder(Model):
     """Time at which the holder last changed or renamed the object, on the API server's clock. Unset for the first
     holder, whose time is the Claim's creationTimestamp.
     """
+    reservation: bool | None = None
+    """True if the holder sets the claimed policy or key through a field of its spec, such as the maskingPolicy of a
+    column. The claim then only excludes other resources, and never has a proof of ownership.
+    """
 
     @classmethod
     def of(cls, path: ResourceType, resource: Object) -> Holder:
@@ -318,8 +322,11 @@ class ClaimSpec(Model):
 
     @property
     def held(self) -> bool:
-        """True if the claim is in its holder's care. A Released claim or a pointer is only during a rename."""
-        return self.rename is not None or not (self.released or self.renamed_to)
+        """True if the claim is in its holder's care. A Released claim or a pointer is only during a rename.
+
+        A reservation never is, because it records nothing.
+        """
+        return self.rename is not None or not (self.released or self.renamed_to or self.holder.reservation)
 
     @property
     def is_verified(self) -> bool:
@@ -327,10 +334,12 @@ class ClaimSpec(Model):
         return self.ownership is not None and not self.ownership.unverified
 
     @property
-    def phase(self) -> Literal["Pending", "Bound", "Released", "Renamed"]:
+    def phase(self) -> Literal["Pending", "Bound", "Released", "Renamed", "Reserved"]:
         """Summary of the claim for `kubectl get`. It is Pending until the object is created or adopted."""
         if self.renamed_to:
             return "Renamed"
+        if self.holder.reservation:
+            return "Reserved"
         return "Released" if self.released else "Bound" if self.ownership else "Pending"
 
     @property

@@ -95,7 +95,7 @@ class ClaimStore:
         return dict(zip(names, claims, strict=True))
 
     async def list_by_holder(self, holder: Holder, *, released: bool = False) -> tuple[Claim, ...]:
-        """Return all claims that a resource holds, except pointers, whatever its identity is now.
+        """Return all claims that a resource holds, except pointers and reservations, whatever its identity is now.
 
         `released` adds Released ones.
         """

@@ -27,6 +27,7 @@ class Requester:
         replaces: Name of the resource that it replaces, `*` for any, or empty.
         adopts: Its adoption policy is adopt.
         moves_grants: Its claims are grants, which move between the resources of a namespace.
+        has_bindings: It manages bindings, so it can take one that another kind has reserved.
         adopts_by_consent: It adopts PostgreSQL objects, for which the cluster's allowedAdoptions take the place of a
             transfer. It gets a Released claim that it cannot bind to, but not the proof of ownership.
         takes_over: The request comes from a controller. The webhook cannot pass on a proof of ownership.
@@ -39,9 +40,10 @@ class Requester:
     adopts_by_consent: bool = False
     takes_over: bool = False
     transfer_from: str = ""
+    has_bindings: bool = False
 
     @classmethod
-    def of(cls, resource: Object, *, moves_grants: bool = False) -> Requester:
+    def of(cls, resource: Object, *, moves_grants: bool = False, has_bindings: bool = False) -> Requester:
         """Return the properties of a resource of any kind."""
         policies = resource.spec.get("managementPolicies") or {}
         replaces = resource.annotations.get(REPLACES_ANNOTATION, "")
@@ -50,7 +52,7 @@ class Requester:
             policies.get("adoptionPolicy") == "adopt",
             resource.annotations.get(TRANSFER_FROM_ANNOTATION, ""),
         )
-        return cls(replaces, adopts, moves_grants, by_consent, transfer_from=source)
+        return cls(replaces, adopts, moves_grants, by_consent, transfer_from=source, has_bindings=has_bindings)
 
     def in_controller(self) -> Requester:
         """Return the same requester as its controller presents it."""
@@ -89,7 +91,9 @@ def succession(
     `target_namespace` is the `namespace_target` of the holder's Namespace.
     """
     if not holder.has_kind_of(successor):
-        return None
+        # A policy or key moves between a field and its own kind. The claim is deleted first, so no proof passes on.
+        moves = (holder.reservation or successor.reservation) and holder.namespace == successor.namespace
+        return Succession.DELETION if moves and (state.terminating or requester.replaces == holder.name) else None
     if state.transfer_target:
         return Succession.DELETION if state.transfer_target.is_same(successor) else None
     if successor.namespace != holder.namespace:
@@ -97,6 +101,15 @@ def succession(
     if state.terminating or requester.replaces in ("*", holder.name):
         return Succession.DELETION
     return Succession.REMOVAL if requester.moves_grants else None
+
+
+def takes_reservation(holder: Holder, successor: Holder, requester: Requester) -> bool:
+    """Return True if a separate resource takes a policy or key from the field of a live holder.
+
+    It gets the claim while the field is still set. Otherwise the removal of the field would detach the policy.
+    """
+    named = (successor.namespace, requester.replaces) == (holder.namespace, holder.name)
+    return bool(holder.reservation) and named and requester.has_bindings and not holder.has_kind_of(successor)
 
 
 def is_vacated(claim: ClaimSpec, state: HolderState, requester: Requester) -> bool:
@@ -107,7 +120,7 @@ def is_vacated(claim: ClaimSpec, state: HolderState, requester: Requester) -> bo
 
 def pass_on(claim: Claim, successor: Holder, now: datetime, applied: Mapping[str, str] | None) -> ClaimSpec:
     """Return the spec of a claim that a successor takes. `applied` has the fields that the holder had applied."""
-    changes = {"withdrawn_at": None, "applied": applied or claim.spec.applied}
+    changes = {"withdrawn_at": None, "applied": None if successor.reservation else applied or claim.spec.applied}
     return transfer_claim(claim, successor, now).model_copy(update=changes)
 
 

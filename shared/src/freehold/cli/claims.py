@@ -66,6 +66,7 @@ class PhaseFilter(StrEnum):
     BOUND = "Bound"
     RELEASED = "Released"
     RENAMED = "Renamed"
+    RESERVED = "Reserved"
 
 
 ClaimArgument = Annotated[

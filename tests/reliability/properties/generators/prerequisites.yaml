@@ -561,7 +561,7 @@ rejections:
     - ^RowAccessPolicyApplication .* (Object found is of type|invalid identifier|has no column)
     - ^RowAccessPolicyApplication .* takes 1 argument.*'columns'. \['\w+', '
     - ^AuthenticationPolicy .* is not compatible with AUTHENTICATION_METHODS
-    - ^TableConstraint .* primary key already exists
+    - ^TableConstraint .* PRIMARY KEY OF TABLE .* is owned by Table
     - ^View .* Cannot drop column .* which is associated with one or more policies
     - ^Grant\w+ .* Snowflake error 003038
     - ^GrantOwnership (?!.*'currentGrantsBehavior').* Snowflake error 003036

@@ -14,7 +14,8 @@ from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.base.text import with_article
-from freehold.catalog import conflicts
+from freehold.catalog import conflicts, reservations
+from freehold.catalog.reservations import Reserved, Wanted
 from freehold.claims.acquire import (
     Acquired,
     ClaimConflict,
@@ -301,6 +302,55 @@ async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:
                 message = f"{claim.spec.identity.fqn} was released because the resource is now observe-only"
                 deps.record_event(managed.object, Reason.RELEASED, message)
     return not any(claim.spec.in_flight for claim in held)
+
+
+async def acquire_reservations(
+    deps: Dependencies, cached: CachedRead, managed: ManagedResource, wanted: Wanted
+) -> Reserved:
+    """Acquire the claims on the policies and keys in the fields of a resource. Nothing is read if there are none.
+
+    Raises:
+        ReconcileError: Another resource holds one of them.
+    """
+    if not (names := wanted.names):
+        return Reserved()
+    for name in names:
+        deps.tracker.track(managed.key, Key(CLAIM.kind, "", name))
+    indexed = deps.claim_index.reservations.get(managed.holder.key, frozenset())
+    if not cached.confirmed and names <= indexed and all(cached.get(CLAIM.path, "", name) for name in names):
+        return Reserved()
+    await cached.confirm()
+    result = await reservations.reserve(deps.store, wanted, managed.requester, dry_run=deps.read_only)
+    if (failure := result.failure) is None:
+        return result
+    blocked = _blocked_by_holder(deps, managed, (failure,) if isinstance(failure, TransferPending) else failure)
+    claim, holder = failure.claim, failure.claim.spec.holder
+    was_applied = any(each.name == claim.name for each in wanted.tracked.values())
+    moved = was_applied and holder.namespace == managed.holder.namespace and reservations.is_separate(holder)
+    if moved and isinstance(failure, ClaimConflict):
+        # The resource stays Ready, because the new holder may wait for that.
+        message = f"{claim.spec.identity.fqn} has moved to {holder}. Remove it from the spec; it stays in Snowflake."
+        blocked = Blocked(Reason.CONFLICT_DETECTED, message, keeps_ready=True)
+    raise ReconcileError.of(blocked)
+
+
+async def release_reservations(
+    deps: Dependencies, managed: ManagedResource, wanted: Wanted | None = None, cached: CachedRead | None = None
+) -> None:
+    """Release the reservations that the spec does not declare, or all without `wanted`.
+
+    One that the cache does not show yet is released by the next reconcile, or garbage-collected.
+    """
+    names = set(deps.claim_index.reservations.get(managed.holder.key, ()))
+    if wanted:
+        names = (names | wanted.names) - wanted.declared.keys()
+    if not names or deps.read_only:
+        return
+    if cached:
+        await cached.confirm()
+    for claim in (await deps.store.read_all(sorted(names))).values():
+        if claim and claim.spec.holder.reservation and claim.spec.holder.is_same(managed.holder):
+            await deps.store.delete(claim)
 
 
 def holds_nothing(deps: Dependencies, managed: ManagedResource) -> bool:

@@ -66,6 +66,7 @@ from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.common.status import parse_status
 from freehold_controllers.snowflake.managed import drop, prepare, rename, update
+from freehold_controllers.snowflake.managed.claims import release_reservations
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.create import record_ownership, revoke_unlisted, with_ownership_details
 from freehold_controllers.snowflake.managed.errors import run_all
@@ -90,6 +91,7 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
     if FINALIZER not in managed.object.finalizers:
         if not deps.read_only:
             await _release_unused_claims(deps, managed)
+            await release_reservations(deps, managed)
         return
     path = managed.kind.resource.path
     # Deleting a CRD deletes all its resources, but must not drop their objects. The claims are kept and prove ownership
@@ -108,6 +110,7 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
             await run_all([partial(remove_claimed, deps, managed, each) for each in batch])
     if deps.read_only:
         raise ReconcileError.of(read_only_finalizer_result())
+    await release_reservations(deps, managed)
 
 
 async def settle_rename(deps: Dependencies, managed: ManagedResource, held: Iterable[Claim]) -> bool:

@@ -15,7 +15,7 @@ from __future__ import annotations
 import math
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import partial
 
@@ -30,6 +30,7 @@ from freehold.base.large_inputs import without_blocking
 from freehold.base.text import format_names
 from freehold.catalog import column_renames
 from freehold.catalog.named_objects import tracked_after_renames
+from freehold.catalog.reservations import Reserved, Wanted
 from freehold.claims.model import CLAIM, ClaimSpec, Holder
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key, Object
@@ -83,6 +84,7 @@ from freehold_controllers.snowflake.managed import drop, prepare, rename
 from freehold_controllers.snowflake.managed.claims import (
     HeldClaims,
     acquire_claims,
+    acquire_reservations,
     cached_settled_claims,
     check_ownership_recorded,
     holds_nothing,
@@ -91,6 +93,7 @@ from freehold_controllers.snowflake.managed.claims import (
     record_access,
     release_claims,
     release_if_denied,
+    release_reservations,
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import (
@@ -145,6 +148,7 @@ class ReconcileContext:
         observed_deep: True once the reconcile has made a deep observation.
         removal_attempted: True once the reconcile has reached the step that revokes removed privileges.
         until_next_period: Time until a field of `AlterOptions.periods` must be sent again, or None.
+        reserved: The result of acquiring the reservations.
     """
 
     deps: Dependencies
@@ -156,6 +160,7 @@ class ReconcileContext:
     observed_deep: bool = False
     removal_attempted: bool = False
     until_next_period: timedelta | None = None
+    reserved: Reserved = field(default_factory=Reserved)
 
 
 class ManagedReconciler(Reconciler[ReconcileContext]):
@@ -316,6 +321,10 @@ async def reconcile(ctx: ReconcileContext) -> None:
         ctx.not_before = math.inf
     if inherited := await _inherit_tracked_fields(ctx, held.handles):
         prepared = replace(prepared, detail_queries=diff.required_detail_queries(kind, managed.spec, inherited))
+    wanted = None
+    if kind.reservations:
+        wanted = Wanted.of(kind, managed.spec, held.handles[0].spec, inherited or writer.tracked)
+        ctx.reserved = await acquire_reservations(deps, ctx.cached, managed, wanted)
 
     # 5. Observe, decide and act for each object or binding. After a crash, its claim leads the next reconcile to the
     # same decision or the following one.
@@ -347,6 +356,8 @@ async def reconcile(ctx: ReconcileContext) -> None:
             await overriding_schemas(client_for(resolved.names[0]), ctx.not_before, max_age)
         )
     await writer.report_success(managed.spec, login, [each for each in results if each is not None])
+    # The status no longer tracks the removed fields, so they have been reset.
+    await release_reservations(deps, managed, wanted, ctx.cached)
 
 
 def _held_scopes(
@@ -365,6 +376,7 @@ async def _observe_only(
 ) -> list[ObjectResult]:
     """Release any claims of an observe-only resource, and observe its objects."""
     deps, writer = ctx.deps, ctx.writer
+    await release_reservations(deps, managed, cached=ctx.cached)
     if not holds_nothing(deps, managed):
         await ctx.cached.confirm()
         # Release the claims before the finalizer. After a crash, the next reconcile finds none and continues.
@@ -472,9 +484,8 @@ async def _reconcile_object(
         # A statement sent just before a crash may still reach Snowflake.
         in_flight=deps.in_flight.find(handle.uid, claim, managed.kind),
     )
-    tracked = await tracked_after_renames(
-        deps.store, managed.kind, managed.spec, claim, claim.with_applied(ctx.writer.tracked)
-    )
+    tracked = ctx.reserved.without_ceded(claim.with_applied(ctx.writer.tracked))
+    tracked = await tracked_after_renames(deps.store, managed.kind, managed.spec, claim, tracked)
     if tracked != ctx.writer.tracked:
         inputs = with_spec_changes(inputs, tracked, ctx.writer.applied)
         if not deps.read_only:

@@ -18,7 +18,7 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name, containers_of
 from freehold.base.text import format_names
-from freehold.catalog import column_renames
+from freehold.catalog import column_renames, reservations
 from freehold.catalog.conflicts import OwnerDetail, describe, identity_changed_message
 from freehold.catalog.named_objects import tracked_after_renames, used_objects
 from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
@@ -28,7 +28,7 @@ from freehold.claims.acquire import ClaimConflict, HolderUnknown, TransferPendin
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
 from freehold.claims.rules import find_stale_claims
 from freehold.claims.store import ClaimStore
-from freehold.claims.succession import pass_on
+from freehold.claims.succession import pass_on, takes_reservation
 from freehold.cli.explanation import ANY_INSTALLATION
 from freehold.cli.plan.grants import plan_scope
 from freehold.cli.plan.login import LoginResolver, PlanLogin
@@ -162,6 +162,7 @@ class SnowflakePlanner:
     dependencies: dict[Key, set[Key]] = field(default_factory=dict)
     identities: dict[Key, tuple[Identity, ...]] = field(default_factory=dict)
     resources: dict[Identity, set[Key]] = field(default_factory=dict)
+    reserved: dict[str, list[Key]] = field(default_factory=dict)
     entries: dict[Key, tuple[PlanEntry, ...]] = field(default_factory=dict)
     drops: Counter[Key] = field(default_factory=Counter)
     renames: PlannedRenames = field(default_factory=PlannedRenames)
@@ -242,6 +243,9 @@ class SnowflakePlanner:
         try:
             spec = kind.spec.model_validate(resource.spec)
             resolved = await resolve(kind, resource.namespace, spec, self.get)
+            if isinstance(resolved, Resolved) and not spec.management_policies.observe_only:
+                for each in reservations.declared_by(kind, spec, resolved.identities or ()):
+                    self.reserved.setdefault(each.hash, []).append(resource.key)
         except ValueError:
             return
         if isinstance(resolved, Resolved):
@@ -277,6 +281,7 @@ class SnowflakePlanner:
             raise ResourceDenied("; ".join(causes))
         self._check_manifest_conflicts(key, resolved.identities)
         takeover = await self._check_registry(resource, spec, resolved, notes)
+        self._check_reserved(resource, stored, spec)
         status = SnowflakeStatus.model_validate(resource.status)
         tracked = status.tracked_parameters
         login = await self.logins.resolve(resolved.provider, spec.use_role, key.namespace)
@@ -337,6 +342,7 @@ class SnowflakePlanner:
             if claim and await retained.is_on_own_object(claim_store(self.kube), kind, claim):
                 reconcile_input = replace(reconcile_input, on_own_object=True)
             applied = claim.with_applied(tracked) if claim else tracked
+            applied = await self._without_ceded(resource, spec, claim, applied) if claim else applied
             observer = replace(observer_for(identity.name), details=required_detail_queries(kind, spec, applied or ()))
             applied = await tracked_after_renames(claim_store(self.kube), kind, spec, claim, applied)
             entry = await _plan_reconcile(
@@ -493,6 +499,27 @@ class SnowflakePlanner:
         for other, other_identities in self.identities.items():
             if other < key and (duplicates := set(other_identities) & set(identities)):
                 raise ResourceDenied(f"{min(duplicates).fqn} is also declared by {other}; remove one of the two")
+
+    def _check_reserved(self, resource: Object, stored: Object | None, spec: SnowflakeSpec) -> None:
+        """Raise ResourceDenied if a field of another manifest sets the binding of a new resource."""
+        kind, own = KINDS[resource.kind], self.identities[resource.key]
+        if stored or not kind.has_bindings or spec.management_policies.observe_only:
+            return
+        for identity in (*own, *reservations.declared_by(kind, spec, own)):
+            for other in self.reserved.get(identity.hash, ()):
+                holder = resource_holder(self.manifests[other]).model_copy(update={"reservation": True})
+                # Of two resources of one kind, the first is admitted.
+                is_first = other.kind == resource.kind and not other < resource.key
+                if not is_first and not takes_reservation(holder, resource_holder(resource), requester_of(resource)):
+                    raise ResourceDenied(f"{identity.fqn} is also declared by {other}; remove one of the two")
+
+    async def _without_ceded(
+        self, resource: Object, spec: SnowflakeSpec, claim: ClaimSpec, tracked: Mapping[str, str] | None
+    ) -> Mapping[str, str] | None:
+        """Return the tracked fields without the removed ones that a separate resource has taken over."""
+        store, requester = claim_store(self.kube, self.get), requester_of(resource).in_controller()
+        wanted = reservations.Wanted.of(KINDS[resource.kind], spec, claim, tracked)
+        return (await reservations.reserve(store, wanted, requester, dry_run=True)).without_ceded(tracked)
 
     async def _resolve(self, kind: Kind, namespace: str, spec: SnowflakeSpec) -> Resolved:
         resolved = await resolve(kind, namespace, spec, self.get)

@@ -113,6 +113,34 @@ class Prerequisite(Part, Generic[S_contra]):
 
 
 @dataclass(frozen=True, slots=True)
+class Reservation:
+    """Bindings that a resource sets through its fields, and that another resource could also manage.
+
+    The resource holds their claims without a proof of ownership. See `catalog/reservations.py`.
+
+    Attributes:
+        namespace: The namespace class of the bindings.
+        declared: Returns the bindings of a spec, given the resource's own target. References may be unresolved.
+        tracked: Returns the binding that a name in status.trackedParameters belongs to, or None.
+    """
+
+    namespace: str
+    declared: Callable[[Target, Any], Iterable[Binding]]
+    tracked: Callable[[Target, str], Binding | None] = lambda _target, _name: None
+
+    @classmethod
+    def of_field(
+        cls, namespace: str, name: str, is_set: Callable[[Any], object], binding: Callable[[Target], Binding]
+    ) -> Reservation:
+        """Declare the one binding of a top-level field. `name` is its manifest name, and `is_set` takes the spec."""
+        return cls(
+            namespace,
+            lambda target, spec: (binding(target),) if is_set(spec) else (),
+            lambda target, each: binding(target) if f"{each}.".startswith((f"{name}.", f"{name}[")) else None,
+        )
+
+
+@dataclass(frozen=True, slots=True)
 class CurrentLogin:
     """A login that Freehold is using.
 

@@ -52,6 +52,7 @@ from freehold.snowflake.model.capabilities import (
     Part,
     Prerequisite,
     Query,
+    Reservation,
     ShowOptions,
     StatusOptions,
     Transfer,
@@ -118,6 +119,7 @@ class Kind(ABC):
         write_only: Values that CREATE sets and no query returns, by manifest path. Each has a function that reads its
             canonical form from the spec, and the default for None. A change requires recreation.
         prerequisite: Checks the object that a new one is built on.
+        reservations: Policies and keys in the spec that another resource could also manage.
         lockout: Blocks statements that would lock Freehold out.
         operation: The entry of allowedOperations that another namespace needs for the kind. A kind with SQL in its
             spec needs RunSQL without declaring it. Declare it for code in other places, such as on a stage.
@@ -141,6 +143,7 @@ class Kind(ABC):
     queries: tuple[Query, ...] = ()
     write_only: Mapping[str, tuple[Callable[[Any], object], object]]
     prerequisite: Prerequisite[Any] | None
+    reservations: tuple[Reservation, ...] = ()
     lockout: Lockout | None = None
     operation: Operation | None = None
     operation_if: Callable[[Any], bool] | None = None

@@ -16,12 +16,14 @@ from freehold.api.resource import exactly_one, with_cel_rules
 from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identifiers import qualified, split_exact, split_in_schema
+from freehold.base.identity import Binding
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import Query
+from freehold.snowflake.model.capabilities import Query, Reservation
 from freehold.snowflake.model.codecs import BoundName, Codec
 from freehold.snowflake.model.fields import attribute, checked, custom, prop, ref
 from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation, RequiredCells, Row, UnrecognizedRow
 from freehold.snowflake.model.property import Target
+from freehold.snowflake.sql import bindings
 
 DETAIL = "policies"
 """Key of the POLICY_REFERENCES query among a kind's detail queries."""
@@ -353,3 +355,30 @@ AGGREGATION = PolicyType(
     AggregationPolicyUse.SQL_TYPE, "entity_key", "ENTITY KEY", uses_set=True, columns_optional=True
 )
 JOIN = PolicyType(JoinPolicyUse.SQL_TYPE, uses_set=True)
+
+
+def _attachment(sql_type: str, target: Target, column: str | None = None) -> Binding:
+    relation = bindings.object_part(target.object_type, *target.parts)
+    return bindings.attachment(sql_type, relation if column is None else bindings.column(relation, column))
+
+
+def _declared_masking(target: Target, spec: Any) -> Iterator[Binding]:
+    return (_attachment("MASKING POLICY", target, each.name) for each in spec.columns or () if each.masking_policy)
+
+
+def _tracked_masking(target: Target, name: str) -> Binding | None:
+    item, found, rest = name.partition("].maskingPolicy")
+    column = item.removeprefix("columns[")
+    is_policy = found and column not in ("", item) and rest[:1] in ("", "[", ".")
+    return _attachment("MASKING POLICY", target, column) if is_policy else None
+
+
+MASKING_RESERVATION = Reservation("MASKING POLICY APPLICATION", _declared_masking, _tracked_masking)
+ROW_ACCESS_RESERVATION = Reservation.of_field(
+    "ROW ACCESS POLICY APPLICATION",
+    "rowAccessPolicy",
+    attrgetter("row_access_policy"),
+    lambda target: _attachment(ROW_ACCESS.sql_type, target),
+)
+RESERVATIONS = (MASKING_RESERVATION, ROW_ACCESS_RESERVATION)
+"""The policies of a table or view that also have a kind of their own."""

@@ -41,8 +41,8 @@ def _observe_using(observation: Observation) -> object:
 
 
 class MaskingPolicyApplicationSpec(_applications.ApplicationSpec):
-    """Attaches a masking policy to a column. A column can have only one masking policy. Do not also set a policy for
-    the same column in a Table or View resource.
+    """Attaches a masking policy to a column. A column can have only one masking policy, so this resource conflicts
+    with a maskingPolicy on the same column in the resource of the table or view.
     """
 
     policy_name: Annotated[str, Names("MASKING POLICY", "use", split_exact)] | None = column_policies.bound_policy_name(
@@ -120,7 +120,7 @@ def _validate(spec: MaskingPolicyApplicationSpec) -> Iterator[str]:
 MASKING_POLICY_APPLICATION = BindingKind(
     spec=MaskingPolicyApplicationSpec,
     domain=Domain.SCHEMA,
-    namespace="MASKING POLICY APPLICATION",
+    namespace=column_policies.MASKING_RESERVATION.namespace,
     short_names=("mpa",),
     orphan_by_default=True,
     bindings=_bindings,

@@ -31,8 +31,8 @@ def _policy(row: Row) -> AttachedPolicy:
 
 
 class RowAccessPolicyApplicationSpec(_applications.ApplicationSpec):
-    """Attaches a row access policy to a table or view, which can have only one. Do not also set rowAccessPolicy in its
-    Table or View resource. Observing it requires a warehouse.
+    """Attaches a row access policy to a table or view, which can have only one. It conflicts with rowAccessPolicy in
+    the resource of the table or view. Observing it requires a warehouse.
     """
 
     policy_name: Annotated[str, Names(_TYPE, "use", split_exact)] | None = column_policies.bound_policy_name(
@@ -88,7 +88,7 @@ def _validate(spec: RowAccessPolicyApplicationSpec) -> Iterator[str]:
 ROW_ACCESS_POLICY_APPLICATION = BindingKind(
     spec=RowAccessPolicyApplicationSpec,
     domain=Domain.SCHEMA,
-    namespace="ROW ACCESS POLICY APPLICATION",
+    namespace=column_policies.ROW_ACCESS_RESERVATION.namespace,
     short_names=("rapa",),
     orphan_by_default=True,
     bindings=_bindings,

@@ -367,6 +367,7 @@ ICEBERG_TABLE = ObjectKind(
     only_expressions=True,
     domain=Domain.SCHEMA,
     type=ObjectType("ICEBERG TABLE", Scope.SCHEMA, namespace="TABLE"),
+    reservations=TABLE.reservations,
     holds_data=True,
     privileges={"MODIFY LOG EVENT LEVEL": "logEventLevel"},
     queries=(

@@ -33,6 +33,7 @@ from freehold.snowflake.model.capabilities import (
     ObjectType,
     Overlap,
     Query,
+    Reservation,
     ShowOptions,
     StatusOptions,
 )
@@ -62,6 +63,7 @@ from freehold.snowflake.model.secrets import from_secret, secret
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.provider.config import Duration, parse_duration
+from freehold.snowflake.sql import bindings
 
 TYPE = "USER"
 SERVICE = "SERVICE"
@@ -313,10 +315,18 @@ def _forbidden_for_type(type_: str, *fields: str) -> Rule:
 
 _PERSON_ONLY_FIELDS = ("firstName", "middleName", "lastName", "minsToBypassMFA", "disableMFA")
 
+_NETWORK_POLICY = Reservation.of_field(
+    "NETWORK POLICY ATTACHMENT",
+    "networkPolicy",
+    lambda spec: spec.network_policy or spec.network_policy_ref,
+    lambda user: bindings.attachment("NETWORK POLICY", bindings.object_part(TYPE, *user.parts)),
+)
+
 USER = ObjectKind(
     spec=UserSpec,
     domain=Domain.ACCOUNT,
     type=ObjectType(TYPE, Scope.ACCOUNT),
+    reservations=(_NETWORK_POLICY,),
     holds_data=True,
     short_names=("usr",),
     privileges={

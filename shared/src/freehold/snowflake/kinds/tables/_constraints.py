@@ -8,8 +8,10 @@ Source: "Creating constraints", "Modifying constraints" and "Dropping constraint
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import takewhile
 from typing import Annotated, Any, Literal
 
 from pydantic import ConfigDict, Field
@@ -20,15 +22,16 @@ from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names, SqlText
 from freehold.base import sql
 from freehold.base.identifiers import duplicate_names, repeated, split_exact, split_in_schema
-from freehold.base.identity import digest
+from freehold.base.identity import Binding, digest
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables.table_columns import expression_hash
+from freehold.snowflake.model.capabilities import Reservation
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import checked, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import AlterAction, Change, IgnoredError, ItemDiff, Phase, Target
 from freehold.snowflake.model.steps import Step
-from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql import bindings, lexer
 
 PRIMARY, UNIQUE, FOREIGN, CHECK = "PrimaryKey", "Unique", "ForeignKey", "Check"
 
@@ -357,3 +360,38 @@ def _definition(constraint: Constraint) -> Sql:
     if desired.table:
         parts += [sql.keywords("REFERENCES"), sql.identifier(*desired.table), sql.identifier_list(desired.referenced)]
     return sql.join(parts)
+
+
+def key_binding(keywords: str, table: tuple[str, ...], columns: Iterable[str]) -> Binding:
+    """Build the binding that identifies a key whatever its name: `UNIQUE OF TABLE "T" COLUMN "A" COLUMN "B"`.
+
+    That of a primary key has no columns, because a table has only one.
+    """
+    part = bindings.object_part("TABLE", *table)
+    for each in () if keywords == _SQL_KEYWORDS[PRIMARY] else columns:
+        part = bindings.column(part, each)
+    return bindings.attachment(keywords, part)
+
+
+def _declared_bindings(target: Target, spec: Any) -> Iterator[Binding]:
+    for each in spec.constraints or ():
+        keywords = _SQL_KEYWORDS.get(each.type)
+        if keywords:
+            yield key_binding(keywords, target.parts, each.columns or ())
+        if each.name:
+            yield bindings.constraint(keywords or "CONSTRAINT", each.name, bindings.object_part("TABLE", *target.parts))
+
+
+_COLUMN_OR_END = re.compile(r'"((?:[^"]|"")*+)"?|\)')
+
+
+def _tracked_binding(target: Target, name: str) -> Binding | None:
+    type_, _, rest = name.removeprefix(_TRACKED).partition(" ")
+    if not name.startswith(_TRACKED) or type_ not in _SQL_KEYWORDS:
+        return None
+    columns = takewhile(bool, (each[1] for each in _COLUMN_OR_END.finditer(rest)))
+    return key_binding(_SQL_KEYWORDS[type_], target.parts, (each.replace('""', '"') for each in columns))
+
+
+RESERVATION = Reservation("TABLE CONSTRAINT", _declared_bindings, _tracked_binding)
+"""A table reserves each key, and the name of each constraint that has one."""

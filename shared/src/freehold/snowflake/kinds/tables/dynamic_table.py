@@ -286,6 +286,7 @@ DYNAMIC_TABLE = ObjectKind(
     spec=DynamicTableSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("DYNAMIC TABLE", Scope.SCHEMA, namespace="TABLE"),
+    reservations=column_policies.RESERVATIONS,
     holds_data=True,
     recreation_cost="it and its downstream tables are refreshed in full, which uses credits, and its frozen rows and "
     "the offsets of its streams are lost",

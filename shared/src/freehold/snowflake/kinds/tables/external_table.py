@@ -389,6 +389,7 @@ EXTERNAL_TABLE = ObjectKind(
     only_expressions=True,
     domain=Domain.SCHEMA,
     type=ObjectType("EXTERNAL TABLE", Scope.SCHEMA, namespace="TABLE"),
+    reservations=(column_policies.ROW_ACCESS_RESERVATION,),
     holds_data=True,
     recreation_cost="its files are listed again, and its user-specified partitions and the offsets of its "
     "streams are lost",

@@ -117,6 +117,7 @@ MATERIALIZED_VIEW = ObjectKind(
     spec=MaterializedViewSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("MATERIALIZED VIEW", Scope.SCHEMA, namespace="TABLE"),
+    reservations=column_policies.RESERVATIONS,
     holds_data=True,
     recreation_cost="its data is built again, which uses credits",
     statement_timeout=timedelta(minutes=5),

@@ -250,6 +250,7 @@ TABLE = ObjectKind(
     only_expressions=True,
     domain=Domain.SCHEMA,
     type=ObjectType("TABLE", Scope.SCHEMA),
+    reservations=(*column_policies.RESERVATIONS, _constraints.RESERVATION),
     holds_data=True,
     short_names=("tbl",),
     queries=(

@@ -18,8 +18,8 @@ from freehold.base import sql
 from freehold.base.identifiers import split_exact, split_in_schema
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.tables._constraints import duplicate_column_errors
-from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Prerequisite
+from freehold.snowflake.kinds.tables._constraints import RESERVATION, duplicate_column_errors, key_binding
+from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Prerequisite, Reservation
 from freehold.snowflake.model.codecs import Boolean, Codec, Comment
 from freehold.snowflake.model.fields import (
     attribute,
@@ -33,7 +33,7 @@ from freehold.snowflake.model.fields import (
 )
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Observation, RequiredCells, Row
-from freehold.snowflake.model.property import KEEP, ItemDiff
+from freehold.snowflake.model.property import KEEP, ItemDiff, Target
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import RenamableSpec
 from freehold.snowflake.sql import bindings
@@ -157,8 +157,8 @@ def _diff_properties(spec: Any, observed: bool | None, tracked: Collection[str])
 
 
 class TableConstraintSpec(RenamableSpec):
-    """A primary, unique or foreign key on a table, for use by tools and the optimizer. Do not also declare the same
-    constraint in a Table resource.
+    """A primary, unique or foreign key on a table, for use by tools and the optimizer. It conflicts with a constraint
+    of another resource that has the same name, or the same type and columns, and with another primary key.
     """
 
     name: OwnName = object_name()
@@ -198,6 +198,12 @@ class TableConstraintSpec(RenamableSpec):
 def _bindings(spec: TableConstraintSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
     table = yield from resolve_field(spec, "table_name", namespace, kinds)
     return (bindings.constraint(spec.type, spec.name, bindings.object_part("TABLE", *table)),)
+
+
+def _key(target: Target, spec: TableConstraintSpec) -> Iterator[Binding]:
+    """Yield the binding of the key without its name, because a Table matches its keys by type and columns."""
+    if target.binding:
+        yield key_binding(spec.type, bindings.parse_constraint(target.binding).table.parts, spec.columns)
 
 
 def _list_query(binding: Binding) -> ListQuery:
@@ -318,7 +324,8 @@ def _warnings(spec: TableConstraintSpec) -> Iterator[str]:
 TABLE_CONSTRAINT = BindingKind(
     spec=TableConstraintSpec,
     domain=Domain.SCHEMA,
-    namespace="TABLE CONSTRAINT",
+    namespace=RESERVATION.namespace,
+    reservations=(Reservation(RESERVATION.namespace, _key),),
     short_names=("tc",),
     bindings=_bindings,
     statements=BindingStatements(

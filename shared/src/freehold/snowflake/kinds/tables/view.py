@@ -155,6 +155,7 @@ VIEW = ObjectKind(
     spec=ViewSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("VIEW", Scope.SCHEMA, namespace="TABLE"),
+    reservations=column_policies.RESERVATIONS,
     holds_data=False,
     privileges={"EXECUTE DATA METRIC FUNCTION": "dataMetricFunctions"},
     queries=(

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import REPLACES_ANNOTATION
 from freehold.snowflake.model.property import FOREIGN_VALUE_REMEDY
 from tests.harness.fakes.estate import Estate
 
@@ -25,7 +26,9 @@ OWN = {"policy": "D.PUBLIC.P", "columns": ["A"]}
 
 @pytest.mark.parametrize("kind", FIELDS)
 @pytest.mark.parametrize(("policy", "column"), [("Q", "A"), ("P", "B"), ("P", "A")])
-@pytest.mark.parametrize("order", ["own first", "own first, then adopted", "application first"])
+@pytest.mark.parametrize(
+    "order", ["own first", "own first, then adopted", "own first, then moved", "application first"]
+)
 async def test_resources_do_not_fight(kind: str, policy: str, column: str, order: str) -> None:
     estate = Estate(SETUP)
     estate.warehouse = "W"
@@ -40,9 +43,10 @@ async def test_resources_do_not_fight(kind: str, policy: str, column: str, order
         "objectType": kind.upper(),
         "tableName": "D.PUBLIC.T",
     }
-    adopt = {"managementPolicies": {"adoptionPolicy": "adopt"}} if "adopted" in order else {}
-    application = estate.apply("RowAccessPolicyApplication", "a", spec | adopt)
-    assert bool(await estate.reconcile(application)) == (not own or (bool(adopt) and (policy, column) != ("P", "A")))
+    adopt = {"managementPolicies": {"adoptionPolicy": "adopt"}} if "then" in order else {}
+    moved = {REPLACES_ANNOTATION: "t"} if "moved" in order else {}
+    application = estate.apply("RowAccessPolicyApplication", "a", spec | adopt, annotations=moved)
+    assert bool(await estate.reconcile(application)) == (not own or (bool(moved) and (policy, column) != ("P", "A")))
     estate.edit(holder, rowAccessPolicy=OWN)
     sent = []
     for request in "123":

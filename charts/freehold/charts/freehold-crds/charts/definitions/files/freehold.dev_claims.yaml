@@ -109,6 +109,10 @@ spec:
                     type: string
                     description: Time at which the holder last changed or renamed the object, on the API server's clock. Unset
                       for the first holder, whose time is the Claim's creationTimestamp.
+                  reservation:
+                    type: boolean
+                    description: True if the holder sets the claimed policy or key through a field of its spec, such as the
+                      maskingPolicy of a column. The claim then only excludes other resources, and never has a proof of ownership.
                 required:
                 - group
                 - kind

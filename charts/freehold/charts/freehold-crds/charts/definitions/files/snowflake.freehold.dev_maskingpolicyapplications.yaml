@@ -49,10 +49,9 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'Attaches a masking policy to a column. A column can have only one masking policy. Do not also set a
-          policy for
+        description: 'Attaches a masking policy to a column. A column can have only one masking policy, so this resource conflicts
 
-          the same column in a Table or View resource.'
+          with a maskingPolicy on the same column in the resource of the table or view.'
         required:
         - spec
         properties:
@@ -63,8 +62,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: Attaches a masking policy to a column. A column can have only one masking policy. Do not also set
-              a policy for the same column in a Table or View resource.
+            description: Attaches a masking policy to a column. A column can have only one masking policy, so this resource
+              conflicts with a maskingPolicy on the same column in the resource of the table or view.
             properties:
               providerRef:
                 description: ProviderConfig that supplies the account and credentials.

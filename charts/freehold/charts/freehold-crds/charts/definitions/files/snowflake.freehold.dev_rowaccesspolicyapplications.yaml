@@ -49,10 +49,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'Attaches a row access policy to a table or view, which can have only one. Do not also set rowAccessPolicy
-          in its
+        description: 'Attaches a row access policy to a table or view, which can have only one. It conflicts with rowAccessPolicy
+          in
 
-          Table or View resource. Observing it requires a warehouse.'
+          the resource of the table or view. Observing it requires a warehouse.'
         required:
         - spec
         properties:
@@ -63,8 +63,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: Attaches a row access policy to a table or view, which can have only one. Do not also set rowAccessPolicy
-              in its Table or View resource. Observing it requires a warehouse.
+            description: Attaches a row access policy to a table or view, which can have only one. It conflicts with rowAccessPolicy
+              in the resource of the table or view. Observing it requires a warehouse.
             properties:
               providerRef:
                 description: ProviderConfig that supplies the account and credentials.

@@ -49,10 +49,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A primary, unique or foreign key on a table, for use by tools and the optimizer. Do not also declare
-          the same
+        description: 'A primary, unique or foreign key on a table, for use by tools and the optimizer. It conflicts with a
+          constraint
 
-          constraint in a Table resource.'
+          of another resource that has the same name, or the same type and columns, and with another primary key.'
         required:
         - spec
         properties:
@@ -63,8 +63,9 @@ spec:
           metadata:
             type: object
           spec:
-            description: A primary, unique or foreign key on a table, for use by tools and the optimizer. Do not also declare
-              the same constraint in a Table resource.
+            description: A primary, unique or foreign key on a table, for use by tools and the optimizer. It conflicts with
+              a constraint of another resource that has the same name, or the same type and columns, and with another primary
+              key.
             properties:
               providerRef:
                 description: ProviderConfig that supplies the account and credentials.

@@ -168,6 +168,7 @@ def test_example_has_no_warning_and_no_entry_for_everything(path: str) -> None:
 async def test_roles_of_the_analytics_platform_have_no_warning() -> None:
     scenario = SCENARIOS["analytics-platform"]
     owned = [each["spec"]["name"] for each in scenario.manifests() if each["kind"] == "AccountRole"]
-    statements = [*(f"CREATE ROLE {each}" for each in ("FREEHOLD", *owned)), *scenario.setup_statements()]
+    roles = [f"CREATE ROLE {each}" for each in ("FREEHOLD", *owned)]
+    statements = ["CREATE WAREHOUSE FREEHOLD", *roles, *scenario.setup_statements()]
     configs = examples(f"docs/scenarios/{scenario.name}/setup/setup.yaml")
     assert await role_findings([*statements, "GRANT MANAGE GRANTS ON ACCOUNT TO ROLE FREEHOLD"], configs, owned) == []

@@ -176,6 +176,18 @@ async def test_reference_to_a_listed_namespace_may_follow_in_the_same_apply(acco
     await account.create(sales("Schema"), spec)
 
 
+async def test_reference_waits_for_a_resource_that_allows_it_but_has_no_claim_yet(account: SharedAccount) -> None:
+    await account.create(finance("Database"), DATABASE)
+    spec = {**TABLE, "schemaRef": {"name": "x", "namespace": "finance"}}
+    spec = {key: value for key, value in spec.items() if key not in ("databaseName", "schemaName")}
+    account.put(finance("Schema"), SCHEMA | access("use"))
+    assert (await account.review(sales("Table"), spec)).outcome is Outcome.DENIED
+    account.put(finance("Schema"), SCHEMA | access("createIn"))
+    assert (await account.review(sales("Table"), spec)).outcome is Outcome.UNDECIDED
+    await account.create(finance("Schema"), SCHEMA | access("createIn"))
+    await account.create(sales("Table"), spec)
+
+
 @pytest.mark.parametrize("lists", [{"allowedNamespaces": ["other"]}, {"allowedDatabases": ["OTHER"]}])
 async def test_namespace_without_permission_only_revokes_its_grants(account: SharedAccount, lists: Spec) -> None:
     allowed = {"allowedDatabases": ["D"], "allowedSchemas": ["D.*"], "allowedOperations": ["Adopt"]}

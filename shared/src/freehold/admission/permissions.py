@@ -212,9 +212,14 @@ async def _reference_answer(subject: SnowflakeSubject, owners: OwnerLookup, ref:
     answer = unknown
     if isinstance(resolved, Resolved) and (own := AccessRequest(kind, ref.namespace, resolved.names).own_object):
         answer = await owners.ask(replace(own, verb=verb))
-    if answer.consent is Consent.UNCLAIMED and isinstance(spec, ObjectSpec) and spec.access is not None:
-        return Answer(await owners.decide([consent.Owner(is_requester=False, access=spec.access)], verb))
-    return answer
+    if answer.consent is Consent.GIVEN or not isinstance(spec, ObjectSpec) or spec.access is None:
+        return answer
+    declared = await owners.decide([consent.Owner(is_requester=False, access=spec.access)], verb)
+    if answer.consent is Consent.UNCLAIMED:
+        return Answer(declared)
+    # Until the resource has its claim, that of its container refuses.
+    same_owner = answer.claim is not None and answer.claim.holder.namespace == ref.namespace
+    return replace(answer, may_follow=answer.may_follow or (same_owner and declared is Consent.GIVEN))
 
 
 async def objects_allowed(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:

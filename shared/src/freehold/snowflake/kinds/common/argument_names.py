@@ -49,9 +49,13 @@ def described_types(signature: str, names: Iterable[str]) -> list[str] | None:
     signature = signature.strip()
     if not (signature.startswith("(") and signature.endswith(")")):
         return None
+    expected, arguments = list(names), signature[1:-1]
+    # White space after the parenthesis may be the start of the first name.
+    if not (expected and arguments.startswith(f"{expected[0]} ")):
+        arguments = arguments.lstrip()
     # With a separator before each argument, the first one needs no special case.
-    text, position, types = f", {signature[1:-1].lstrip()}", 0, list[str]()
-    for name in names:
+    text, position, types = f", {arguments}", 0, list[str]()
+    for name in expected:
         printed = next((each for each in (f", {quote(name)} ", f", {name} ") if text.startswith(each, position)), None)
         if printed is None:
             return None

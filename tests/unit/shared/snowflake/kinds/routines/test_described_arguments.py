@@ -1,0 +1,14 @@
+"""Tests of the argument names in the output of DESCRIBE."""
+
+from __future__ import annotations
+
+import pytest
+
+from freehold.snowflake.kinds.common.argument_names import described_types
+
+
+@pytest.mark.parametrize(
+    ("signature", "name"), [("( A DATE)", "A"), ("(\tA DATE)", "\tA"), ("(\u2028 DATE)", "\u2028")]
+)
+def test_leading_white_space_may_belong_to_the_first_name(signature: str, name: str) -> None:
+    assert described_types(signature, [name]) == ["DATE"]

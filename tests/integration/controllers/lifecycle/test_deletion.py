@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from datetime import UTC, datetime, timedelta
 
-from freehold.api.annotations import PHASE_LABEL
+from freehold.api.annotations import PHASE_LABEL, PLATFORM_LABEL
 from freehold_devstack.base.processes import wait_until
 from tests.harness.tenants.seed import PASSWORD
 from tests.harness.tenants.tenant import DEADLINE, Tenant
@@ -240,6 +240,8 @@ def test_namespace_deletion_keeps_data_masked_until_it_is_dropped_by_hand(
 
     assert phases() == ["Released"] * 4
     tenant.emulator.sql(f'DROP DATABASE "{name}"', "FREEHOLD")
+    # Only the platform team's ProviderConfigs observe the objects of a deleted namespace.
+    other_tenant.patch("namespace", other_tenant.namespace, metadata={"labels": {PLATFORM_LABEL: "true"}})
     other_tenant.setup_provider("ANNA", PASSWORD)
     other_tenant.wait_ready("providerconfig", "default")
     other_tenant.annotate("providerconfig", "default", reconcile_now="1")

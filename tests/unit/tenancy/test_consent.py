@@ -180,11 +180,11 @@ async def test_reference_waits_for_a_resource_that_allows_it_but_has_no_claim_ye
     await account.create(finance("Database"), DATABASE)
     spec = {**TABLE, "schemaRef": {"name": "x", "namespace": "finance"}}
     spec = {key: value for key, value in spec.items() if key not in ("databaseName", "schemaName")}
-    account.put(finance("Schema"), SCHEMA | access("use"))
+    account.put(finance("Schema"), {**SCHEMA, **access("use")})
     assert (await account.review(sales("Table"), spec)).outcome is Outcome.DENIED
-    account.put(finance("Schema"), SCHEMA | access("createIn"))
+    account.put(finance("Schema"), {**SCHEMA, **access("createIn")})
     assert (await account.review(sales("Table"), spec)).outcome is Outcome.UNDECIDED
-    await account.create(finance("Schema"), SCHEMA | access("createIn"))
+    await account.create(finance("Schema"), {**SCHEMA, **access("createIn")})
     await account.create(sales("Table"), spec)
 
 

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any
+from typing import Any, Literal
 
 from freehold.admission.result import AdmissionResult, Outcome
 from freehold.catalog.resolve import resolve_holder
@@ -20,7 +19,7 @@ from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.reconciler import ACCOUNT, DEFINITIONS, SETTINGS, FakeConnector
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
-Spec = Mapping[str, Any]
+Spec = dict[str, Any]
 
 SALES_LISTS: Spec = {
     "allowedNamespaces": ["sales"],
@@ -96,7 +95,8 @@ class SharedAccount(ReconcilerRig):
         """Return the webhook's answer to a dry run."""
         store, new = ClaimStore(self.kube, resolve_holder), self.manifest(key, spec, annotations)
         old = Object(self.stored(key)) if self.stored(key) else None
-        operation, group = "UPDATE" if old else "CREATE", KINDS[key.kind].resource.path.group
+        operation: Literal["CREATE", "UPDATE"] = "UPDATE" if old else "CREATE"
+        group = KINDS[key.kind].resource.path.group
         request = AdmissionRequest("1", operation, group, key.kind, key.namespace, "", "", True, new, old)
         return await AdmissionValidator(store, store.get, allowed_hosts=()).review(request)
 

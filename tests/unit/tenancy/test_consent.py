@@ -190,7 +190,7 @@ async def test_reference_waits_for_a_resource_that_allows_it_but_has_no_claim_ye
 
 @pytest.mark.parametrize("lists", [{"allowedNamespaces": ["other"]}, {"allowedDatabases": ["OTHER"]}])
 async def test_namespace_without_permission_only_revokes_its_grants(account: SharedAccount, lists: Spec) -> None:
-    allowed = {"allowedDatabases": ["D"], "allowedSchemas": ["D.*"], "allowedOperations": ["Adopt"]}
+    allowed: Spec = {"allowedDatabases": ["D"], "allowedSchemas": ["D.*"], "allowedOperations": ["Adopt"]}
     account.allow(**allowed)
     for each in ("CREATE DATABASE D", "CREATE SCHEMA D.S"):
         account.sql(each, role="R")

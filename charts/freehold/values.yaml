@@ -40,9 +40,9 @@ mode: ReadWrite
 # several clusters share an account. The registry tells installations apart even if their names are equal.
 installationID: ''
 
-# Namespaces whose ProviderConfigs can set `spec.registry`. Defaults to the release namespace. A registry applies to
-# every ProviderConfig of its account, so do not list the namespaces of tenants.
-registryNamespaces: []
+# Namespaces of the platform team, besides the release namespace. Their ProviderConfigs can set `spec.registry`, and no
+# resource may lock their logins out. Do not list the namespaces of tenants.
+platformNamespaces: []
 
 # Detail that a conflict message reveals about the owner of an object. full shows its kind, namespace and name.
 # namespace shows the same within the owner's namespace and only the kind elsewhere. none shows only that an owner

@@ -414,7 +414,7 @@ class Values(Model):
     """Display name of the installation in query tags and in the registry. Defaults to `<namespace>/<release>`. Set it
     if several clusters share an account. The registry tells installations apart even if their names are equal.
     """
-    registry_namespaces: Namespaces = frozenset()
+    platform_namespaces: Namespaces = frozenset()
     """Namespaces whose ProviderConfigs can set `spec.registry`. Defaults to the release namespace. A registry applies
     to every ProviderConfig of its account, so do not list the namespaces of tenants.
     """

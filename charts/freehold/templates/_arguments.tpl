@@ -36,7 +36,7 @@
 
 {{- if ne $component "postgres" }}
 - --allowed-hosts={{ include "freehold.allowedHosts" .root }}
-- --registry-namespaces={{ join "," ($values.registryNamespaces | default (list $release.Namespace)) }}
+- --platform-namespaces={{ join "," (prepend ($values.platformNamespaces | default list) $release.Namespace | uniq) }}
 - --workload-identity-namespaces={{ join "," ($values.workloadIdentity.namespaces | default (list $release.Namespace)) }}
   {{- with $values.disabledKinds }}
 - --disabled-kinds={{ join "," . }}

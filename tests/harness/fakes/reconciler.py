@@ -373,6 +373,7 @@ def build_dependencies(
     return Dependencies(
         kube=kube,
         namespace="freehold",
+        platform_namespaces=frozenset({"freehold"}),
         manager="freehold-account",
         store=MarkingClaimStore(guard),
         snowflake=snowflake,

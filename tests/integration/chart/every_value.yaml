@@ -7,7 +7,7 @@ allowedHosts: [.example.com, "10.1.2.3:8443"]
 allowedPrivilegedRoles: [ORGADMIN]
 disabledKinds: [Share, User]
 installationID: west
-registryNamespaces: [default]
+platformNamespaces: [default]
 conflictDetail: none
 strictAdmission: true
 otherReleases: [other/freehold]

@@ -93,7 +93,7 @@ class Cluster:
 @contextmanager
 def start_cluster(emulator: EmulatorProcess, folder: Path) -> Iterator[Cluster]:
     kinds, disable_others = select_kinds("Database", ROLE, GRANT)
-    options = (f"--allowed-hosts={emulator.host}:{emulator.port}", "--registry-namespaces=team", disable_others)
+    options = (f"--allowed-hosts={emulator.host}:{emulator.port}", "--platform-namespaces=team", disable_others)
     with ControlPlane() as plane:
         install_without_pods(plane, kinds)
         team, controller = (

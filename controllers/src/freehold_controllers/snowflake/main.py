@@ -20,7 +20,7 @@ from freehold.admission.options import (
     DisabledKinds,
     LogFormat,
     LogLevel,
-    RegistryNamespaces,
+    PlatformNamespaces,
     SqlStatementDenied,
     SqlStatements,
     SqlStatementWords,
@@ -47,8 +47,7 @@ from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS, kinds_in_domain
 from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, PROVIDER_CONFIG, RateLimit
-from freehold.snowflake.provider.login_policy import LoginPolicy
-from freehold.snowflake.provider.trust import is_user_of_other_namespace
+from freehold.snowflake.provider.login_policy import LoginPolicy, is_user_of_other_namespace
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold.telemetry import logs, tracing
 from freehold_controllers.common.claim_gc import ClaimCollector
@@ -119,7 +118,7 @@ def start(
         release_name: Annotated[
             str, typer.Option(help="Name of the Helm release, from which the ID in the registry is derived.")
         ] = "freehold",
-        registry_namespaces: RegistryNamespaces = "",
+        platform_namespaces: PlatformNamespaces = "",
         allowed_hosts: AllowedHosts = DEFAULT_ALLOWED_HOSTS,
         workload_identity_namespaces: WorkloadIdentityNamespaces = "",
         workload_identity_token: Annotated[
@@ -189,7 +188,7 @@ def start(
                         workload_identity_namespaces=frozenset(workload_identity_namespaces.split(",")),
                         token_file=workload_identity_token,
                         cloud_provider=workload_identity_cloud,
-                        registry_namespaces=frozenset(registry_namespaces.split(",")),
+                        platform_namespaces=frozenset(platform_namespaces.split(",")),
                         allowed_impersonation=frozenset(workload_identity_impersonation.split(",")),
                     ),
                     allowed_privileged_roles=frozenset(allowed_privileged_roles.split(",")),
@@ -224,7 +223,7 @@ async def serve(
     """Run the controller until SIGTERM or SIGINT. The arguments come from `start` and the command line."""
     tracker, claim_index, in_flight = DependencyTracker(), ClaimIndex(KINDS), InFlightStatements(statement_timeout)
     unready = UnreadyIndex()
-    read_only = mode is Mode.READ_ONLY
+    read_only, platform = mode is Mode.READ_ONLY, login_policy.platform_namespaces or frozenset()
     kube = KubeClient.from_environment()
     # Locks use the membership lease duration, so a replica that takes over from a failed one soon gets its locks too.
     locks = LeaseLock(kube, settings.namespace, settings.instance, settings.lease_duration)
@@ -237,7 +236,7 @@ async def serve(
         reconciler.forget(key)
 
     def limits_passwords(namespace: str, user: str) -> bool:
-        return not deps.is_platform(namespace) and is_user_of_other_namespace(configs.values(), namespace, user)
+        return namespace not in platform and is_user_of_other_namespace(configs.values(), namespace, user)
 
     snowflake = SnowflakeClient(
         installation,
@@ -278,13 +277,12 @@ async def serve(
         secrets = SecretCache(manager, tracker, denied=SecretNotFound, release_namespace=settings.namespace)
         connector = Connector(configs, secrets, tracker, login_policy)
         require_active = _reject_write if read_only else fence
-        options = RegistryOptions(
-            release, installation, login_policy.registry_namespaces or frozenset(), settings.resync
-        )
+        options = RegistryOptions(release, installation, platform, settings.resync)
         guard = RegistryGuard(kube, snowflake, configs, connector.verified_settings, tracker, require_active, options)
         deps = Dependencies(
             kube=kube,
             namespace=settings.namespace,
+            platform_namespaces=platform,
             manager=settings.name,
             store=MarkingClaimStore(guard),
             snowflake=snowflake,

@@ -28,8 +28,8 @@ AllowedHosts = Annotated[str, typer.Option(help="Comma-separated hosts that Prov
 WorkloadIdentityNamespaces = Annotated[
     str, typer.Option(help="Comma-separated namespaces that may log in with Freehold's workload identity.")
 ]
-RegistryNamespaces = Annotated[
-    str, typer.Option(help="Comma-separated namespaces whose ProviderConfigs may declare a registry.")
+PlatformNamespaces = Annotated[
+    str, typer.Option(help="Comma-separated namespaces whose ProviderConfigs affect other namespaces.")
 ]
 DEFAULT_ALLOWED_HOSTS = ",".join(SNOWFLAKE_HOSTS)
 AllowedPrivilegedRoles = Annotated[str, typer.Option(help="Comma-separated privileged roles that resources may use.")]

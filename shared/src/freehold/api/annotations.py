@@ -42,11 +42,6 @@ ABANDON_DEPENDENTS = "freehold.dev/abandon-dependents"
 CONFIRMED_UNTIL = "freehold.dev/confirm-deletions-until"
 """ProviderConfig annotation with an RFC 3339 time until which spec.deletion.maxPerHour is not enforced."""
 
-# Set by administrators on Namespaces
-
-PLATFORM_LABEL = "freehold.dev/platform"
-"""Namespace label. If "true", the namespace's ProviderConfigs also count for the resources of other namespaces."""
-
 # Set by users on PostgreSQL resources
 
 RESTART_ANNOTATION = "freehold.dev/restart"

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
 import pytest
@@ -43,8 +45,8 @@ def put_tenant_resource(kube: MemoryKube, kind: str, spec: dict[str, Any], **met
     return Key(kind, "tenant", "theirs")
 
 
-def put_tenant_config(kube: MemoryKube, *, platform: bool = False, **status: str) -> None:
-    kube.put(NAMESPACES, "tenant", metadata={"labels": {"freehold.dev/platform": str(platform).lower()}})
+def put_tenant_config(kube: MemoryKube, **status: str) -> None:
+    kube.put(NAMESPACES, "tenant")
     verified = {"account": ACCOUNT.model_dump(), **status}
     metadata = {"annotations": {RECONCILE_NOW: "1"}}
     kube.put(PROVIDER_CONFIG.path, "default", "tenant", metadata=metadata, spec=CONFIG, status=verified)
@@ -85,16 +87,25 @@ async def test_only_permitted_resources_block_the_deletion_of_a_provider_config(
 @pytest.mark.parametrize("platform", [False, True])
 @pytest.mark.parametrize("kind", ["User", "AccountRole"])
 async def test_only_platform_namespaces_protect_the_login_objects_of_others(
-    rig: ReconcilerRig, kind: str, platform: bool
+    rig: ReconcilerRig, kind: str, platform: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     key = rig.apply(kind, "x", {"name": "WEAK"})
     assert await rig.reconcile(key)
-    put_tenant_config(rig.kube, platform=platform, user="WEAK", role="WEAK")
+    put_tenant_config(rig.kube, user="WEAK", role="WEAK")
+    monkeypatch.setattr(rig, "adjust", partial(replace, platform_namespaces=frozenset(["tenant"] * platform)))
     if kind == "User":
         rig.delete(key)
     else:
         rig.stored(key)["spec"] = {"name": "RENAMED", "previousName": "WEAK"}
     assert bool(await rig.reconcile(key)) is not platform
+
+
+@pytest.mark.parametrize("platform", [False, True])
+async def test_status_shows_a_platform_namespace(platform: bool) -> None:
+    env = ProviderConfigEnv()
+    object.__setattr__(env.dependencies, "platform_namespaces", frozenset(["n"] * platform))
+    await env.reconcile()
+    assert env.config.status.get("platform", False) is platform
 
 
 @pytest.mark.parametrize("provider", [None, "tenant/default"])

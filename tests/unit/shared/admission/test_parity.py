@@ -447,7 +447,7 @@ class Installation:
             self.store,
             self.store.get,
             allowed_hosts=(self.policy.login or LOGIN).allowed_hosts,
-            registry_namespaces=["n"],
+            platform_namespaces=["n"],
             provider_configs=lambda: self.configs,
             allowed_privileged_roles=self.policy.privileged_roles,
             statement_policy=self.policy.scripts,

@@ -66,6 +66,16 @@ def test_lists_and_role_are_judged_without_a_login(spec: dict[str, Any], expecte
     assert_reports(list(provider_warnings(config(spec))), expected)
 
 
+@pytest.mark.parametrize(
+    ("spec", "platform", "expected"),
+    [({}, ["platform"], None), ({}, ["freehold"], "platformNamespaces"), ({"allowedNamespaces": None}, [], None)],
+)
+def test_shared_config_belongs_in_a_platform_namespace(
+    spec: dict[str, Any], platform: list[str], expected: str | None
+) -> None:
+    assert_reports(list(provider_warnings(config(spec), (), platform)), expected)
+
+
 @pytest.mark.parametrize("operation", Operation)
 def test_each_operation_is_judged(operation: Operation) -> None:
     is_limited = operation in ("Adopt", "ForceDestroy", "TransferOwnership", "RunSQL")

@@ -278,6 +278,7 @@ class ProviderConfigReconciler:
             trace="",
             privileged_roles=roles,
             installation=await self._installation(config),
+            platform=config.namespace in deps.platform_namespaces or None,
             **_verified_fields(before, info, version),
         )
         if isinstance(failure, SnowflakeError):

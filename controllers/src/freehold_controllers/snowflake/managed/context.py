@@ -27,7 +27,7 @@ from freehold.claims.succession import Requester
 from freehold.kube.client import ResourceGetter, live_getter
 from freehold.kube.conditions import is_current
 from freehold.kube.informer import Reflector
-from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
@@ -36,7 +36,6 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.observer.lockout import account_logins
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold.snowflake.provider.trust import is_platform_namespace
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.common.claim_index import ClaimIndex
@@ -165,6 +164,7 @@ class Dependencies(CommonDependencies):
 
     Attributes:
         namespace: Namespace of the installation.
+        platform_namespaces: Namespaces whose ProviderConfigs affect other namespaces.
         registry: Allows or refuses each write, if the account has a registry.
         reflectors: Informer caches of all enabled kinds, by kind.
         allowed_privileged_roles: Privileged roles that the installation allows resources to use.
@@ -182,6 +182,7 @@ class Dependencies(CommonDependencies):
     """
 
     namespace: str
+    platform_namespaces: frozenset[str]
     snowflake: SnowflakeClient
     connector: Connector
     registry: RegistryGuard
@@ -246,16 +247,11 @@ class Dependencies(CommonDependencies):
 
         return get
 
-    def is_platform(self, namespace: str) -> bool:
-        """Return True for the namespace of the installation and for those that an administrator has labeled."""
-        cached = self.reflectors[NAMESPACES.kind].store.get(("", namespace))
-        return namespace == self.namespace or is_platform_namespace(cached)
-
     def protected_configs(self, managed: ManagedResource) -> list[Object]:
         """Return the ProviderConfigs whose logins the resource must not break. Those of other tenants have no veto."""
-        own = managed.object.namespace, managed.provider[0]
+        protected = {managed.object.namespace, managed.provider[0], *self.platform_namespaces}
         configs = self.reflectors[PROVIDER_CONFIG.kind].store.values()
-        return [each for each in configs if each.namespace in own or self.is_platform(each.namespace)]
+        return [each for each in configs if each.namespace in protected]
 
     def counts_for(self, managed: ManagedResource, other: Object) -> bool:
         """Return True if the spec of `other` may affect `managed`, or learn of it.
@@ -274,7 +270,7 @@ class Dependencies(CommonDependencies):
         role_login = login.acting_as(managed.spec.use_role)
         # A tenant's own ProviderConfig must not hold the lock that the platform needs.
         config_namespace = managed.provider[0]
-        lock_scope = f"{login.account.key}/{'' if self.is_platform(config_namespace) else config_namespace}"
+        lock_scope = f"{login.account.key}/{'' if config_namespace in self.platform_namespaces else config_namespace}"
         return ExternalClient(
             self.snowflake,
             role_login.settings,

@@ -57,7 +57,7 @@ class RegistryOptions:
     Attributes:
         release: The Helm release, as `<namespace>/<name>`.
         name: Display name of the installation.
-        namespaces: Namespaces whose ProviderConfigs may declare a registry.
+        namespaces: The platform namespaces. Only their ProviderConfigs may declare a registry.
         resync: Time between two listings, unless that ProviderConfig sets its own resync interval.
     """
 

@@ -26,7 +26,7 @@ _SCRIPT_REMEDY = "run the script of `freehold role-script --registry DATABASE.SC
 async def check_registries(installation: Installation, provider: str | None) -> Findings:
     """Check that each registry can be read, and report fences and other installations."""
     configs = await installation.list_resources(PROVIDER_CONFIG.path)
-    namespaces = installation.flag_values("registry-namespaces")
+    namespaces = installation.flag_values("platform-namespaces")
     accounts = {each.account for each in declaration.declarations(configs, namespaces) if each.account}
     if not accounts:
         yield Finding(FindingStatus.OK, "no registry is in use, so each object has one owner only within this cluster")

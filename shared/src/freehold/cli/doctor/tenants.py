@@ -26,10 +26,11 @@ def sharing_of(config: Object) -> Sharing:
 
 
 async def check_tenants(installation: Installation) -> Findings:
-    """Check the lists and operations of each ProviderConfig, without a login."""
+    """Check the namespace, lists and operations of each ProviderConfig, without a login."""
     configs = [sharing_of(each) for each in await installation.list_resources(PROVIDER_CONFIG.path)]
+    platform = installation.flag_values("platform-namespaces")
     for config in configs:
-        findings = _warnings(config, risks.provider_warnings(config, configs))
+        findings = _warnings(config, risks.provider_warnings(config, configs, platform))
         scope = "its lists and operations give no account-wide power" if config.tenants else "not shared"
         for each in findings or [Finding(FindingStatus.OK, f"{config}: {scope}")]:
             yield each

@@ -58,14 +58,13 @@ class LoginResolver:
     """Builds the logins for a plan. Variables in `environment` may override the user of the ProviderConfig.
 
     `configs` are the other ProviderConfigs. A change must not break those of the resource's namespace, of its
-    ProviderConfig's namespace and of the `platform_namespaces`.
+    ProviderConfig's namespace and of the platform namespaces.
     """
 
     get: ResourceGetter
     policy: LoginPolicy
     environment: Mapping[str, str] = field(repr=False)
     configs: Sequence[Object] = ()
-    platform_namespaces: frozenset[str] = frozenset()
 
     async def resolve(self, provider: Provider, use_role: str | None, resource_namespace: str = "") -> PlanLogin:
         """Return the login for a verified ProviderConfig and a useRole. Raise ConfigurationError if none is usable."""
@@ -84,8 +83,8 @@ class LoginResolver:
         )
         credential = settings.credential
         fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
-        protected = {namespace, resource_namespace, *self.platform_namespaces}
-        others = [each for each in self.configs if each.namespace in protected]
+        protected = (namespace, resource_namespace)
+        others = [each for each in self.configs if each.namespace in protected or each.status.get("platform")]
         return PlanLogin(
             settings.with_role(self.environment.get(ROLE_VARIABLE) or owner_role or None),
             owner_role,

@@ -15,12 +15,11 @@ from freehold.cli.plan.output import PlanEntry
 from freehold.cli.plan.snowflake import SnowflakePlanner
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import Forbidden
-from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.login_policy import LoginPolicy
-from freehold.snowflake.provider.trust import is_platform_namespace
 
 
 async def plan_snowflake(
@@ -50,9 +49,7 @@ async def plan_snowflake(
 
         async with SnowflakeClient("freehold-plan") as snowflake:
             stored_configs = await _list_if_allowed(kube, PROVIDER_CONFIG.path)
-            namespaces = await _list_if_allowed(kube, NAMESPACES) if stored_configs else ()
-            platform = frozenset(each.name for each in namespaces if is_platform_namespace(each))
-            logins = LoginResolver(overlay_manifests(get, configs), policy, os.environ, stored_configs, platform)
+            logins = LoginResolver(overlay_manifests(get, configs), policy, os.environ, stored_configs)
             planner = SnowflakePlanner(kube, snowflake, logins, resources, configs)
             entries = list(await planner.plan(report_progress))
             for each in await _list_undeclared(kube, resources, selector) if prune else ():

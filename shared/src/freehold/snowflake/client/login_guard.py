@@ -23,7 +23,6 @@ from functools import partial
 
 from pydantic import TypeAdapter, ValidationError
 
-from freehold.api.annotations import PLATFORM_LABEL
 from freehold.base.locks import AnnotationCheck, HeldLock, LocalLocks, Locks
 from freehold.snowflake.client import metrics
 from freehold.snowflake.client.credentials import Password, ProgrammaticAccessToken
@@ -175,7 +174,7 @@ def _attempts_spent(settings: ConnectionSettings, wrong: tuple[LoginRejection, .
     message = (
         f"{last.message.removesuffix('.')}. To avoid locking user {settings.user}, a namespace may send "
         f"{MAX_WRONG_PASSWORDS} wrong passwords a day, each once. {remedy}, use a key pair, or ask your Freehold "
-        f"administrator to label namespace {settings.namespace} with {PLATFORM_LABEL}=true"
+        f"administrator to add namespace {settings.namespace} to the chart value platformNamespaces"
     )
     return LoginAttemptsSpent(message, number=last.number, error_class=last.error_class)
 

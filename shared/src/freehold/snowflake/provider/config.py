@@ -198,7 +198,7 @@ class ProviderConfigSpec(Model):
     """Default deletion policy and deletion limits."""
     registry: RegistrySpec | None = None
     """Also records ownership in the account, so that each object has one owner across clusters. It applies to every
-    ProviderConfig of the account. Allowed only in the installation's registryNamespaces.
+    ProviderConfig of the account. Allowed only in a platform namespace.
     """
     resync_interval: Duration | None = None
     """Interval between drift checks that use SHOW only, from 10s to 24h. Defaults to the installation's setting, which
@@ -268,6 +268,8 @@ class ProviderConfigStatus(Status):
     """Issuer of the login's OAuth token. The ExternalOAuthIntegration of this issuer is not changed or dropped."""
     version: str | None = None
     """Snowflake version, from CURRENT_VERSION()."""
+    platform: bool | None = None
+    """True if the namespace is a platform namespace, so that no resource may lock this login out."""
     installation: InstallationStatus | None = None
     """The installation that uses the registry. Set only if spec.registry is."""
     secret_resource_version: str | None = None

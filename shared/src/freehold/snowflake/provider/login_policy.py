@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal
 
+from freehold.kube.objects import Object
 from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import ProviderConfigSpec
 
@@ -70,7 +71,7 @@ class LoginPolicy:
         token_file: Path of the workload identity token, or None if there is none.
         cloud_provider: The cloud whose identity the pods have and may use, or None.
         allowed_impersonation: The AWS roles or GCP service accounts that the cloud identity may assume.
-        registry_namespaces: Namespaces whose ProviderConfigs may declare a registry, or None if they are unknown.
+        platform_namespaces: Namespaces whose ProviderConfigs affect other namespaces, or None if they are unknown.
     """
 
     allowed_hosts: tuple[str, ...]
@@ -78,7 +79,7 @@ class LoginPolicy:
     token_file: Path | None = None
     cloud_provider: CloudProvider | None = None
     allowed_impersonation: frozenset[str] = frozenset()
-    registry_namespaces: frozenset[str] | None = None
+    platform_namespaces: frozenset[str] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,12 +99,12 @@ def check_login(policy: LoginPolicy, namespace: str, spec: ProviderConfigSpec) -
             "installation; use a Secret, or ask your Freehold administrator to add the namespace to "
             "workloadIdentity.namespaces",
         )
-    if spec.registry and policy.registry_namespaces is not None and namespace not in policy.registry_namespaces:
+    if spec.registry and policy.platform_namespaces is not None and namespace not in policy.platform_namespaces:
         return LoginDenial(
             "RegistryNotAllowed",
             f"spec.registry: namespace {namespace} is not allowed to declare a registry, which applies to every "
             "ProviderConfig of the account; remove the field, or ask your Freehold administrator to add the namespace "
-            "to registryNamespaces",
+            "to platformNamespaces",
         )
     for field, name, port in _destinations(spec):
         if reason := check_host(name, port, policy.allowed_hosts):
@@ -136,3 +137,14 @@ def _destinations(spec: ProviderConfigSpec) -> Iterator[tuple[str, str, int]]:
         yield "oauth.tokenRequestURL", host, int(port or HTTPS_PORT)
     if spec.proxy:
         yield "proxy.host", spec.proxy.host, spec.proxy.port
+
+
+def is_user_of_other_namespace(configs: Iterable[Object], namespace: str, user: str) -> bool:
+    """Return True if a ProviderConfig outside `namespace` has logged in with this login name.
+
+    Accounts are not compared. An account has several names and hosts, and only a login shows which one they mean.
+    """
+    return any(
+        each.namespace != namespace and each.status.get("account") and each.spec.get("user", "").upper() == user.upper()
+        for each in configs
+    )

@@ -116,12 +116,20 @@ class Sharing:
         return [each for each in others if account and each.status.get("account") == account and each != self]
 
 
-def provider_warnings(config: Sharing, others: Iterable[Sharing] = ()) -> Iterator[Risk]:
-    """Yield the warnings that need no query. `others` are the ProviderConfigs of the installation, if known."""
+def provider_warnings(
+    config: Sharing, others: Iterable[Sharing] = (), platform_namespaces: Collection[str] | None = None
+) -> Iterator[Risk]:
+    """Yield the warnings that need no query. The other arguments describe the installation, if it is known."""
     if config.role in (ADMINISTRATOR_ROLES if config.tenants else PRIVILEGED_ROLES):
         yield _privileged_session_role(config, "is privileged")
     if not config.tenants:
         return
+    if platform_namespaces is not None and config.namespace not in platform_namespaces:
+        yield Risk(
+            f"it is shared, but {config.namespace} is not a platform namespace, so resources with another "
+            "ProviderConfig can lock its user out",
+            f"if the platform team controls namespace {config.namespace}, add it to the chart value platformNamespaces",
+        )
     yield from _unusable_lists(config)
     yield from _broad_lists(config)
     for operation in dict.fromkeys(config.spec.allowed_operations or ()):

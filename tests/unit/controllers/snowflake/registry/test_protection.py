@@ -56,7 +56,7 @@ async def review(cluster: Cluster, kind: str, spec: dict[str, Any], namespace: s
         claim_store(cluster.kube),
         live_getter(cluster.kube),
         allowed_hosts=SNOWFLAKE_HOSTS,
-        registry_namespaces=["n"],
+        platform_namespaces=["n"],
         provider_configs=lambda: [Object(cluster.config)],
     )
     new = Object({"kind": kind, "metadata": {"name": "x", "namespace": namespace}, "spec": spec})

@@ -211,7 +211,7 @@ async def test_sql_statement_runs_once_and_is_reverted_only_by_the_new_cluster()
 async def test_doctor_reads_the_registry(statement: str, expected: str, monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = Cluster()
     cluster.sql(statement)
-    container = {"args": ["--registry-namespaces=n", "--allowed-hosts=.snowflakecomputing.com"]}
+    container = {"args": ["--platform-namespaces=n", "--allowed-hosts=.snowflakecomputing.com"]}
     deployments = {"account": Object({"spec": {"template": {"spec": {"containers": [container]}}}})}
     monkeypatch.setattr(doctor, "SnowflakeClient", lambda _: cluster.client())
     monkeypatch.setattr(doctor, "not_ready_reason", lambda _: None)

@@ -624,7 +624,7 @@ spec:
                 type: object
               registry:
                 description: Also records ownership in the account, so that each object has one owner across clusters. It
-                  applies to every ProviderConfig of the account. Allowed only in the installation's registryNamespaces.
+                  applies to every ProviderConfig of the account. Allowed only in the installation's platformNamespaces.
                 properties:
                   database:
                     description: Database of the registry.

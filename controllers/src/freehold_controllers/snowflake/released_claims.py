@@ -86,7 +86,7 @@ class ReleasedClaimCollector:
             if self.covers(config.namespace) and not config.deleting and (account := config.status.get("account")):
                 configs[account["key"], config.namespace].append(config)
         due = [key for key, each in configs.items() if self._start_round(key, each)]
-        released = await self.deps.store.list_released() if due else ()
+        released = await self.deps.store.list_by_phase("Released") if due else ()
         claims = [
             each for each in released if each.spec.holder.kind in KINDS and self.covers(each.spec.holder.namespace)
         ]

@@ -242,6 +242,25 @@ OBJECT_LOST = (
 )
 """Reasons that mean the object is missing or has another owner. They also affect resources that refer to it."""
 
+NOT_PERMITTED = frozenset(
+    {
+        Reason.KIND_NOT_ALLOWED,
+        Reason.NAMESPACE_NOT_ALLOWED,
+        Reason.REF_NAMESPACE_NOT_ALLOWED,
+        Reason.DATABASE_NOT_ALLOWED,
+        Reason.SCHEMA_NOT_ALLOWED,
+        Reason.ROLE_NOT_ALLOWED,
+        Reason.OBJECT_NOT_ALLOWED,
+        Reason.OPERATION_NOT_ALLOWED,
+        Reason.NOT_ALLOWED_BY_OWNER,
+        Reason.PRIVILEGED_ROLE_NOT_ALLOWED,
+        Reason.REGISTRY_NOT_ALLOWED,
+        Reason.HOST_NOT_ALLOWED,
+        Reason.WORKLOAD_IDENTITY_NOT_ALLOWED,
+    }
+)
+"""Reasons that mean a ProviderConfig, an owner or the installation does not permit the resource."""
+
 POLLED = _MISSING | _OTHER_INSTALLATION | {Reason.GRANT_NOT_EXECUTED, Reason.READ_ONLY, Reason.UNUSABLE}
 """Reasons based on state in Snowflake. No watch event reports when they end."""
 

@@ -19,6 +19,8 @@ from freehold.api.resource import AGE, FREEHOLD_GROUP, VERSION, PrinterColumn, R
 from freehold.base.identity import Identity, digest
 from freehold.kube.objects import Key, Object
 
+Phase = Literal["Pending", "Bound", "Released", "Renamed", "Reserved"]
+
 
 class Account(Model):
     """Account that contains the object."""
@@ -334,7 +336,7 @@ class ClaimSpec(Model):
         return self.ownership is not None and not self.ownership.unverified
 
     @property
-    def phase(self) -> Literal["Pending", "Bound", "Released", "Renamed", "Reserved"]:
+    def phase(self) -> Phase:
         """Summary of the claim for `kubectl get`. It is Pending until the object is created or adopted."""
         if self.renamed_to:
             return "Renamed"

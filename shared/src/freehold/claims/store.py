@@ -12,7 +12,7 @@ from typing import Protocol
 from freehold.api.annotations import BULK_GRANTEE_LABEL, GRANTEE_LABEL, HOLDER_LABEL, OWNER_ANNOTATION, PHASE_LABEL
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
-from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder
+from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder, Phase
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
@@ -108,14 +108,10 @@ class ClaimStore:
             if each.spec.holder.is_same(holder) and (each.spec.held or (released and each.spec.released))
         )
 
-    async def list_released(self) -> list[Claim]:
-        """Return all claims in phase Released."""
-        pages = self.pages(label_selector=f"{PHASE_LABEL}=Released")
-        return [each async for page in pages for each in page if each.spec.released]
-
-    async def list_pointers(self) -> list[Claim]:
-        """Return all claims in phase Renamed."""
-        return [each async for page in self.pages(label_selector=f"{PHASE_LABEL}=Renamed") for each in page]
+    async def list_by_phase(self, phase: Phase) -> list[Claim]:
+        """Return all claims in a phase. The label is only an index, so the spec must agree."""
+        pages = self.pages(label_selector=f"{PHASE_LABEL}={phase}")
+        return [each async for page in pages for each in page if each.spec.phase == phase]
 
     async def list_by_grantee(self, grant: Identity, *, bulk_only: bool = False) -> tuple[Claim, ...]:
         """Return the claims on privileges of a grant's grantee, or only those on all or future objects."""

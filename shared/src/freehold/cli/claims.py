@@ -238,7 +238,9 @@ def transfer(
         if from_namespace:
             # Annotate first. Claims that are released from then on get the target from the annotation.
             exists = await _annotate_namespace(kube, from_namespace, to_namespace)
-            claims = [each for each in await store.list_released() if each.spec.holder.namespace == from_namespace]
+            claims = [
+                each for each in await store.list_by_phase("Released") if each.spec.holder.namespace == from_namespace
+            ]
             if not exists and not claims:
                 raise console.fail(f"namespace {from_namespace} not found, and it has left no Released claims")
         else:

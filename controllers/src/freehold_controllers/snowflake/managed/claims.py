@@ -11,7 +11,7 @@ from typing import Protocol
 
 from freehold.admission.owners import declared_access
 from freehold.api.annotations import FINALIZER
-from freehold.api.reasons import Blocked, Reason
+from freehold.api.reasons import NOT_PERMITTED, Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.base.text import with_article
 from freehold.catalog import conflicts, reservations
@@ -259,7 +259,7 @@ async def release_unused(deps: Dependencies, claims: Iterable[Claim]) -> None:
 async def release_if_denied(deps: Dependencies, cached: CachedRead, resource: Object, blocked: Blocked) -> None:
     """Release the unused claims of a resource that is not permitted. They would keep its names from those who are."""
     holder = Holder.of(KINDS[resource.kind].resource.path, resource)
-    if "NotAllowed" in blocked.reason and not all(deps.claim_index.holders.get(holder.key, {}).values()):
+    if blocked.reason in NOT_PERMITTED and not all(deps.claim_index.holders.get(holder.key, {}).values()):
         await cached.confirm()
         await release_unused(deps, await deps.store.list_by_holder(holder))
 

@@ -225,7 +225,7 @@ async def read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
     if not any(each.claim.spec.baseline for each in overlaps):
         return overlaps
     # A pointer is deleted only after the baselines have followed it, so these are read again afterwards.
-    pointers = [change for each in await store.list_pointers() if (change := NameChange.of(each.spec))]
+    pointers = [change for each in await store.list_by_phase("Renamed") if (change := NameChange.of(each.spec))]
     return [
         replace(each, renamed_baseline=renamed_baseline(each.claim.spec, pointers))
         for each in await _read_overlaps(store, identity)

@@ -167,7 +167,7 @@ class AdmissionValidator:
 
 
 def _blocked(finding: Finding, requester: Holder) -> AdmissionResult:
-    message = finding.redacted or finding.message
+    message = finding.message
     if finding.severity is Severity.DENIED:
         return denied(finding.cause, message)
     if finding.cause != Cause.DEPENDENCY:

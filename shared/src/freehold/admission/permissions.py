@@ -5,7 +5,7 @@ The order matters. A check reveals something about other namespaces only after t
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator
 from dataclasses import replace
 from typing import Any
 
@@ -21,7 +21,7 @@ from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, is_usable_by, resolve, resolve_provider
 from freehold.claims.model import ClaimSpec
 from freehold.kube.client import ResourceGetter
-from freehold.kube.objects import NAMESPACES, Object
+from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import find_references
@@ -46,16 +46,11 @@ async def access_denial(
     provider: Provider, request: AccessRequest, get: ResourceGetter, policy: Policy
 ) -> AccessDenial | None:
     """Return the first allow-list violation of a request without a spec, or None."""
+    if not await is_usable_by(provider, request.namespace, get):
+        message = _namespace_message(request.namespace, provider.namespace, provider.name)
+        return AccessDenial(Reason.NAMESPACE_NOT_ALLOWED, "allowedNamespaces", message)
     permissions = permissions_of(provider, request.namespace, policy)
-    labels = await _labels(permissions, get)
-    return permissions.check_use(request.kind.name, (), labels) or permissions.check(request)
-
-
-async def _labels(permissions: Permissions, get: ResourceGetter) -> Mapping[str, str]:
-    """Return the labels of the namespace. They are read only if the ProviderConfig selects by them."""
-    selects = permissions.is_shared and permissions.spec.allowed_namespace_selector
-    namespace = await get(NAMESPACES, "", permissions.namespace) if selects else None
-    return namespace.labels if namespace else {}
+    return permissions.check_use(request.kind.name, ()) or permissions.check(request)
 
 
 def uses_same_login(namespace: str, spec: SnowflakeSpec, claim: ClaimSpec) -> bool:
@@ -104,15 +99,19 @@ async def namespace_denial(namespace: str, spec: SnowflakeSpec, get: ResourceGet
     It is the same in each case, so that a namespace cannot find the ProviderConfigs of others.
     """
     reference = spec.provider_ref
-    if (reference.namespace or namespace) == namespace:
+    if (other := reference.namespace or namespace) == namespace:
         return None
     provider = await resolve_provider(namespace, spec, get)
     if isinstance(provider, Provider) and await is_usable_by(provider, namespace, get):
         return None
+    return _namespace_message(namespace, other, reference.name)
+
+
+def _namespace_message(namespace: str, provider_namespace: str, name: str) -> str:
     return (
         f"spec.providerRef: namespace {namespace} is not allowed by allowedNamespaces of ProviderConfig "
-        f"{reference.namespace}/{reference.name}, or that ProviderConfig does not exist. Use another ProviderConfig, "
-        f"or ask an administrator of namespace {reference.namespace} to extend the list. {_APPLY_FIRST}"
+        f"{provider_namespace}/{name}, or that ProviderConfig does not exist. Use another ProviderConfig, "
+        f"or ask an administrator of namespace {provider_namespace} to extend the list. {_APPLY_FIRST}"
     )
 
 
@@ -128,17 +127,15 @@ async def provider_usable(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
 
 
 async def provider_allows(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
-    """Deny a namespace, a kind or a reference to a namespace that the ProviderConfig excludes."""
+    """Deny a kind or a reference to a namespace that the ProviderConfig excludes."""
     provider = await subject.provider()
     if isinstance(provider, Unresolved):
         # Not a denial: the ProviderConfig may follow in the same manifest, and denied resources are not applied again.
-        foreign = provider.ref.namespace != subject.namespace
-        redacted = f"{provider.ref} is missing or unreadable" if foreign else ""
-        yield missing_dependency(str(provider), redacted=redacted)
+        yield missing_dependency(str(provider))
         return
     permissions = permissions_of(provider, subject.namespace, subject.policy)
     references = [each async for each, _ in _foreign_references(subject)]
-    if denial := permissions.check_use(subject.kind.name, references, await _labels(permissions, subject.get)):
+    if denial := permissions.check_use(subject.kind.name, references):
         yield await denied(subject, denial.reason, denial.message)
 
 

@@ -84,7 +84,6 @@ class Finding:
         cause: A `Cause`, or the reason from an allow-list check.
         tolerable: True if an update is admitted when the old spec has the same finding, so that a resource can be
             paused, released or fixed in steps.
-        redacted: Replaces the message in an admission response, if the requester must not learn the details.
         claim: Outcome of the claim that the finding describes.
         reason: Reason of the reconciler's condition, if it differs from `cause`.
         final: True if no further check runs although the request is admitted, so that nothing is claimed.
@@ -95,7 +94,6 @@ class Finding:
     messages: tuple[str, ...]
     cause: str = Cause.NONE
     tolerable: bool = field(default=False, compare=False)
-    redacted: str = ""
     claim: Acquired | TransferPending | ClaimConflict | HolderUnknown | None = None
     reason: str = ""
     final: bool = False
@@ -126,6 +124,6 @@ def warning(message: str) -> Finding:
     return Finding(Severity.WARNING, (message,))
 
 
-def missing_dependency(message: str, *, redacted: str = "") -> Finding:
+def missing_dependency(message: str) -> Finding:
     """Return a finding that leaves the resource undecided until a dependency exists."""
-    return Finding(Severity.UNDECIDED, (message,), Cause.DEPENDENCY, redacted=redacted)
+    return Finding(Severity.UNDECIDED, (message,), Cause.DEPENDENCY)

@@ -163,8 +163,8 @@ def spec_error(subject: AnySubject) -> Finding | None:
 
 
 async def reference_error(subject: AnySubject) -> Finding | None:
-    """Return the finding of the reference checks that blocks a reconcile, or None."""
-    return _blocker(await _check_async(REFERENCE_CHECKS, subject, advisory=False))
+    """Return the finding of the permission and reference checks that blocks a reconcile, or None."""
+    return _blocker(await _check_async((*PERMISSION_CHECKS, *REFERENCE_CHECKS), subject, advisory=False))
 
 
 def _blocker(findings: list[Finding]) -> Finding | None:

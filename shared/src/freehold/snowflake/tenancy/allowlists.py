@@ -59,7 +59,6 @@ _EQUIVALENT_ROLE_BY_GRANT: Mapping[str, str] = {
 """Grants that are equivalent to a privileged role. Acting or logging in as a user gives all of that user's roles."""
 
 _REASON_BY_LIST: Mapping[str, Reason] = {
-    "allowedNamespaces": Reason.NAMESPACE_NOT_ALLOWED,
     "allowedKinds": Reason.KIND_NOT_ALLOWED,
     "allowedRefNamespaces": Reason.REF_NAMESPACE_NOT_ALLOWED,
     "allowedDatabases": Reason.DATABASE_NOT_ALLOWED,
@@ -121,7 +120,7 @@ class _Schemas:
 
 @dataclass(frozen=True)
 class Permissions:
-    """The permissions that a ProviderConfig gives to one namespace.
+    """The permissions that a ProviderConfig gives to a namespace for which `allows_namespace` is True.
 
     Attributes:
         provider: Namespace and name of the ProviderConfig.
@@ -148,15 +147,8 @@ class Permissions:
         """True if some list limits the objects."""
         return any(WILDCARD not in self._entries(each) for each in OBJECT_LISTS)
 
-    def check_namespace(self, labels: Mapping[str, str]) -> AccessDenial | None:
-        """Return the denial of the namespace, which has these labels, or None."""
-        allowed = allows_namespace(self.spec, self.provider[0], self.namespace, labels)
-        return None if allowed else self._deny("allowedNamespaces", "spec.providerRef", f"namespace {self.namespace}")
-
-    def check_use(self, kind: str, references: Sequence[ResourceRef], labels: Mapping[str, str]) -> AccessDenial | None:
-        """Return the denial of the namespace, the kind or a reference, or None. `labels` are the namespace's."""
-        if denial := self.check_namespace(labels):
-            return denial
+    def check_use(self, kind: str, references: Sequence[ResourceRef]) -> AccessDenial | None:
+        """Return the denial of the kind or a reference, or None."""
         if self.spec.allowed_kinds and not self._allows("allowedKinds", kind):
             return self._deny("allowedKinds", "", f"kind {kind}")
         for each in references:
@@ -264,8 +256,7 @@ class Permissions:
         return _Schemas(self._entries("allowedSchemas"))
 
     def _deny(self, rule: str, path: str, description: str) -> AccessDenial:
-        alternative = "Use another ProviderConfig" if rule == "allowedNamespaces" else "Use an allowed value"
-        message = self._message(rule, path, description, alternative, "extend the list")
+        message = self._message(rule, path, description, "Use an allowed value", "extend the list")
         return AccessDenial(_REASON_BY_LIST.get(rule, Reason.OBJECT_NOT_ALLOWED), rule, message)
 
     def _deny_operation(self, required: RequiredOperation) -> AccessDenial:

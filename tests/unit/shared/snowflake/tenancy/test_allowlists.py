@@ -27,7 +27,7 @@ from freehold.snowflake.sql.bindings import (
     tag_value,
 )
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
-from freehold.snowflake.tenancy.allowlists import AccessDenial, Permissions
+from freehold.snowflake.tenancy.allowlists import AccessDenial, Permissions, allows_namespace
 from freehold.snowflake.tenancy.request import AccessRequest
 from tests.harness.permissions import ALLOW_EVERYTHING
 
@@ -39,17 +39,12 @@ OPEN_LISTS = {
 }
 
 
-def check(
-    fields: dict[str, Any],
-    request: AccessRequest,
-    labels: dict[str, str] | None = None,
-    allowed: tuple[str, ...] = (),
-) -> AccessDenial | None:
+def check(fields: dict[str, Any], request: AccessRequest, *, allowed: tuple[str, ...] = ()) -> AccessDenial | None:
     """Return the denial by a ProviderConfig in the namespace `platform`, whose role defaults to LOADER, or None."""
     provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **fields})
     permissions = Permissions(provider, (OWN, "default"), request.namespace, provider.role, (), allowed)
     references = find_references(request.spec, request.namespace) if request.spec else ()
-    return permissions.check_use(request.kind.name, references, labels or {}) or permissions.check(request)
+    return permissions.check_use(request.kind.name, references) or permissions.check(request)
 
 
 def denial_reason(
@@ -57,16 +52,20 @@ def denial_reason(
     kind: str = "Schema",
     *parts: str,
     namespace: str = OWN,
-    labels: dict[str, str] | None = None,
     role: str | None = None,
 ) -> str | None:
-    denied = check(allowlists, AccessRequest(KINDS[kind], namespace, (Name(parts or ("DB", "S")),), role), labels)
+    denied = check(allowlists, AccessRequest(KINDS[kind], namespace, (Name(parts or ("DB", "S")),), role))
     return denied.reason if denied else None
+
+
+def may_use(fields: dict[str, Any], namespace: str, labels: dict[str, str]) -> bool:
+    spec = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", **fields})
+    return allows_namespace(spec, OWN, namespace, labels)
 
 
 @pytest.mark.parametrize("allowed", [None, [], [OTHER]])
 def test_namespace_may_always_use_own_provider(allowed: list[str] | None) -> None:
-    assert denial_reason({"allowedNamespaces": allowed}) is None
+    assert may_use({"allowedNamespaces": allowed}, OWN, {})
 
 
 @pytest.mark.parametrize(
@@ -88,8 +87,7 @@ def test_namespace_may_always_use_own_provider(allowed: list[str] | None) -> Non
 def test_other_namespaces_must_be_listed_or_selected(
     allowlists: dict[str, Any], labels: dict[str, str], *, permitted: bool
 ) -> None:
-    reason = denial_reason(OPEN_LISTS | allowlists, namespace=OTHER, labels=labels)
-    assert reason == (None if permitted else "NamespaceNotAllowed")
+    assert may_use(allowlists, OTHER, labels) is permitted
 
 
 @pytest.mark.parametrize(
@@ -113,7 +111,7 @@ def test_selector_requirements_match_as_in_kubernetes(
     requirement = {"key": "tenant", "operator": operator, "values": values}
     labels = {} if value is None else {"tenant": value}
     selector = {"allowedNamespaceSelector": {"matchExpressions": [requirement]}}
-    assert (denial_reason(OPEN_LISTS | selector, namespace=OTHER, labels=labels) is None) is selected
+    assert may_use(selector, OTHER, labels) is selected
 
 
 @pytest.mark.parametrize(
@@ -198,10 +196,10 @@ def test_roles_other_than_provider_role_must_be_listed(
 
 
 def test_denial_names_subject_and_provider_but_not_allowlist_entries() -> None:
-    denied = check({"allowedNamespaces": ["secret-team"]}, AccessRequest(KINDS["Warehouse"], OTHER, (Name(("WH",)),)))
+    denied = check({"allowedWarehouses": ["secret-team"]}, AccessRequest(KINDS["Warehouse"], OTHER, (Name(("WH",)),)))
     assert denied is not None
-    assert "namespace team-a" in denied.message
-    assert "allowedNamespaces of ProviderConfig platform/default" in denied.message
+    assert 'warehouse "WH"' in denied.message
+    assert "allowedWarehouses of ProviderConfig platform/default" in denied.message
     assert "secret-team" not in denied.message
 
 

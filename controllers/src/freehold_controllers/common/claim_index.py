@@ -42,7 +42,7 @@ class ClaimIndex:
         self._followers: dict[str, Follower] = {}
         self._renames: dict[Identity, ClaimSpec] = {}
         self._former: dict[str, Identity] = {}
-        self._unused: set[str] = set()
+        self._unverified: set[str] = set()
         self._names: set[str] = set()
 
     def __contains__(self, name: str) -> bool:
@@ -63,9 +63,9 @@ class ClaimIndex:
                 self._followers.pop(claim.name, None)
                 self._renames.pop(identity, None)
                 self._former.pop(claim.name, None)
-                self._unused.discard(claim.name)
-                if claim is after and not spec.may_own_object:
-                    self._unused.add(claim.name)
+                self._unverified.discard(claim.name)
+                if claim is after and not (spec.is_verified if spec.ownership else spec.may_own_object):
+                    self._unverified.add(claim.name)
                 (self._names.add if claim is after else self._names.discard)(claim.name)
                 if claim is after and spec.previous_name:
                     self._former[claim.name] = identity.with_name(spec.previous_name)
@@ -170,10 +170,10 @@ class ClaimIndex:
     def children_of(self, container: Identity, namespace: str) -> Iterator[tuple[str, Key]]:
         """Yield the claim name and holder of each object in a container, except those with Released claims.
 
-        A claim from outside `namespace` is included only if it may own its object.
+        A claim from outside `namespace` is included only if its ownership is verified, or it may have created its object.
         """
         for name, _, holder in self._inside(container):
-            if holder and (holder.namespace == namespace or name not in self._unused):
+            if holder and (holder.namespace == namespace or name not in self._unverified):
                 yield name, holder
 
     def released_in(self, container: Identity) -> list[str]:

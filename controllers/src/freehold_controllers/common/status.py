@@ -38,12 +38,15 @@ SECRET_PROTECTED = "SecretProtected"  # noqa: S105
 """False on a ProviderConfig whose Secret could be deleted before the resources that need it."""
 PRIVILEGES_SKIPPED = "PrivilegesSkipped"
 """True on a grant of all privileges if the account does not support some of them."""
+ACCESS_IGNORED = "AccessIgnored"
+"""True on a resource whose `spec.access` has no effect, because its role does not own the adopted object."""
 CIRCUIT_OPEN = "CircuitOpen"
 """True on a ProviderConfig whose circuit breaker is open, at least in the controller that reconciles it."""
 
 MAX_PLAN_BYTES, _MAX_STATEMENT_BYTES = 128 * 1024, 16 * 1024
 """Size limits of `status.plan` and of each statement in it. The API server limits spec and status together."""
 
+_NOTICES = frozenset({OVERRIDDEN, PRIVILEGES_SKIPPED, ACCESS_IGNORED})
 _ABNORMAL_TRUE = frozenset({RECONCILING, DRIFT_DETECTED, DELETE_BLOCKED, REVOKE_PENDING, STALLED, IN_USE, CIRCUIT_OPEN})
 """Condition types for which True indicates a problem."""
 
@@ -190,7 +193,7 @@ def is_stalled(blocked: Blocked) -> bool:
 
 def is_healthy(resource: Object) -> bool:
     """Return True if the resource is Ready and Synced and no condition, except for notices, reports a problem."""
-    checked = [each for each in get_conditions(resource) if each.type not in (OVERRIDDEN, PRIVILEGES_SKIPPED)]
+    checked = [each for each in get_conditions(resource) if each.type not in _NOTICES]
     healthy = all(each.status == ("False" if each.type in _ABNORMAL_TRUE else "True") for each in checked)
     return healthy and {READY, SYNCED} <= {each.type for each in checked}
 

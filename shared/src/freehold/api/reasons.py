@@ -72,6 +72,10 @@ class Reason(StrEnum):
     """A dropped sequence is still the default of Table columns, so inserts that use the default fail. Remedy: Set
     another sequence on those columns.
     """
+    OWNERSHIP_NOT_VERIFIED = "OwnershipNotVerified"
+    """The role does not own the adopted object, so `spec.access` has no effect. Remedy: Transfer the ownership to the
+    role, or grant the owner role to it.
+    """
     OWNER_MISMATCH = "OwnerMismatch"
     """A GrantOwnership transfers an object to a role other than the `useRole` of the resource that manages it. Remedy:
     Use the same role in both, or grant the new owner to that role.

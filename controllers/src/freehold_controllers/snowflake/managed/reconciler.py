@@ -45,6 +45,7 @@ from freehold.snowflake.observer.grants import (
     expand_identities,
     overriding_schemas,
 )
+from freehold.snowflake.observer.observer import is_owner
 from freehold.snowflake.observer.scope_grants import with_overlaps
 from freehold.snowflake.planner import diff, hashes, statements
 from freehold.snowflake.planner.decide import (
@@ -600,9 +601,24 @@ async def _converge(
                 # A crash or lost response may have left two values of the binding recorded as ours.
                 await handle.finish_rebind(hashes.observed_value_hash(kind, observed))
                 await handle.update(disabled=None)
+                await _verify_adoption(ctx, client, handle, observed)
                 await writer.end_overlap(inputs, observed)
                 return ObjectResult(client.target, result, observed)
     raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} keeps changing during the reconcile")
+
+
+async def _verify_adoption(
+    ctx: ReconcileContext, client: ExternalClient, handle: ClaimHandle, observed: Observation
+) -> None:
+    """Mark an adoption as verified once the role owns the object, and report until then that it is not."""
+    proof = handle.spec.ownership
+    # Only the team's own login counts. Reading the role hierarchy is left to deep observations.
+    if proof and proof.unverified and client.settings.provider.partition("/")[0] == handle.spec.holder.namespace:
+        is_due = ctx.observed_deep or observed.owner == client.role
+        if is_due and await is_owner(client, observed):
+            await ctx.cached.confirm()
+            await handle.update(ownership=proof.model_copy(update={"unverified": None}))
+    ctx.writer.report_ignored_access(handle.spec.ownership)
 
 
 async def _decide(inputs: ReconcileInput, state: ObservedState | None) -> Decision:

@@ -15,10 +15,11 @@ import orjson
 from prometheus_client import Counter
 
 from freehold.api.reasons import Blocked, Reason
+from freehold.base.identifiers import qualified
 from freehold.base.identity import Binding, Name
 from freehold.base.large_inputs import without_blocking
 from freehold.base.text import format_names
-from freehold.claims.model import Holder
+from freehold.claims.model import Holder, OwnershipProof
 from freehold.kube.events import EventType
 from freehold.kube.objects import Object
 from freehold.snowflake.client.errors import SnowflakeError
@@ -36,6 +37,7 @@ from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.common import status
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.status import (
+    ACCESS_IGNORED,
     DRIFT_DETECTED,
     OVERRIDDEN,
     PRIVILEGES_SKIPPED,
@@ -98,6 +100,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         self.applied: Mapping[str, str] = {}
         self.applied_hash = ""
         self._overridden: ConditionUpdates = {OVERRIDDEN: None}
+        self._access_ignored: ConditionUpdates = {ACCESS_IGNORED: None}
         self._revoke_pending: ConditionUpdates = {}
 
     def __str__(self) -> str:
@@ -270,6 +273,16 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         )
         self._overridden = self.warning_condition(OVERRIDDEN, Reason.FUTURE_GRANT_OVERRIDDEN, message)
 
+    def report_ignored_access(self, proof: OwnershipProof | None) -> None:
+        """Set the AccessIgnored condition. If this is not called, the condition keeps its value."""
+        message = ""
+        if proof and proof.unverified and self.resource.spec.get("access") is not None:
+            message = (
+                f"spec.access has no effect, because role {qualified([proof.role])} of ProviderConfig {proof.provider} "
+                f"adopted {self} without owning it. Transfer the ownership to that role, or grant the owner role to it."
+            )
+        self._access_ignored = self.warning_condition(ACCESS_IGNORED, Reason.OWNERSHIP_NOT_VERIFIED, message)
+
     def report_pending_revokes(self, grants: Sequence[str], cause: str) -> None:
         """Set the RevokePending condition. If this is not called, the condition is removed."""
         message = f"removed from the spec, but not revoked yet: {format_names(grants)}. Cause: {cause}"
@@ -289,8 +302,8 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         super().record_event(reason, message, type_=type_)
 
     async def write_conditions(self, updates: ConditionUpdates, **fields: object) -> None:
-        """Also write ReferencesResolved, Overridden, PrivilegesSkipped and RevokePending."""
-        notices = {**self._overridden, **self._skipped, **self._revoke_pending}
+        """Also write ReferencesResolved, Overridden, PrivilegesSkipped, AccessIgnored and RevokePending."""
+        notices = {**self._overridden, **self._skipped, **self._access_ignored, **self._revoke_pending}
         await super().write_conditions({**self.references, **notices, **updates}, **fields)
 
     def _format_drift(self) -> str:

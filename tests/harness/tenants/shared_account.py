@@ -112,7 +112,7 @@ class SharedAccount(ReconcilerRig):
         result = await self.review(key, spec, annotations)
         assert result.outcome is Outcome.ALLOWED, result
         await self.reconcile(self.put(key, spec, annotations))
-        assert not self.sync_error(key)
+        assert not self.sync_error(key), self.sync_error(key)
         return key
 
     async def denial(self, key: Key, spec: Spec, annotations: Spec | None = None) -> str:

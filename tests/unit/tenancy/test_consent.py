@@ -146,6 +146,45 @@ async def test_claim_on_an_object_that_the_role_does_not_own_vetoes_nothing(
     await account.create(finance("Table"), IN_SCHEMA)
 
 
+async def adopt_unowned(account: SharedAccount, kind: str, spec: Spec) -> Key:
+    """Let sales adopt D or D.S with a role that only sees it."""
+    for each in ("DATABASE D", "SCHEMA D.S"):
+        account.sql(f"CREATE {each.replace(' ', ' IF NOT EXISTS ')}", role="R")
+        account.sql(f"GRANT USAGE ON {each} TO ROLE SALES_WRITER", role="R")
+    account.put_provider("sales", "own", role="SALES_WRITER")
+    return await account.create(sales(kind), {**spec, **ADOPT, "providerRef": {"name": "own"}})
+
+
+async def test_ignored_access_is_reported_until_the_role_owns_the_object(account: SharedAccount) -> None:
+    key = await adopt_unowned(account, "Database", {**DATABASE, **NONE})
+    assert "AccessIgnored" in [each["type"] for each in account.stored(key)["status"]["conditions"]]
+    account.sql("GRANT OWNERSHIP ON DATABASE D TO ROLE SALES_WRITER COPY CURRENT GRANTS")
+    await account.reconcile(key)
+    assert "AccessIgnored" not in [each["type"] for each in account.stored(key)["status"]["conditions"]]
+    assert (await account.denial(finance("Table"), IN_SCHEMA)).startswith("NotAllowedByOwner")
+
+
+async def test_unverified_child_does_not_block_a_drop(account: SharedAccount) -> None:
+    forced = {FORCE_DESTROY: "true"}
+    spec = {**DATABASE, **access("createIn", "grantOn"), "deletionPolicy": "Delete"}
+    database = await account.create(finance("Database"), spec, forced)
+    await adopt_unowned(account, "Schema", SCHEMA)
+    assert await account.reconcile(account.delete(database)) == ['DROP DATABASE "D"'], account.sync_error(database)
+
+
+async def test_update_that_may_follow_a_rename_reveals_nothing_about_a_reference(account: SharedAccount) -> None:
+    account.put_provider("sales", "own")
+    own = {"providerRef": {"name": "own"}, "schemaName": "RAW"}
+    await account.create(sales("Table"), {**TABLE, **own, "databaseName": "SALES"})
+    key = await account.create(
+        sales("StreamOnTable"), {"name": "X", "tableName": "SALES.RAW.T", "databaseName": "SALES", **own}
+    )
+    spec = {"name": "X", "tableName": "SALES.RAW.U", "databaseRef": {"name": "x", "namespace": "finance"}, **own}
+    missing = await account.review(key, spec)
+    await account.create(finance("Database"), DATABASE)
+    assert await account.review(key, spec) == missing
+
+
 async def test_adopted_object_is_protected_if_the_role_inherits_its_owner(account: SharedAccount) -> None:
     account.sql("CREATE DATABASE D")
     account.sql("GRANT OWNERSHIP ON DATABASE D TO ROLE SALES_WRITER")

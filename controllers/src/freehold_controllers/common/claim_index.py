@@ -170,7 +170,7 @@ class ClaimIndex:
     def children_of(self, container: Identity, namespace: str) -> Iterator[tuple[str, Key]]:
         """Yield the claim name and holder of each object in a container, except those with Released claims.
 
-        A claim from outside `namespace` is included only if its ownership is verified, or it may have created its object.
+        A claim from outside `namespace` is included only if it is verified, or may have created its object.
         """
         for name, _, holder in self._inside(container):
             if holder and (holder.namespace == namespace or name not in self._unverified):

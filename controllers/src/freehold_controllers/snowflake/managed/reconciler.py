@@ -377,6 +377,7 @@ async def _observe_only(
 ) -> list[ObjectResult]:
     """Release any claims of an observe-only resource, and observe its objects."""
     deps, writer = ctx.deps, ctx.writer
+    writer.report_ignored_access(None)
     await release_reservations(deps, managed, cached=ctx.cached)
     if not holds_nothing(deps, managed):
         await ctx.cached.confirm()

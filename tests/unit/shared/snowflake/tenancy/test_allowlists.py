@@ -34,11 +34,6 @@ from tests.harness.permissions import ALLOW_EVERYTHING
 OWN, OTHER = "platform", "team-a"
 
 
-OPEN_LISTS = {
-    key: each for key, each in ALLOW_EVERYTHING.items() if key not in ("allowedNamespaces", "allowedOperations")
-}
-
-
 def check(fields: dict[str, Any], request: AccessRequest, *, allowed: tuple[str, ...] = ()) -> AccessDenial | None:
     """Return the denial by a ProviderConfig in the namespace `platform`, whose role defaults to LOADER, or None."""
     provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **fields})

@@ -64,7 +64,7 @@ class ClaimIndex:
                 self._renames.pop(identity, None)
                 self._former.pop(claim.name, None)
                 self._unverified.discard(claim.name)
-                if claim is after and not (spec.is_verified if spec.ownership else spec.may_own_object):
+                if claim is after and not spec.protects_container:
                     self._unverified.add(claim.name)
                 (self._names.add if claim is after else self._names.discard)(claim.name)
                 if claim is after and spec.previous_name:
@@ -170,7 +170,7 @@ class ClaimIndex:
     def children_of(self, container: Identity, namespace: str) -> Iterator[tuple[str, Key]]:
         """Yield the claim name and holder of each object in a container, except those with Released claims.
 
-        A claim from outside `namespace` is included only if it is verified, or may have created its object.
+        A claim from outside `namespace` is included only if `ClaimSpec.protects_container` is True.
         """
         for name, _, holder in self._inside(container):
             if holder and (holder.namespace == namespace or name not in self._unverified):

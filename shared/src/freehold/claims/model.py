@@ -332,8 +332,13 @@ class ClaimSpec(Model):
 
     @property
     def is_verified(self) -> bool:
-        """True if the holder has proven enough to speak for the object toward other namespaces."""
+        """True if the claim has a verified proof of ownership. Other namespaces need the consent of its holder."""
         return self.ownership is not None and not self.ownership.unverified
+
+    @property
+    def protects_container(self) -> bool:
+        """True if the claim blocks the DROP of another namespace's container. An unverified adoption does not."""
+        return self.is_verified if self.ownership else self.may_own_object
 
     @property
     def phase(self) -> Phase:

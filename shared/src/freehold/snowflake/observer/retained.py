@@ -63,8 +63,9 @@ async def claims_inside(store: ClaimStore, container: Identity) -> list[Claim]:
 
 
 async def foreign_claims_inside(store: ClaimStore, container: ClaimSpec) -> list[ClaimSpec]:
-    """Return the claims of other namespaces that may own an object in a claimed database or schema."""
-    inside = [each.spec for each in await claims_inside(store, container.identity.identity) if each.spec.may_own_object]
+    """Return the claims of other namespaces that block the DROP of a claimed database or schema."""
+    claims = await claims_inside(store, container.identity.identity)
+    inside = [each.spec for each in claims if each.spec.protects_container]
     return [each for each in inside if not await belongs_to(store, each, container.holder.namespace)]
 
 

@@ -13,6 +13,7 @@ from tests.harness.scenarios import SCENARIOS
 
 PASSWORD = "correct horse battery staple"
 
+PLATFORM_NAMESPACE = "platform-team"
 WORKLOAD_NAMESPACE = "workloads"
 """Namespace whose ProviderConfigs may use the controllers' workload identity."""
 FAILOVER_ACCOUNT = "VAULT"

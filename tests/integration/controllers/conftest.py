@@ -11,7 +11,7 @@ from tests.harness.processes.chart import install_without_pods
 from tests.harness.processes.controllers import ControllerProcess, run_controllers
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.tenants.fixtures import empty_tenant, emulator, name, other_tenant, tenant
-from tests.harness.tenants.seed import TOKEN_ISSUER, WORKLOAD_IDENTITY, WORKLOAD_NAMESPACE
+from tests.harness.tenants.seed import PLATFORM_NAMESPACE, TOKEN_ISSUER, WORKLOAD_IDENTITY, WORKLOAD_NAMESPACE
 
 __all__ = ["empty_tenant", "emulator", "name", "other_tenant", "tenant"]
 
@@ -39,6 +39,7 @@ def controllers(
         "--field-exports",
         "--sql-statements",
         "--allowed-privileged-roles=ACCOUNTADMIN",
+        f"--platform-namespaces={PLATFORM_NAMESPACE}",
         *workload,
     )
     started = {domain: ControllerProcess(control_plane, domain, folder, *options) for domain in ("account", "schema")}

@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 from datetime import UTC, datetime, timedelta
 
-from freehold.api.annotations import PHASE_LABEL, PLATFORM_LABEL
+from freehold.api.annotations import PHASE_LABEL
 from freehold_devstack.base.processes import wait_until
-from tests.harness.tenants.seed import PASSWORD
+from tests.harness.tenants.seed import PASSWORD, PLATFORM_NAMESPACE
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 
 SHORT_TIMEOUT_SECONDS = 5.0
@@ -241,8 +241,9 @@ def test_namespace_deletion_keeps_data_masked_until_it_is_dropped_by_hand(
     assert phases() == ["Released"] * 4
     tenant.emulator.sql(f'DROP DATABASE "{name}"', "FREEHOLD")
     # Only the platform team's ProviderConfigs observe the objects of a deleted namespace.
-    other_tenant.patch("namespace", other_tenant.namespace, metadata={"labels": {PLATFORM_LABEL: "true"}})
-    other_tenant.setup_provider("ANNA", PASSWORD)
-    other_tenant.wait_ready("providerconfig", "default")
-    other_tenant.annotate("providerconfig", "default", reconcile_now="1")
+    platform = Tenant(tenant.control_plane, tenant.emulator, PLATFORM_NAMESPACE).create_namespace()
+    platform.setup_provider("ANNA", PASSWORD)
+    platform.wait_ready("providerconfig", "default")
+    platform.annotate("providerconfig", "default", reconcile_now="1")
     wait_until(lambda: not phases(), DEADLINE, "the Released claims to be deleted")
+    platform.clear()

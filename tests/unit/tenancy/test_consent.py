@@ -176,12 +176,13 @@ async def test_update_that_may_follow_a_rename_reveals_nothing_about_a_reference
     account.put_provider("sales", "own")
     own = {"providerRef": {"name": "own"}, "schemaName": "RAW"}
     await account.create(sales("Table"), {**TABLE, **own, "databaseName": "SALES"})
-    key = await account.create(
-        sales("StreamOnTable"), {"name": "X", "tableName": "SALES.RAW.T", "databaseName": "SALES", **own}
-    )
-    spec = {"name": "X", "tableName": "SALES.RAW.U", "databaseRef": {"name": "x", "namespace": "finance"}, **own}
+    database = {"name": "SALES", **OBSERVE}
+    stream = {"name": "X", "tableName": "T", "databaseRef": {"name": "x"}, **own}
+    await account.reconcile(account.put(sales("Database"), {**database, "providerRef": {"name": "own"}}))
+    key = await account.create(sales("StreamOnTable"), stream)
+    spec = {**stream, "tableName": "U", "databaseRef": {"name": "x", "namespace": "finance"}}
     missing = await account.review(key, spec)
-    await account.create(finance("Database"), DATABASE)
+    account.put(finance("Database"), database)
     assert await account.review(key, spec) == missing
 
 

@@ -86,10 +86,14 @@ SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
 )
 """Checks that read nothing."""
 
-REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
-    # These two come first, so that a forbidden reference reveals neither whether its target exists nor its name.
+_REFERENCE_PERMISSIONS: tuple[Check[AsyncIterator[Finding]], ...] = (
     Check(permissions.provider_allows, SnowflakeSpec),
     Check(permissions.references_allowed, Kind),
+)
+"""Checks that precede any use of a reference, so that a forbidden one reveals neither its target nor that it exists."""
+
+REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
+    *_REFERENCE_PERMISSIONS,
     Check(checks.names_valid, Kind),
     Check(permissions.objects_allowed, SnowflakeSpec),
     Check(checks_registry.registry_untouched, SnowflakeSpec),
@@ -134,7 +138,7 @@ async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_
     recreates = blocker and blocker.check == checks.recreation_confirmed.__name__
     if needs_object and subject.old and not await identity.object_exists(subject, subject.old, store):
         findings = list(_check_spec((each for each in SPEC_CHECKS if not each.if_exists), subject, advisory=True))
-    elif recreates and subject.old and (finding := await identity.follows_rename(subject, subject.old, store)):
+    elif recreates and subject.old and (finding := await _follows_rename(subject, subject.old, store)):
         others = (each for each in SPEC_CHECKS if each.run is not checks.recreation_confirmed)
         findings = [replace(finding, check=findings[-1].check), *_check_spec(others, subject, advisory=True)]
     if not _blocker(findings):
@@ -142,6 +146,14 @@ async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_
     if not _blocker(findings) and not any(each.final for each in findings):
         findings += await _check_async(CLAIM_CHECKS, subject, claim.Claims(store, dry_run, defer_large), advisory=True)
     return findings
+
+
+async def _follows_rename(subject: AnySubject, old: AnySubject, store: ClaimStore) -> Finding | None:
+    """Return `identity.follows_rename`, which resolves both versions, or None if one has a forbidden reference."""
+    for each in (subject, old):
+        if await _check_async(_REFERENCE_PERMISSIONS, each, advisory=False):
+            return None
+    return await identity.follows_rename(subject, old, store)
 
 
 def _is_deferrable(subject: AnySubject) -> bool:

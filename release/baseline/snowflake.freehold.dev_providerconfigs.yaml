@@ -328,6 +328,7 @@ spec:
                 type: object
               oauthIssuer: {type: string}
               observedGeneration: {format: int64, type: integer}
+              platform: {type: boolean}
               privilegedRoles:
                 items: {type: string}
                 maxItems: 500

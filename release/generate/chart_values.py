@@ -415,8 +415,8 @@ class Values(Model):
     if several clusters share an account. The registry tells installations apart even if their names are equal.
     """
     platform_namespaces: Namespaces = frozenset()
-    """Namespaces whose ProviderConfigs can set `spec.registry`. Defaults to the release namespace. A registry applies
-    to every ProviderConfig of its account, so do not list the namespaces of tenants.
+    """Namespaces of the platform team, besides the release namespace. Their ProviderConfigs can set `spec.registry`,
+    and no resource may lock their logins out. Do not list the namespaces of tenants.
     """
     conflict_detail: OwnerDetail = OwnerDetail.NAMESPACE
     """Detail that a conflict message reveals about the owner of an object. full shows its kind, namespace and name.

@@ -624,7 +624,7 @@ spec:
                 type: object
               registry:
                 description: Also records ownership in the account, so that each object has one owner across clusters. It
-                  applies to every ProviderConfig of the account. Allowed only in the installation's platformNamespaces.
+                  applies to every ProviderConfig of the account. Allowed only in a platform namespace.
                 properties:
                   database:
                     description: Database of the registry.
@@ -874,6 +874,9 @@ spec:
               version:
                 type: string
                 description: Snowflake version, from CURRENT_VERSION().
+              platform:
+                type: boolean
+                description: True if the namespace is a platform namespace, so that no resource may lock this login out.
               installation:
                 description: The installation that uses the registry. Set only if spec.registry is.
                 properties:

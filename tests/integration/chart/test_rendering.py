@@ -244,6 +244,11 @@ def test_allowed_hosts_reach_every_process(release: Release) -> None:
         assert "--allowed-hosts=.example.com,10.1.2.3:8443" in container["args"]
 
 
+def test_platform_namespaces_reach_every_process_and_include_the_release(release: Release) -> None:
+    for container in containers(release.manifests("platformNamespaces={platform}")).values():
+        assert "--platform-namespaces=freehold,platform" in container["args"]
+
+
 def test_allowed_privileged_roles_reach_every_process_and_default_to_none(release: Release) -> None:
     for values, expected in ((), []), (("allowedPrivilegedRoles={ORGADMIN,ACCOUNTADMIN}",), ["ORGADMIN,ACCOUNTADMIN"]):
         for container in containers(release.manifests(*values)).values():

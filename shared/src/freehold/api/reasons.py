@@ -181,7 +181,8 @@ class Reason(StrEnum):
     chart value `allowedPrivilegedRoles`."""
     REGISTRY_NOT_ALLOWED = "RegistryNotAllowed"
     """A resource touches the schema or role of the registry, or a ProviderConfig declares a registry in a namespace
-    that may not. Remedy: Use another name, or add the namespace to the chart value `platformNamespaces`."""
+    that is not a platform namespace. Remedy: Use another name, or add the namespace to the chart value
+    `platformNamespaces`."""
 
     ACCOUNT_CHANGED = "AccountChanged"
     """The ProviderConfig now logs in to a different account than it first did. Remedy: Revert the change, and create a

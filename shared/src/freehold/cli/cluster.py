@@ -23,6 +23,11 @@ from freehold.kube.transport import in_cluster
 
 T = TypeVar("T")
 
+AllowedHostsOption = Annotated[
+    str,
+    typer.Option(envvar="FREEHOLD_ALLOWED_HOSTS", help="Comma-separated hosts that ProviderConfigs may connect to."),
+]
+
 ContextOption = Annotated[
     str | None, typer.Option(help="Name of the kubeconfig context. Defaults to the current context.")
 ]

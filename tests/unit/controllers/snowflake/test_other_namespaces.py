@@ -10,12 +10,15 @@ import pytest
 
 from freehold.api.annotations import FINALIZER, RECONCILE_NOW, TRANSFER_ANNOTATION
 from freehold.base.identity import Identity, Name
-from freehold.catalog.resolve import claim_store
+from freehold.catalog.resolve import Provider, claim_store
 from freehold.claims.model import Holder, OwnershipProof, new_claim
 from freehold.claims.rules import GRACE_PERIOD
+from freehold.cli.plan.login import LoginResolver
+from freehold.kube.client import live_getter
 from freehold.kube.objects import NAMESPACES, Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
 from freehold_controllers.snowflake.released_claims import ReleasedClaimCollector
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.provider_config import ProviderConfigEnv
@@ -45,7 +48,7 @@ def put_tenant_resource(kube: MemoryKube, kind: str, spec: dict[str, Any], **met
     return Key(kind, "tenant", "theirs")
 
 
-def put_tenant_config(kube: MemoryKube, **status: str) -> None:
+def put_tenant_config(kube: MemoryKube, **status: object) -> None:
     kube.put(NAMESPACES, "tenant")
     verified = {"account": ACCOUNT.model_dump(), **status}
     metadata = {"annotations": {RECONCILE_NOW: "1"}}
@@ -106,6 +109,18 @@ async def test_status_shows_a_platform_namespace(platform: bool) -> None:
     object.__setattr__(env.dependencies, "platform_namespaces", frozenset(["n"] * platform))
     await env.reconcile()
     assert env.config.status.get("platform", False) is platform
+
+
+@pytest.mark.parametrize("platform", [False, True])
+async def test_plan_protects_the_logins_of_platform_namespaces(rig: ReconcilerRig, platform: bool) -> None:
+    put_tenant_config(rig.kube, user="THEIRS", platform=platform)
+    configs, environment = (
+        await rig.kube.list_all(PROVIDER_CONFIG.path),
+        {"SNOWFLAKE_USER": "U", "SNOWFLAKE_PASSWORD": "p"},
+    )
+    own = Provider.from_object(await rig.kube.get(PROVIDER_CONFIG.path, "default", "n"))
+    logins = LoginResolver(live_getter(rig.kube), LoginPolicy(SNOWFLAKE_HOSTS), environment, configs)
+    assert ("THEIRS" in (await logins.resolve(own, None, "n")).users) is platform
 
 
 @pytest.mark.parametrize("provider", [None, "tenant/default"])

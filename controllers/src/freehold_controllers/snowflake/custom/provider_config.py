@@ -390,10 +390,10 @@ class ProviderConfigReconciler:
             if len(dependents) < _MAX_TRACKED_DEPENDENTS:
                 deps.tracker.track(config.key, dependent)
             dependents.append(dependent)
-        for dependent in sorted(await self._registry_users(config) - set(dependents)):
-            if len(dependents) < _MAX_TRACKED_DEPENDENTS:
-                deps.tracker.track(config.key, dependent)
-            dependents.append(dependent)
+        registry_users = sorted(await self._registry_users(config) - set(dependents))
+        for dependent in registry_users[:_MAX_TRACKED_DEPENDENTS]:
+            deps.tracker.track(config.key, dependent)
+        dependents += registry_users
         if not dependents:
             return await self._release(config)
         names = ", ".join(map(str, sorted(dependents)[:_MAX_TRACKED_DEPENDENTS]))

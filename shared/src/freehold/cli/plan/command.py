@@ -21,7 +21,7 @@ from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.cli import console
-from freehold.cli.cluster import ContextOption, NamespaceOption, context_namespace, run_in_cluster
+from freehold.cli.cluster import AllowedHostsOption, ContextOption, NamespaceOption, context_namespace, run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE
 from freehold.cli.manifests import (
     InvalidManifest,
@@ -175,12 +175,7 @@ def plan(
             "--offline", help="Print the SQL that creates all objects, without connecting to a cluster or account."
         ),
     ] = False,
-    allowed_hosts: Annotated[
-        str,
-        typer.Option(
-            envvar="FREEHOLD_ALLOWED_HOSTS", help="Comma-separated hosts that ProviderConfigs may connect to."
-        ),
-    ] = DEFAULT_ALLOWED_HOSTS,
+    allowed_hosts: AllowedHostsOption = DEFAULT_ALLOWED_HOSTS,
     context: ContextOption = None,
 ) -> None:
     """Preview the changes that applying manifests would make.

@@ -8,7 +8,7 @@ import typer
 
 from freehold.admission.options import DEFAULT_ALLOWED_HOSTS
 from freehold.cli import console
-from freehold.cli.cluster import ContextOption, run_in_cluster
+from freehold.cli.cluster import AllowedHostsOption, ContextOption, run_in_cluster
 from freehold.snowflake.provider.login_policy import LoginPolicy
 
 
@@ -25,12 +25,7 @@ def takeover(
     ] = None,
     yes: Annotated[bool, typer.Option("--yes", help="Skip the confirmation prompt.")] = False,
     timeout: Annotated[int, typer.Option(min=0, help="Seconds to wait for the claims to be rebuilt.")] = 1800,
-    allowed_hosts: Annotated[
-        str,
-        typer.Option(
-            envvar="FREEHOLD_ALLOWED_HOSTS", help="Comma-separated hosts that ProviderConfigs may connect to."
-        ),
-    ] = DEFAULT_ALLOWED_HOSTS,
+    allowed_hosts: AllowedHostsOption = DEFAULT_ALLOWED_HOSTS,
     context: ContextOption = None,
 ) -> None:
     """Take over the objects of another installation, which then sends no more statements. No object is changed.

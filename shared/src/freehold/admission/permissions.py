@@ -17,6 +17,7 @@ from freehold.api.common import ResourceRef
 from freehold.api.reasons import Reason
 from freehold.api.text import Verb
 from freehold.base.identifiers import InvalidName, qualified
+from freehold.base.identity import Binding
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, is_usable_by, resolve, resolve_provider
 from freehold.claims.model import ClaimSpec
@@ -57,6 +58,31 @@ def uses_same_login(namespace: str, spec: SnowflakeSpec, claim: ClaimSpec) -> bo
     """Return True if a spec has the ProviderConfig and role that created or adopted the claimed object."""
     provider, proof = f"{spec.provider_ref.namespace or namespace}/{spec.provider_ref.name}", claim.ownership
     return proof is not None and proof.provider == provider and spec.use_role in (None, proof.role)
+
+
+def is_adopted_elsewhere(namespace: str, spec: SnowflakeSpec, claim: ClaimSpec) -> bool:
+    """Return True if the shared ProviderConfig of a spec must itself allow the adoption that a claim records.
+
+    Any role can adopt an object or a binding that it sees. That must not let a stronger role change it.
+    """
+    proof, shared = claim.ownership, spec.provider_ref.namespace or namespace
+    if proof is None or proof.origin != "adopted" or shared in (namespace, (proof.provider or "").partition("/")[0]):
+        return False
+    return bool(proof.unverified) or isinstance(claim.identity.identity.name, Binding)
+
+
+async def role_refusal(provider: Provider, request: AccessRequest, get: ResourceGetter) -> str | None:
+    """Return a message if the owner of a request's useRole does not consent to its use, or None."""
+    if provider.account is None or request.role in (None, provider.role):
+        return None
+    role = TouchedObject("ROLE", (request.role or "",), "use", "useRole")
+    answer = await OwnerLookup(get, provider.account.key, request.namespace).ask(role)
+    if answer.consent is not Consent.REFUSED:
+        return None
+    return (
+        f"{field_path(role)}: {_describe(role)} belongs to another namespace, whose spec.access does not allow use to "
+        f"namespace {request.namespace}. Use the previous role, or ask its owner to add the namespace and the verb."
+    )
 
 
 async def with_deletion_denials(

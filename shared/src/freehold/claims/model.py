@@ -134,8 +134,9 @@ class OwnershipProof(Model):
     be revoked with it, even if the allow-lists have changed since.
     """
     unverified: bool | None = None
-    """True if a namespace adopted the object with its own credentials, whose role does not own it. Such a claim has no
-    effect on other namespaces, except that it reserves the name. It is removed once the role owns the object.
+    """True if a namespace adopted the object with its own credentials, whose role does not own it, or if the name
+    changed while the object was missing. Such a claim has no effect on other namespaces, except that it reserves the
+    name. It is removed once the role owns the object.
     """
     uid: str | None = None
     """UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects that had the same

@@ -87,6 +87,8 @@ async def find_owned_secret(deps: Dependencies, dependent: Key, source: Object, 
         raise _refusal(source, f"Snowflake returns secrets only for uppercase names, and not for {client.target}")
     claim = await deps.store.read(identity.hash)
     proof = claim.spec.ownership if claim and claim.spec.held and claim.spec.holder.is_same(managed.holder) else None
+    if claim and proof:
+        await prepare.check_adoption(deps, managed, claim.spec)
     observed = proof and await client.observe("shallow")
     if not (observed and observed.has_created_on and matches_ownership(proof, kind, observed)):
         raise _refusal(source, f"it has no proof that it owns {client.target}")

@@ -484,6 +484,7 @@ async def _check_drop_permission(deps: Dependencies, managed: ManagedResource, h
     names = (handle.spec.identity.identity.name,)
     usage = AccessRequest(managed.kind, namespace, names, managed.spec.use_role, reverts_on_delete=reverts)
     await prepare.check_permission(deps, managed.key, managed.spec, usage)
+    await prepare.check_adoption(deps, managed, handle.spec)
 
 
 async def _client_for_claim(deps: Dependencies, managed: ManagedResource, handle: ClaimHandle) -> ExternalClient:

@@ -8,7 +8,7 @@ from typing import cast
 
 from pydantic import ValidationError
 
-from freehold.admission.permissions import access_denial, namespace_denial
+from freehold.admission.permissions import access_denial, is_adopted_elsewhere, namespace_denial, role_refusal
 from freehold.admission.result import Cause
 from freehold.admission.subject import Subject
 from freehold.admission.validate import permission_error, reference_error
@@ -19,6 +19,7 @@ from freehold.base.text import format_names
 from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import Resolved, Unresolved, resolve_provider
+from freehold.claims.model import ClaimSpec
 from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Key, Object
@@ -213,7 +214,7 @@ async def resolve_names(deps: Dependencies, managed: ManagedResource, get: Resou
 
 
 async def check_permission(deps: Dependencies, dependent: Key, spec: SnowflakeSpec, usage: AccessRequest) -> None:
-    """Check the allow-lists for an object that the spec may no longer declare.
+    """Check the allow-lists, and the consent to useRole, for an object that the spec may no longer declare.
 
     Raise `ReconcileError` on a denial or a missing ProviderConfig. `dependent` is enqueued when that may change.
     """
@@ -225,6 +226,16 @@ async def check_permission(deps: Dependencies, dependent: Key, spec: SnowflakeSp
         raise ReconcileError(Reason.DEPENDENCY_NOT_READY, str(provider), keeps_ready=True)
     if denial := await access_denial(provider, usage, get, deps.policy):
         raise ReconcileError(Reason(denial.reason), denial.message)
+    if message := await role_refusal(provider, usage, get):
+        raise ReconcileError(Reason.NOT_ALLOWED_BY_OWNER, message)
+
+
+async def check_adoption(deps: Dependencies, managed: ManagedResource, claim: ClaimSpec) -> None:
+    """Raise `ReconcileError` if a claim records an adoption that the resource's ProviderConfig would not allow."""
+    namespace, spec = managed.object.namespace, managed.spec
+    if is_adopted_elsewhere(namespace, spec, claim):
+        usage = AccessRequest(managed.kind, namespace, (claim.identity.identity.name,), spec.use_role, adopted=True)
+        await check_permission(deps, managed.key, spec, usage)
 
 
 def verified_identities(resolved: Resolved, login: VerifiedLogin) -> tuple[Identity, ...]:

@@ -313,6 +313,8 @@ async def reconcile(ctx: ReconcileContext) -> None:
     managed = replace(managed, takeover=takeover)
     await rename.check_names(deps, managed, identities)
     held, expanded = await _claim(ctx, managed, identities, login, client_for)
+    for handle in held.handles:
+        await prepare.check_adoption(deps, managed, handle.spec)
 
     for handle in () if deps.read_only else held.handles:
         # The spec declares the binding again, so a later removal gets a new grace period.

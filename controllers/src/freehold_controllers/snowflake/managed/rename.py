@@ -124,6 +124,7 @@ async def rename(
     await check_not_renaming(deps, managed, old, nested=True)
     target = await _acquire_new_name(deps, managed, new_claim(identity, account_name, managed.holder))
     source = source or await acquire_one(deps, managed, new_claim(old, account_name, managed.holder))
+    await prepare.check_adoption(deps, managed, source.spec)
     if deps.read_only:
         plan = await dry_run_rename(client, _build_input(deps, managed, client, source), identity.own_name, new)
         if plan is not None:
@@ -236,6 +237,9 @@ async def _rename_claimed(
     if isinstance(decision, Blocked):
         raise ReconcileError.of(decision)
     if isinstance(decision, SendRename | MoveProof):
+        if isinstance(old, Absence) and isinstance(new, Absence) and (proof := source.spec.ownership):
+            # An object of another type may have the new name. The CREATE records a verified proof again.
+            await source.update(ownership=proof.model_copy(update={"unverified": True}))
         intent = Rename(old_name=source.spec.identity.identity.own_name, new_name=name)
         await target.update(rename=intent)
         await source.update(rename=intent)

@@ -504,6 +504,9 @@ def _should_adopt(subject: ReconcileInput, observed: Observation | None = None) 
     # A built-in object is adopted only once, and only if our own CREATE of its container made it. An object that is
     # newer than the container's proof was created by another user, alone or with a new container.
     owned = subject.claim is not None and subject.claim.ownership is not None
-    proof = subject.container.ownership if subject.container and not owned else None
+    # In the database of another namespace, it may already have contents that the adopter could grant on.
+    container, claim = subject.container, subject.claim
+    is_foreign = container and claim and container.holder.namespace != claim.holder.namespace
+    proof = container.ownership if container and not owned and not is_foreign else None
     is_builtin = proof is not None and proof.origin == "created" and (not observed or observed.created_on <= proof.time)
     return is_builtin or subject.spec.management_policies.adoption_policy == "adopt"

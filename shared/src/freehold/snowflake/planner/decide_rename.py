@@ -16,6 +16,7 @@ from freehold.snowflake.planner.state import (
     RecordOwnership,
     blocked_in_flight,
     format_not_visible,
+    format_resolve_all_grant,
     has_pending_create,
     matches_ownership,
     visibility_hint,
@@ -80,6 +81,13 @@ def decide_rename(
         )
     if subject.in_flight:
         return blocked_in_flight(subject)
+    if proof and new is Absence.UNPROVED:
+        # The claim would speak for an object that the role cannot see, which may belong to another team.
+        return Blocked(
+            Reason.NOT_VISIBLE,
+            f"{subject} no longer exists, and role {subject.role} cannot verify that its new name {name!r} is free. "
+            f"Revert spec.name until the object is recreated, or run {format_resolve_all_grant(subject)}.",
+        )
     return MoveProof() if proof and not isinstance(new, Observation) else NothingToRename()
 
 

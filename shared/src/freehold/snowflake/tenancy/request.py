@@ -50,6 +50,7 @@ class AccessRequest:
         touched: The objects that the fields of the spec name. Empty for a deletion, which depends only on `names`.
         spec: None for a deletion.
         reverts_on_delete: The acting role becomes the owner of an object when the resource is deleted.
+        adopted: The object was adopted without the permission of this ProviderConfig.
     """
 
     kind: Kind | CustomKind
@@ -60,6 +61,7 @@ class AccessRequest:
     spec: SnowflakeSpec | None = None
     annotations: Mapping[str, str] = field(default_factory=dict)
     reverts_on_delete: bool = False
+    adopted: bool = False
 
     @property
     def observes(self) -> bool:
@@ -69,7 +71,8 @@ class AccessRequest:
     @property
     def adopts(self) -> bool:
         """True if the resource may take over an object that exists already."""
-        return self.spec is not None and self.spec.management_policies.adoption_policy == "adopt" and not self.observes
+        policy = self.spec.management_policies.adoption_policy if self.spec else None
+        return self.adopted or (policy == "adopt" and not self.observes)
 
     @cached_property
     def own_object(self) -> TouchedObject | None:
@@ -122,7 +125,7 @@ class AccessRequest:
         if self.observes:
             return
         if self.adopts:
-            yield RequiredOperation(Operation.ADOPT, f"spec.{ADOPTION_FIELD}", f"adopting {self._target}")
+            yield self._adoption(Operation.ADOPT)
         if is_force_destroy(self.annotations) and not kind.is_grant:
             description = f"dropping {self._target} with its contents"
             yield RequiredOperation(Operation.FORCE_DESTROY, FORCE_DESTROY, description, "Remove the annotation")
@@ -138,7 +141,7 @@ class AccessRequest:
         """Yield the operations that can lead to a login as an existing user, or to the files of Freehold's user."""
         privileged = Operation.USE_PRIVILEGED_ACCESS
         if self.adopts and kind.object_class == "USER":
-            yield RequiredOperation(privileged, f"spec.{ADOPTION_FIELD}", f"adopting {self._target}")
+            yield self._adoption(privileged)
         monitors = all(first == "MONITOR ON USER" for first, _ in self._binding_keywords())
         for each in self.objects:
             if (each.type, each.verb) == ("USER", "grantOn") and not monitors:
@@ -146,6 +149,12 @@ class AccessRequest:
         for each in self.touched:
             if (each.type, each.name) == ("STAGE", _USER_STAGE):
                 yield RequiredOperation(privileged, field_path(each), "using the stage of the ProviderConfig's user")
+
+    def _adoption(self, operation: Operation) -> RequiredOperation:
+        if self.adopted:
+            description = f"managing {self._target}, which was adopted with other credentials,"
+            return RequiredOperation(operation, "spec.providerRef", description, "Use the previous ProviderConfig")
+        return RequiredOperation(operation, f"spec.{ADOPTION_FIELD}", f"adopting {self._target}")
 
     @property
     def _target(self) -> str:

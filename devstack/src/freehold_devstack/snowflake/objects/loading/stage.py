@@ -45,7 +45,7 @@ from freehold_devstack.snowflake.objects.integrations.storage_integration import
 from freehold_devstack.snowflake.objects.loading import format_options
 from freehold_devstack.snowflake.objects.loading.format_options import OptionRow
 from freehold_devstack.snowflake.sql import errors
-from freehold_devstack.snowflake.sql.parser import Name, Parser
+from freehold_devstack.snowflake.sql.parser import Name, Parser, name_from_string
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text
 from freehold_devstack.snowflake.sql.values import (
     AssignmentGroup,
@@ -128,7 +128,8 @@ def _check_directory(context: Context, stage: CatalogObject, directory: Mapping[
         raise errors.unnumbered(f"{name} doesn't fit the directory table of this stage.")
     notification_integration = directory.get("NOTIFICATION_INTEGRATION")
     if notification_integration is not None:
-        require_queue(context, notification_integration, "INBOUND", storage_of(stage).cloud)
+        (name,) = name_from_string(str(notification_integration), parts=1)
+        require_queue(context, name, "INBOUND", storage_of(stage).cloud)
     elif directory.get("AUTO_REFRESH") and applicable["NOTIFICATION_INTEGRATION"]:
         raise errors.unnumbered("AUTO_REFRESH requires a NOTIFICATION_INTEGRATION.")
 

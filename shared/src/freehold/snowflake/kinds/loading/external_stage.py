@@ -29,7 +29,7 @@ from freehold.snowflake.kinds.loading._stages import (
     needs_directory_options,
 )
 from freehold.snowflake.model.capabilities import DESCRIBE, Adoption, AlterOptions, ShowOptions
-from freehold.snowflake.model.codecs import Codec, Identifier
+from freehold.snowflake.model.codecs import Codec, Identifier, IntegrationLiteral
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -133,7 +133,7 @@ class ExternalDirectory(Directory):
     auto_refresh: bool | None = prop("AUTO_REFRESH")
     """Refreshes the directory table on event notifications from the cloud provider."""
     notification_integration: Annotated[Name, Names("INTEGRATION", "use")] | None = prop(
-        "NOTIFICATION_INTEGRATION", recreate_when=operator.ne
+        "NOTIFICATION_INTEGRATION", codec=IntegrationLiteral(), recreate_when=operator.ne
     )
     """Name of the notification integration that reports changes on Google Cloud or Azure. Case-sensitive."""
     notification_integration_ref: Reference | None = ref(

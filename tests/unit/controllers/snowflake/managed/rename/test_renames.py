@@ -328,9 +328,9 @@ async def test_allow_lists_apply_to_the_old_name(estate: Estate) -> None:
 
 async def test_role_of_a_provider_config_is_not_renamed(estate: Estate) -> None:
     config = estate.kube.objects["providerconfigs", "n", "default"]
-    estate.kube.objects["providerconfigs", "m", "default"] = {
+    estate.kube.objects["providerconfigs", "n", "reader"] = {
         **config,
-        "metadata": {**config["metadata"], "namespace": "m"},
+        "metadata": {**config["metadata"], "name": "reader"},
         "spec": {**config["spec"], "role": "READER"},
     }
     key = estate.edit("role", name="VIEWER", previousName="READER")

@@ -12,6 +12,9 @@
 - case: Google Cloud with a notification integration
   spec: {name: S, databaseName: DB, schemaName: SC, url: 'gcs://b/', storageIntegration: my-int, directory: {enable: true, notificationIntegration: N}}
   create: CREATE STAGE "DB"."SC"."S" URL = 'gcs://b/' STORAGE_INTEGRATION = "my-int" DIRECTORY = (ENABLE = TRUE NOTIFICATION_INTEGRATION = 'N')
+- case: notification integration keeps its case
+  spec: {name: S, databaseName: DB, schemaName: SC, url: 'gcs://b/', directory: {enable: true, notificationIntegration: Queue}}
+  create: CREATE STAGE "DB"."SC"."S" URL = 'gcs://b/' DIRECTORY = (ENABLE = TRUE NOTIFICATION_INTEGRATION = '"Queue"')
 - case: S3-compatible storage
   spec: {name: S, databaseName: DB, schemaName: SC, url: 's3compat://b/', endpoint: storage.example.com}
   create: CREATE STAGE "DB"."SC"."S" URL = 's3compat://b/' ENDPOINT = 'storage.example.com'

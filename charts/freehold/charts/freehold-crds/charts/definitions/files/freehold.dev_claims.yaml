@@ -149,8 +149,8 @@ spec:
                   unverified:
                     type: boolean
                     description: True if a namespace adopted the object with its own credentials, whose role does not own
-                      it. Such a claim has no effect on other namespaces, except that it reserves the name. It is removed
-                      once the role owns the object.
+                      it, or if the name changed while the object was missing. Such a claim has no effect on other namespaces,
+                      except that it reserves the name. It is removed once the role owns the object.
                   uid:
                     type: string
                     description: UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects

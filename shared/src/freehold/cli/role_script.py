@@ -52,8 +52,13 @@ def role_script(
     tenant: Annotated[
         bool, typer.Option("--tenant", help="Limit the role to the given databases, schemas and warehouses.")
     ] = False,
+    create: Annotated[
+        list[script.TenantObject] | None,
+        typer.Option(help="With --tenant, a type of object that the team creates itself. Can be repeated."),
+    ] = None,
     registry: Annotated[
-        str | None, typer.Option(metavar="DATABASE.SCHEMA", help="Also create this schema as the registry.")
+        str | None,
+        typer.Option(metavar="DATABASE.SCHEMA", help="Print only the SQL that creates this schema as the registry."),
     ] = None,
     registry_role: Annotated[str, typer.Option(help="Role of the registry. Case-sensitive.")] = "FREEHOLD_REGISTRY",
 ) -> None:
@@ -70,14 +75,23 @@ def role_script(
     paths = [(outer, inner) for outer, inner in schemas]
     if tenant and registry:
         raise console.fail("--registry cannot be used with --tenant, which must not have its role", console.EXIT_USAGE)
+    if create and not tenant:
+        raise console.fail("--create can be used only with --tenant", console.EXIT_USAGE)
+    if setup:
+        # The role of an existing installation must not gain the privileges of all kinds.
+        console.out.print("\n".join(setup), markup=False)
+        return
     if tenant:
+        creates = create or ()
         # RESOLVE ALL would show the objects of other teams, with the SQL of their tasks and views.
         absence = absence or script.AbsenceProof.NONE
-        _check_tenant_options(role_name, absence, has_container=bool(databases or paths))
-        statements = script.tenant_grants(
-            kinds, role_name, absence, databases=databases, schemas=paths, warehouses=warehouses
+        _check_tenant_options(
+            role_name, absence, has_container=bool(databases or paths or script.TenantObject.DATABASE in creates)
         )
-        console.out.print("\n".join(f"-- {line}" for line in script.TENANT_NOTES), markup=False)
+        statements = script.tenant_grants(
+            kinds, role_name, absence, databases=databases, schemas=paths, warehouses=warehouses, creates=creates
+        )
+        console.out.print("\n".join(f"-- {line}" for line in script.tenant_notes(creates)), markup=False)
     elif len(warehouses) > 1:
         raise console.fail("--warehouse can be repeated only with --tenant", console.EXIT_USAGE)
     else:
@@ -85,7 +99,7 @@ def role_script(
         statements = script.required_grants(
             kinds, role_name, absence, databases=databases, schemas=paths, warehouse=next(iter(warehouses), None)
         )
-    for line in (*script.render_script(statements, role_name, absence, user), *script.system_role_notes(kinds), *setup):
+    for line in (*script.render_script(statements, role_name, absence, user), *script.system_role_notes(kinds)):
         console.out.print(line, markup=False)
 
 
@@ -96,4 +110,4 @@ def _check_tenant_options(role: str, absence: script.AbsenceProof, *, has_contai
         message = "--absence manage-grants gives access to every object; with --tenant, use none or resolve-all"
         raise console.fail(message, console.EXIT_USAGE)
     if not has_container:
-        raise console.fail("--tenant needs at least one --database or --schema", console.EXIT_USAGE)
+        raise console.fail("--tenant needs --database, --schema or --create database", console.EXIT_USAGE)

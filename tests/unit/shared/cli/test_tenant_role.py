@@ -137,9 +137,21 @@ def test_account_privileges_reach_no_object_of_another_role(rig: ReconcilerRig) 
     assert held == {"CREATE ROLE", "EXECUTE ALERT", "EXECUTE TASK"}
 
 
+async def test_team_creates_its_own_database_and_user() -> None:
+    result = CliRunner().invoke(app, ["role-script", "--tenant", "--role=R", "--create=database", "--create=user"])
+    assert result.exit_code == 0, result.output
+    assert "- create warehouses, integrations" in result.output
+    rig = ReconcilerRig([line for line in result.output.splitlines() if not line.startswith("--")])
+    keys = [rig.apply(kind, "own", {"name": "OWN"}) for kind in ("Database", "User", "Warehouse")]
+    await rig.reconcile(*keys)
+    assert [bool(rig.sync_error(key)) for key in keys] == [False, False, True]
+
+
 @pytest.mark.parametrize(
     "options",
     [
+        ["--create=database"],
+        ["--tenant", "--role=R", "--create=user"],
         ["--tenant", "--database=D"],
         ["--tenant", "--role=R"],
         ["--tenant", "--role=R", "--database=D", "--absence=manage-grants"],

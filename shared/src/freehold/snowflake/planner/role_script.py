@@ -6,7 +6,7 @@ explicit privileges on objects of other roles ("Access control privileges" in th
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -50,16 +50,28 @@ _TENANT_PRIVILEGES = frozenset({"CREATE ROLE", "EXECUTE TASK", "EXECUTE ALERT"})
 A new role has no privileges. A task or alert runs with those of its owner.
 """
 
-TENANT_NOTES = (
-    "This role is for one team. Use a new role name, because the script revokes nothing. The role cannot:",
-    "- create databases, warehouses, users, integrations, shares or any other account-level object except roles;",
-    "- change the listed databases, schemas and warehouses themselves, which keep their owners;",
-    "- grant on other roles' objects, except USAGE on the listed ones, or grant account privileges;",
-    "- make future grants, except in a managed access schema that it owns;",
-    "- attach policies to the account or to users, or set policies and tags on other roles' objects;",
-    "- run serverless tasks and alerts, set log, metric and trace levels, or open public service endpoints.",
-)
-"""Comments on the limits of a role with `tenant_grants`."""
+
+class TenantObject(StrEnum):
+    """An account-level object that a team's role can be allowed to create. It owns only those that it creates."""
+
+    DATABASE = "database"
+    WAREHOUSE = "warehouse"
+    USER = "user"
+
+
+def tenant_notes(creates: Collection[TenantObject]) -> tuple[str, ...]:
+    """Return comments on the limits of a role with `tenant_grants`."""
+    denied = "".join(f"{each}s, " for each in TenantObject if each not in creates)
+    allowed = "".join(f", {each}s" for each in TenantObject if each in creates)
+    return (
+        "This role is for one team. Use a new role name, because the script revokes nothing. The role cannot:",
+        f"- create {denied}integrations, shares or any other account-level object except roles{allowed};",
+        "- change the listed databases, schemas and warehouses themselves, which keep their owners;",
+        "- grant on other roles' objects, except USAGE on the listed ones, or grant account privileges;",
+        "- make future grants, except in a managed access schema that it owns;",
+        "- attach policies to the account or to users, or set policies and tags on other roles' objects;",
+        "- run serverless tasks and alerts, set log, metric and trace levels, or open public service endpoints.",
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,12 +114,15 @@ def tenant_grants(
     databases: Sequence[str] = (),
     schemas: Sequence[tuple[str, str]] = (),
     warehouses: Sequence[str] = (),
+    creates: Collection[TenantObject] = (),
 ) -> Iterator[ScriptGrant]:
-    """Yield the grants of a team's role, which is limited to the given objects. See `required_grants`."""
+    """Yield the grants of a team's role, limited to the given objects and those it creates. See `required_grants`."""
     selected_kinds = tuple(kinds)
     for privilege, purpose in _privilege_purposes(selected_kinds).items():
         if privilege in _TENANT_PRIVILEGES:
             yield ScriptGrant(build_account_grant((privilege,), role), purpose)
+    for each in dict.fromkeys(creates):
+        yield ScriptGrant(build_account_grant((f"CREATE {each.upper()}",), role), f"for the team's own {each}s")
     yield from _absence_grants(absence, role)
     usable = [sql.sql("WAREHOUSE {name}", name=sql.identifier(each)) for each in warehouses]
     for securable, privileges in _container_privileges(selected_kinds, databases, schemas):

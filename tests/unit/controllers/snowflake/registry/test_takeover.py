@@ -225,4 +225,4 @@ async def test_doctor_reads_the_registry(statement: str, expected: str, monkeypa
 def test_role_script_sets_the_registry_up() -> None:
     options = ["--user=U", "--registry=REG.MARKERS", "--registry-role=REGISTRAR"]
     printed = CliRunner().invoke(app, ["role-script", *options]).stdout.splitlines()
-    assert [each.removesuffix(";") for each in printed if '"REG' in each] == setup_statements("U")
+    assert [each.removesuffix(";") for each in printed if not each.startswith("--")] == setup_statements("U")

@@ -36,3 +36,10 @@ def test_kind_that_requires_a_system_role_is_reported(kind: str, role: str, cove
     *problems, summary = evaluate_role("p", role, HELD, [KINDS[kind]], {kind: []})
     assert [each.remedy.startswith("set spec.useRole to ACCOUNTADMIN") for each in problems] == [True] * (1 - covered)
     assert f"for {covered} of 1 kinds" in summary.message
+
+
+@pytest.mark.parametrize(("is_shared", "remedies"), [(False, ['GRANT RESOLVE ALL ON ACCOUNT TO ROLE "R"']), (True, [])])
+def test_resolve_all_is_not_advised_for_the_role_of_a_tenant(is_shared: bool, remedies: list[str]) -> None:
+    findings = list(evaluate_role("p", "R", (), [], {}, is_shared=is_shared))
+    assert [each.remedy for each in findings if each.remedy] == remedies
+    assert "NotVisible" in findings[0].message

@@ -278,3 +278,8 @@ def test_denial_contains_only_its_cause(cluster: CliCluster, tmp_path: Path) -> 
     assert "a/missing" in entry["message"]
     assert "must double-quote" in note
     assert note not in entry["message"]
+
+
+def test_denied_host_names_the_option_of_the_command(cluster: CliCluster, tmp_path: Path) -> None:
+    entries, _ = plan(cluster, tmp_path, manifest(), options=("--allowed-hosts=.example.com",))
+    assert "add it to --allowed-hosts" in str(entries)

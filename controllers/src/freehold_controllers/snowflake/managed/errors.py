@@ -105,7 +105,16 @@ def explain_error(error: Exception, subject: object, resource: Object) -> Blocke
         return None
     _log.debug("%s: %s %s", subject, error, error.trace if isinstance(error, SnowflakeError) else "")
     convert = deletion_blocked_by_error if resource.deleting else blocked_by_error
-    blocked = convert(error, subject, context.cross_namespace_provider(resource))
+    provider, role = context.cross_namespace_provider(resource), resource.spec.get("useRole")
+    blocked = convert(error, subject, provider)
+    # Without a number, the session has further roles, which is a fault of the ProviderConfig.
+    if provider and role and isinstance(error, RoleNotGranted) and error.number is not None:
+        message = (
+            f'spec.useRole: role "{role}" does not exist, or is not granted to the user of ProviderConfig {provider}. '
+            f"Create the role, and ask an administrator of namespace {context.provider_ref(resource)[0]} to grant it "
+            "to that user."
+        )
+        return replace(blocked, message=message)
     return replace(blocked, pause_for=timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else blocked
 
 

@@ -54,11 +54,12 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
                 )
                 continue
             tag = QueryTag(config.kind, config.namespace, config.name, config.uid)
+            is_shared = bool(sharings[name].tenants)
             try:
                 login = await logins.resolve(Provider.from_object(config), None)
                 for role, used in (await _specs_by_role(installation, kinds, config, login.role)).items():
                     held = {each async for each in snowflake.account_privileges(login.settings, tag, role)}
-                    for finding in evaluate_role(name, role, held, kinds, used):
+                    for finding in evaluate_role(name, role, held, kinds, used, is_shared=is_shared):
                         yield finding
                 query, owned = partial(snowflake.query, login.settings, tag=tag), _owned_roles(claims, config)
                 async for finding in check_tenant_roles(query, sharings[name], list(sharings.values()), owned):
@@ -69,9 +70,18 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
 
 
 def evaluate_role(
-    provider: str, role: str, held: Collection[str], kinds: Collection[Kind], used: Mapping[str, list[SnowflakeSpec]]
+    provider: str,
+    role: str,
+    held: Collection[str],
+    kinds: Collection[Kind],
+    used: Mapping[str, list[SnowflakeSpec]],
+    *,
+    is_shared: bool = False,
 ) -> Iterator[Finding]:
-    """Report the account privileges that a role is missing. `used` has the specs that use the role, by kind."""
+    """Report the account privileges that a role is missing. `used` has the specs that use the role, by kind.
+
+    `is_shared` says that tenants may use the ProviderConfig. Its roles are then not expected to see all objects.
+    """
     prefix = f"{provider}: role {role}"
     missing_by_kind = {
         kind.name: missing
@@ -94,7 +104,10 @@ def evaluate_role(
         )
     if FULL_VISIBILITY_PRIVILEGES.isdisjoint(held):
         message = f"{prefix} cannot verify that an object does not exist, so deletions may be blocked with NotVisible"
-        yield Finding(FindingStatus.WARNING, message, str(role_script.build_account_grant(["RESOLVE ALL"], role)))
+        if is_shared:
+            yield Finding(FindingStatus.OK, f"{message}; RESOLVE ALL would let it list the objects of other teams")
+        else:
+            yield Finding(FindingStatus.WARNING, message, str(role_script.build_account_grant(["RESOLVE ALL"], role)))
     unused = missing_by_kind.keys() - used
     suffix = f"; missing for unused kinds: {format_names(sorted(unused))}" if unused else ""
     suffix += f"; a system role is required for {format_names(sorted(reserved))}" if reserved else ""

@@ -233,5 +233,5 @@ def _snowflake_planner(
         raise console.fail(
             "the Snowflake driver is not installed; run `pip install 'freehold[snowflake]'` or use --offline"
         ) from error
-    policy = LoginPolicy(tuple(allowed_hosts.split(",")))
+    policy = LoginPolicy.from_option(allowed_hosts)
     return partial(session.plan_snowflake, manifests=manifests, policy=policy, prune=prune, selector=selector)

@@ -37,5 +37,5 @@ def takeover(
         from freehold.cli.takeover.steps import Takeover  # noqa: PLC0415
     except ImportError as error:
         raise console.fail("the Snowflake driver is not installed; run `pip install 'freehold[snowflake]'`") from error
-    policy = LoginPolicy(tuple(allowed_hosts.split(",")))
+    policy = LoginPolicy.from_option(allowed_hosts)
     run_in_cluster(Takeover(source, provider, policy, confirmed=yes, timeout=timeout).run, context)

@@ -59,6 +59,9 @@ def parse_privilege_hint(message: str) -> PrivilegeHint | None:
 def suggest_remedy(number: int | None, message: str = "") -> str:
     """Return a suggested fix for an error, or an empty string if its message is sufficient."""
     if hint := parse_privilege_hint(message):
+        if (hint.privilege, hint.securable) == ("USAGE", "ACCOUNT"):
+            # Snowflake names this for a missing user, but the account has no such privilege.
+            return ""
         prefix = "If it exists, run" if classify(number) is ErrorClass.MISSING else "Run"
         # Snowflake refuses to transfer an object that has grants unless they are copied or revoked.
         suffix = " COPY CURRENT GRANTS" if hint.privilege == "OWNERSHIP" else ""

@@ -18,15 +18,17 @@ from freehold.snowflake.provider.config import ProviderConfigSpec
 SNOWFLAKE_HOSTS = (".snowflakecomputing.com", ".snowflakecomputing.cn")
 """Snowflake's domains. They include private connectivity (`<account>.privatelink.snowflakecomputing.com`)."""
 
+_INSTALLATION_DENIAL = "in this installation; ask your Freehold administrator to add it to allowedHosts"
+
 _HOST = re.compile(r"[a-z0-9]([a-z0-9._-]*[a-z0-9])?|\[[0-9a-f:.]+\]")
 _ALLOWLIST_ENTRY = re.compile(r"(?P<host>.+?)(:(?P<port>[0-9]+))?")
 
 
-def check_host(host: str, port: int, allowed: Iterable[str]) -> str | None:
+def check_host(host: str, port: int, allowed: Iterable[str], denial: str = _INSTALLATION_DENIAL) -> str | None:
     """Return the reason a host (a DNS name or IP address, with IPv6 in brackets) is not allowed, or None.
 
     In `allowed`, `.example.com` matches all subdomains, a name or address matches exactly, and a `:<port>` suffix
-    restricts the entry to that port.
+    restricts the entry to that port. `denial` ends the reason: whose list it is, and how to extend it.
     """
     name = host.lower().removesuffix(".")
     if not _HOST.fullmatch(name):
@@ -34,10 +36,7 @@ def check_host(host: str, port: int, allowed: Iterable[str]) -> str | None:
         return f"{host!r} is not a valid host name or IP address"
     if any(_matches_entry(name, port, entry.strip().lower()) for entry in allowed):
         return None
-    return (
-        f"host {name}:{port} is not allowed in this installation; "
-        "ask your Freehold administrator to add it to allowedHosts"
-    )
+    return f"host {name}:{port} is not allowed {denial}"
 
 
 def allowed_domains(allowed: Iterable[str]) -> Iterator[str]:
@@ -72,6 +71,7 @@ class LoginPolicy:
         cloud_provider: The cloud whose identity the pods have and may use, or None.
         allowed_impersonation: The AWS roles or GCP service accounts that the cloud identity may assume.
         platform_namespaces: Namespaces whose ProviderConfigs affect other namespaces, or None if they are unknown.
+        host_denial: The `denial` of `check_host`.
     """
 
     allowed_hosts: tuple[str, ...]
@@ -80,6 +80,13 @@ class LoginPolicy:
     cloud_provider: CloudProvider | None = None
     allowed_impersonation: frozenset[str] = frozenset()
     platform_namespaces: frozenset[str] | None = None
+    host_denial: str = _INSTALLATION_DENIAL
+
+    @classmethod
+    def from_option(cls, allowed_hosts: str) -> LoginPolicy:
+        """Return the policy of a command that logs in from the user's machine, given its `--allowed-hosts`."""
+        denial = "by this command; if you trust the host with the credentials, add it to --allowed-hosts"
+        return cls(tuple(allowed_hosts.split(",")), host_denial=denial)
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,7 +114,7 @@ def check_login(policy: LoginPolicy, namespace: str, spec: ProviderConfigSpec) -
             "to platformNamespaces",
         )
     for field, name, port in _destinations(spec):
-        if reason := check_host(name, port, policy.allowed_hosts):
+        if reason := check_host(name, port, policy.allowed_hosts, policy.host_denial):
             return LoginDenial("HostNotAllowed", f"spec.{field}: {reason}")
     return None
 

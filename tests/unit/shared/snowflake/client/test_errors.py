@@ -74,6 +74,7 @@ def test_error_formats_code_message_and_remedy_on_one_line(
             'If it exists, run GRANT USAGE ON DATABASE D TO ROLE "R".',
         ),
         (2003, "at least one privilege granted on TABLE D.S.T", ""),
+        (2003, "USAGE granted on ACCOUNT FH1", ""),
     ],
 )
 @pytest.mark.parametrize("secondary_roles", ["", " or one of your secondary roles"])

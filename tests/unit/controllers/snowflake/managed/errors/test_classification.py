@@ -15,7 +15,7 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, LoginFailed, OutcomeUnknown, SnowflakeError
 from freehold_controllers.common.reconciler import deletion_blocked
 from freehold_controllers.snowflake.managed.context import cross_namespace_provider
-from freehold_controllers.snowflake.managed.errors import blocked_by_error, deletion_blocked_by_error
+from freehold_controllers.snowflake.managed.errors import blocked_by_error, deletion_blocked_by_error, explain_error
 
 REPORTED = [
     each
@@ -117,6 +117,16 @@ def test_errors_of_provider_in_another_namespace_are_redacted(
 def test_provider_in_another_namespace_is_foreign(reference: dict[str, str] | None, foreign: str | None) -> None:
     spec = {"providerRef": reference} if reference else {}
     assert cross_namespace_provider(Object({"kind": "X", "metadata": {"namespace": "n"}, "spec": spec})) == foreign
+
+
+def test_tenant_is_told_that_its_role_is_not_granted() -> None:
+    spec = {"providerRef": {"namespace": "m", "name": "p"}, "useRole": "SALES_CODE"}
+    resource = Object({"kind": "View", "metadata": {"namespace": "n"}, "spec": spec})
+    blocked = explain_error(errors.RoleNotGranted("GRANT ROLE ... TO USER CARL", number=3013), "x", resource)
+    assert blocked is not None
+    assert blocked.message.startswith('spec.useRole: role "SALES_CODE" does not exist, or is not granted')
+    assert "administrator of namespace m" in blocked.message
+    assert "CARL" not in blocked.message
 
 
 def test_unknown_outcome_is_retryable() -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any, Self
 
@@ -111,12 +112,14 @@ class Cluster(Estate):
         owning = (each for each in self.claim_specs if each.ownership and each.identity.identity.parts)
         return {each.identity.fqn: Marker.of(self.installation, each) for each in owning}
 
-    async def sync(self) -> list[str]:
+    async def sync(self, polls: int = 1) -> list[str]:
         """Compare the registry with the claims, as each resync does. Return the write statements."""
         self._written = []
         async with self.client() as client:
             deps = build_dependencies(self.kube, client, lambda: 0.0, self.events)
-            await RegistrySync(deps.registry, deps.store, FrozenReflector(self.kube, CLAIM.path), KINDS).sync_due()
+            sync = RegistrySync(deps.registry, deps.store, FrozenReflector(self.kube, CLAIM.path), KINDS)
+            for _ in range(polls):
+                await replace(sync, claims=FrozenReflector(self.kube, CLAIM.path)).sync_due()
         return self._written
 
     async def take_over(self, source: Cluster | str | None, *, finish: bool = True) -> None:

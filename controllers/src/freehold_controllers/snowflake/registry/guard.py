@@ -166,11 +166,13 @@ class RegistryGuard:
 
     async def write(
         self, declared: Declaration, state: RegistryState, identity: Identity, claim: ClaimSpec | None
-    ) -> None:
-        """Write or drop a marker unless `state`, a live read that allows this, shows that it is up to date."""
+    ) -> bool:
+        """Write or drop a marker unless it is up to date in `state`, a live read that allows this.
+
+        Return True if the marker was changed.
+        """
         marker = Marker.of(state.installation, claim) if claim and markers.needs_marker(claim) else None
-        if marker != state.marker(identity.hash):
-            await self._write(declared, state, identity, marker)
+        return marker != state.marker(identity.hash) and await self._write(declared, state, identity, marker)
 
     async def look_up(self, declared: Declaration, identity: Identity) -> RegistryState:
         """Read one marker and the fences."""

@@ -69,7 +69,7 @@ class RegistrySync:
         return succeeded
 
     async def _sync(self, declared: Declaration) -> bool:
-        listing, succeeded = await self.guard.listing(declared), True
+        listing, succeeded, changed = await self.guard.listing(declared), True, False
         if listing is self._compared.get(declared.account) or listing.is_fenced:
             return True
         for identity in self._candidates(declared.account, listing):
@@ -77,11 +77,12 @@ class RegistrySync:
             await asyncio.sleep(0)
             try:
                 if identity:
-                    await self._repair(declared, identity)
+                    changed |= await self._repair(declared, identity)
             except ApiError as error:
                 _log.info("cannot compare the marker of %s with its claim: %s", identity and identity.fqn, error)
                 succeeded = False
-        if succeeded:
+        # A reconcile may have changed a claim during its repair, so the next poll compares again.
+        if succeeded and not changed:
             self._compared[declared.account] = listing
         return succeeded
 
@@ -108,7 +109,8 @@ class RegistrySync:
                 return claim if markers.has_marker(claim.identity.identity) else None
         return None
 
-    async def _repair(self, declared: Declaration, identity: Identity) -> None:
+    async def _repair(self, declared: Declaration, identity: Identity) -> bool:
+        """Make a marker agree with its claim. Return True if one of this installation's markers was changed."""
         # The marker is read first. Its claim was created before it, so a marker without a claim is unused.
         state = await self.guard.look_up(declared, identity)
         standing = state.standing(identity.hash)
@@ -117,7 +119,8 @@ class RegistrySync:
         elif standing in (Standing.OURS, Standing.UNMARKED):
             claim = await self.store.read(identity.hash)
             if claim is None or _is_outdated(state, state.marker(identity.hash), claim.spec):
-                await self.guard.write(declared, state, identity, claim.spec if claim else None)
+                return await self.guard.write(declared, state, identity, claim.spec if claim else None)
+        return False
 
 
 def _is_outdated(state: RegistryState, marker: Marker | None, claim: ClaimSpec) -> bool:

@@ -9,6 +9,7 @@ import pytest
 
 from freehold.api.annotations import ABANDON, FORCE_DESTROY
 from freehold.base.identity import digest
+from freehold.claims.model import CLAIM
 from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -124,6 +125,14 @@ async def test_marker_of_a_claim_that_an_administrator_released_is_dropped(clust
     assert cluster.markers
     await cluster.sync()
     assert not cluster.markers
+
+
+async def test_marker_that_is_repaired_during_an_abandon_is_dropped_before_the_next_resync(cluster: Cluster) -> None:
+    # A crash has left the claim without its marker. The next process deletes the claim while it repairs the marker.
+    claim = cluster.claims[0].name
+    cluster.sql(f'DROP VIEW {IN_REGISTRY}."{marker_name(claim)}"')
+    cluster.before_write = lambda _text: cluster.kube.remove(CLAIM.path, claim, "") if cluster.claims else None
+    assert [each.split()[0] for each in await cluster.sync(polls=3)] == ["CREATE", "DROP"]
 
 
 async def test_markers_follow_the_rename_of_a_container() -> None:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from freehold.admission.claim import adds_claims
@@ -18,6 +19,7 @@ from freehold.api.reasons import Reason
 from freehold.api.text import Verb
 from freehold.base.identifiers import InvalidName, qualified
 from freehold.base.identity import Binding
+from freehold.base.large_inputs import without_blocking
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, is_usable_by, resolve, resolve_provider
 from freehold.claims.model import ClaimSpec
@@ -25,7 +27,6 @@ from freehold.kube.client import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import ObjectSpec, SnowflakeSpec
 from freehold.snowflake.model.touched import TouchedObject, reference_verbs
 from freehold.snowflake.planner.state import ReconcileInput
@@ -171,9 +172,9 @@ async def _foreign_references(subject: Subject[Any, Any]) -> AsyncIterator[tuple
     Those that a referenced resource of the same namespace needs for its name are included, without a verb.
     """
     namespace, get = subject.namespace, subject.cached_get or subject.get
-    references = find_references(subject.spec, namespace) if isinstance(subject.kind, Kind) else ()
+    references = await subject.references() if isinstance(subject.kind, Kind) else ()
     foreign = [each for each in references if each.namespace != namespace]
-    verbs = reference_verbs(subject.spec, foreign)
+    verbs = await without_blocking(partial(reference_verbs, subject.spec, foreign), subject.spec) if foreign else {}
     for each in foreign:
         yield each, "observe" if subject.spec.management_policies.observe_only else verbs.get(each.field, "use")
     pending = {(each.kind, each.name): each.field for each in references if each.namespace == namespace}
@@ -256,7 +257,7 @@ async def objects_allowed(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
         yield replace(error(Cause.INVALID, str(invalid), tolerable=True), final=True)
         return
     permissions = permissions_of(provider, subject.namespace, subject.policy)
-    if denial := permissions.check(request):
+    if denial := await without_blocking(partial(permissions.check, request), subject.spec):
         yield await denied(subject, denial.reason, denial.message)
         return
     if missing:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sized
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Any, Generic, Self, TypeVar
 
 from pydantic import ValidationError
@@ -14,6 +15,7 @@ from freehold.api.model import Model
 from freehold.api.resource import ResourceType
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Name
+from freehold.base.large_inputs import without_blocking
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_provider, resolve_references
@@ -97,6 +99,7 @@ class Subject(Generic[K, S]):
     parents: dict[Key, Object | None] = field(default_factory=dict)
     item_diffs: ItemDiffs = field(default_factory=dict, init=False)
     _resolution: Resolution | None = field(default=None, init=False)
+    _references: tuple[ResourceRef, ...] | None = field(default=None, init=False)
     _request: tuple[AccessRequest, dict[ResourceRef, Unresolved]] | None = field(default=None, init=False)
     _results: dict[object, tuple[str, ...]] = field(default_factory=dict, init=False)
 
@@ -152,6 +155,12 @@ class Subject(Generic[K, S]):
             return resolution.provider or resolution
         return await resolve_provider(self.namespace, self.spec, self.get)
 
+    async def references(self) -> tuple[ResourceRef, ...]:
+        """Return the resources that the spec references, including its parents."""
+        if self._references is None:
+            self._references = await without_blocking(partial(find_references, self.spec, self.namespace), self.spec)
+        return self._references
+
     async def request(self: Subject[Any, Any]) -> tuple[AccessRequest, dict[ResourceRef, Unresolved]]:
         """Return everything that the resource needs permission for, and the references that cannot be resolved yet.
 
@@ -161,13 +170,12 @@ class Subject(Generic[K, S]):
         if self._request is None:
             kind, spec, is_declared = self.kind, self.spec, isinstance(self.kind, Kind)
             resolution = await self.resolve() if is_declared else None
-            references = [
-                each for each in find_references(spec, self.namespace) if each.kind not in self.policy.disabled_kinds
-            ]
+            references = [each for each in await self.references() if each.kind not in self.policy.disabled_kinds]
             _check_count({(each.kind, each.namespace, each.name) for each in references})
             resolved = await resolve_references(references, self.cached_get or self.get)
             names = {ref.field: each for ref, each in resolved.items() if isinstance(each, Name)}
-            touched = touched_objects(spec, {path: each.parts for path, each in names.items()})
+            parts = {path: each.parts for path, each in names.items()}
+            touched = await without_blocking(partial(touched_objects, spec, parts), spec)
             _check_count({(each.type, each.name) for each in touched})
             request = AccessRequest(
                 kind,

@@ -28,7 +28,10 @@ def is_large(value: object) -> bool:
 
 
 def _measurable(value: object) -> object:
-    return [*filter(None, vars(value).values())] if hasattr(value, "__dict__") else str(value)
+    if not hasattr(value, "__dict__"):
+        return str(value)
+    # The keys count, because the work on a long list of short values is as large as its JSON.
+    return {name: each for name, each in vars(value).items() if each}
 
 
 async def without_blocking(compute: Callable[[], T], *inputs: object) -> T:

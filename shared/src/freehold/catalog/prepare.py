@@ -76,7 +76,8 @@ async def prepare_spec(
         PrepareError: A referenced resource has no resolvable name, or a name or value is invalid for its field.
     """
     spec_hash = await without_blocking(partial(hashes.spec_hash, kind, spec), spec)
-    if names := {ref.field: await _name_parts(ref, reader) for ref in find_references(spec, namespace)}:
+    references = await without_blocking(partial(find_references, spec, namespace), spec)
+    if names := {ref.field: await _name_parts(ref, reader) for ref in references}:
         spec = with_resolved_names(spec, names)
         if errors := validate_resolved_references(kind, spec):
             raise PrepareError(Reason.VALIDATION_FAILED, "; ".join(errors))

@@ -19,6 +19,7 @@ from freehold.api.model import Model, format_validation_error
 from freehold.api.resource import ResourceType
 from freehold.base.identifiers import InvalidName, qualified
 from freehold.base.identity import Binding, Identity, Name
+from freehold.base.large_inputs import without_blocking
 from freehold.catalog import reservations
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
 from freehold.claims.model import Account, Claim
@@ -118,7 +119,8 @@ async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Resource
 
 async def cross_schema_reference(kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> str | None:
     """Return an error if a same-schema reference points to another schema. Unresolved references are skipped."""
-    references = [reference for reference in find_references(spec, namespace) if reference.same_schema]
+    found = await without_blocking(partial(find_references, spec, namespace), spec)
+    references = [reference for reference in found if reference.same_schema]
     own = await resolve(kind, namespace, spec, get) if references else None
     for reference in references:
         target_kind = KINDS[reference.kind]
@@ -253,7 +255,7 @@ async def _reserves(resource: Object, identity: Identity, get: ResourceGetter) -
             return False
         if isinstance(resolved, Unresolved) or resolved.identities is None:
             return None
-        declared = reservations.declared_by(kind, spec, resolved.identities)
+        declared = await without_blocking(partial(reservations.declared_by, kind, spec, resolved.identities), spec)
     except (ApiError, ValueError):
         return None
     own = set(resolved.identities)
@@ -262,7 +264,7 @@ async def _reserves(resource: Object, identity: Identity, get: ResourceGetter) -
         own.add(Identity.parse(identity.account, kind.object_class, resource.status.get("fullyQualifiedName", "")))
     names = resource.status.get("trackedParameters") or ()
     tracked = (each for one in own for each in reservations.tracked_by(kind, names, one).values())
-    return identity.hash in (each.hash for each in {*declared, *tracked})
+    return await without_blocking(lambda: identity.hash in (each.hash for each in {*declared, *tracked}), spec, names)
 
 
 def _covers(declared: Identity, identity: Identity) -> bool:

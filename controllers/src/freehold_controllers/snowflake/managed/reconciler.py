@@ -291,7 +291,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
     resolved = await prepare.resolve_names(deps, managed, get)
     prepared = await prepare.resolve_dependencies(managed, login.account.name, get, deps.secrets, writer.tracked or ())
     managed = replace(managed, spec=prepared.spec)
-    writer.references = prepare.reference_conditions(managed)
+    writer.references = await without_blocking(partial(prepare.reference_conditions, managed), managed.spec)
     now = deps.now
     writer.applied = hashes.with_periods(kind, managed.spec, prepared.field_hashes, now)
     ctx.until_next_period = hashes.until_next_period(kind, managed.spec, now)
@@ -326,7 +326,8 @@ async def reconcile(ctx: ReconcileContext) -> None:
         prepared = replace(prepared, detail_queries=diff.required_detail_queries(kind, managed.spec, inherited))
     wanted = None
     if kind.reservations:
-        wanted = Wanted.of(kind, managed.spec, held.handles[0].spec, inherited or writer.tracked)
+        spec, tracked = managed.spec, inherited or writer.tracked
+        wanted = await without_blocking(partial(Wanted.of, kind, spec, held.handles[0].spec, tracked), spec, tracked)
         ctx.reserved = await acquire_reservations(deps, ctx.cached, managed, wanted)
 
     # 5. Observe, decide and act for each object or binding. After a crash, its claim leads the next reconcile to the

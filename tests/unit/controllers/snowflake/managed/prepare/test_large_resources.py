@@ -99,6 +99,20 @@ async def test_work_on_the_event_loop_does_not_grow_with_a_large_body(rig: Recon
     assert not {name: (small[name], count) for name, count in large.items() if count > small[name] + TERMS}
 
 
+async def test_reservations_and_permissions_of_a_large_table_are_not_computed_on_the_event_loop(
+    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # The values alone are below the limit. It applies to the JSON, with its keys.
+    monkeypatch.setattr("freehold.base.large_inputs.MAX_SMALL_KIB", 1)
+    rig.sql("CREATE MASKING POLICY D.PUBLIC.M AS (X NUMBER) RETURNS NUMBER -> 0")
+    columns = [{"name": f"C{each}", "type": "NUMBER", "maskingPolicy": {"policy": "D.PUBLIC.M"}} for each in range(16)]
+    key = rig.apply("Table", "t", {**IN_SCHEMA, "columns": columns})
+    with _calls_on_this_thread() as calls:
+        assert await rig.reconcile(key, key), rig.sync_error(key)
+    linear = ("declared_by", "tracked_by", "find_references", "touched_objects", "_completed", "Permissions.check")
+    assert [each for each in linear if calls[each]] == []
+
+
 async def test_spec_is_not_checked_for_a_namespace_without_permission(rig: ReconcilerRig) -> None:
     config = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
     rig.kube.put(PROVIDER_CONFIG.path, "closed", "m", spec=config, status={"account": ACCOUNT.model_dump()})

@@ -39,11 +39,18 @@ class CliCluster:
         return orjson.loads(self.run(*arguments, "--output=json").stdout)
 
     def add_claim(
-        self, identity: Identity, namespace: str, name: str, *, kind: str = "Database", account: str = "ACME.PROD"
+        self,
+        identity: Identity,
+        namespace: str,
+        name: str,
+        *,
+        kind: str = "Database",
+        account: str = "ACME.PROD",
+        **fields: Any,
     ) -> None:
         """Create a claim held by the given resource."""
         group = KINDS["Database"].resource.path.group
-        holder = Holder(group=group, kind=kind, namespace=namespace, name=name, uid="1")
+        holder = Holder(group=group, kind=kind, namespace=namespace, name=name, uid="1", **fields)
         asyncio.run(acquire(ClaimStore(self.kube, resolve_holder), new_claim(identity, account, holder)))
 
     def add_database(self, namespace: str, name: str, database: str, **spec: Any) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.base.identity import Identity, Name
+from freehold.claims.rules import Liveness
 from freehold.kube.errors import ApiError, Forbidden, NotServed, Unavailable
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.sql.bindings import grant, object_part
@@ -30,6 +31,18 @@ def test_unquoted_identifiers_are_uppercased(cluster: CliCluster, text: str) -> 
         "TABLE",
         '"DB"."SCHEMA"."ORDERS"',
     ]
+
+
+def test_policy_in_the_spec_of_a_table_is_reserved_by_that_table(cluster: CliCluster) -> None:
+    fqn = 'MASKING POLICY OF TABLE "DB"."S"."T" COLUMN "A"'
+    column = {"name": "A", "type": "NUMBER", "maskingPolicy": {"policy": "DB.S.M"}}
+    cluster.put("Table", "a", "t", {"databaseName": "DB", "schemaName": "S", "name": "T", "columns": [column]})
+    identity = Identity.parse(ACCOUNT, KINDS["MaskingPolicyApplication"].object_class, fqn)
+    cluster.add_claim(identity, "a", "t", kind="Table", reservation=True)
+    cluster.expire_grace()
+    (found,) = cluster.json("whoowns", fqn)
+    assert (found["holder"]["name"], found["phase"], found["liveness"]) == ("t", "Reserved", Liveness.LIVE.value)
+    assert cluster.run("whoowns", "DB.S.T").exit_code == 1
 
 
 def test_unowned_object_exits_1(cluster: CliCluster) -> None:

@@ -12,13 +12,17 @@ from freehold.admission.claim import MAX_ADMITTED_RESERVATIONS
 from freehold.admission.result import Finding, Severity
 from freehold.admission.subject import Subject
 from freehold.admission.validate import admit
-from freehold.api.annotations import REPLACES_ANNOTATION
+from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
+from freehold.base.context import use_priority
 from freehold.catalog.resolve import claim_store, resolve_holder
 from freehold.claims.acquire import garbage_collect
+from freehold.claims.model import CLAIM
 from freehold.claims.store import ClaimStore
 from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_controllers.runtime.fair_queue import Priority
 from tests.harness.fakes.estate import Estate, crashed_estates
 
 Tree = dict[str, Any]
@@ -229,6 +233,65 @@ async def test_successor_takes_the_reservations() -> None:
     old = estate.delete(estate.key("t"))
     assert await estate.reconcile(successor, old) == []
     assert (estate.errors, reserved(estate)) == ({}, ['new: MASKING POLICY OF TABLE "D"."PUBLIC"."T" COLUMN "A"'])
+
+
+async def test_reservations_follow_a_transfer_to_another_namespace() -> None:
+    estate = await with_inline()
+    config = estate.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
+    estate.kube.put(PROVIDER_CONFIG.path, "default", "m", spec=config["spec"], status=config["status"])
+    old, new = estate.key("t"), Key("Table", "m", "new")
+    metadata = {"generation": 1, "annotations": {TRANSFER_FROM_ANNOTATION: "n"}}
+    estate.kube.put(KINDS["Table"].resource.path, new.name, "m", metadata=metadata, spec=TABLE | MASKING.fields)
+    estate.stored(old)["metadata"]["annotations"] = {TRANSFER_ANNOTATION: "m/new"}
+    assert await estate.reconcile(new, estate.delete(old), new) == []
+    assert (estate.stored(old), estate.sync_error(new)) == ({}, "")
+    assert [(each.holder.resource_key, each.phase == "Reserved") for each in estate.claim_specs] == [
+        (new, False),
+        (new, True),
+    ]
+
+
+async def test_reservations_follow_the_rename_of_the_schema() -> None:
+    estate = new_estate()
+    estate.apply("Schema", "s", {"databaseName": "D", "name": "OLD"})
+    estate.apply("Table", "t", {"schemaRef": {"name": "s"}, "name": "T", **MASKING.fields})
+    await estate.settle()
+    estate.edit("s", name="NEW", previousName="OLD")
+    assert await estate.settle() == ['ALTER SCHEMA "D"."OLD" RENAME TO "D"."NEW"']
+    assert (estate.errors, reserved(estate)) == ({}, ['t: MASKING POLICY OF TABLE "D"."NEW"."T" COLUMN "A"'])
+
+
+def record_requests(estate: Estate) -> list[tuple[str, str]]:
+    """Return a list that receives the verb and the plural of each further request to the API server."""
+    requests: list[tuple[str, str]] = []
+    estate.kube.before_request = lambda verb, plural, _name: requests.append((verb, plural))
+    return requests
+
+
+async def test_resync_from_the_cache_makes_no_api_request(monkeypatch: pytest.MonkeyPatch) -> None:
+    # A deep observation is otherwise due for a random tenth of the resources.
+    monkeypatch.setattr("freehold_controllers.snowflake.managed.history.hash", lambda _key: 0, raising=False)
+    estate = await with_inline()
+    estate.cached_kinds, requests = ("Table", "Schema", CLAIM.kind), record_requests(estate)
+    estate.queries.clear()
+    with use_priority(Priority.RESYNC):
+        await estate.reconcile(estate.key("t"))
+    assert (requests, bool(estate.queries), len(reserved(estate))) == ([], True, 1)
+
+
+async def test_table_without_policies_or_keys_makes_no_additional_api_request(monkeypatch: pytest.MonkeyPatch) -> None:
+    async def life_cycle() -> list[tuple[str, str]]:
+        requests = record_requests(estate := new_estate())
+        assert await admission(estate, "Table", "t", TABLE) == []
+        await estate.reconcile(table := estate.apply("Table", "t", TABLE), table)
+        await estate.reconcile(estate.edit(table, comment="new"))
+        await estate.reconcile(estate.delete(table))
+        assert not estate.stored(table)
+        return requests
+
+    with_reservations = await life_cycle()
+    monkeypatch.setitem(vars(KINDS["Table"]), "reservations", ())
+    assert with_reservations == await life_cycle()
 
 
 async def test_reservations_follow_renames_after_a_crash_at_any_write() -> None:

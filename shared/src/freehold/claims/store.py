@@ -99,14 +99,14 @@ class ClaimStore:
 
         `released` adds Released ones.
         """
+        claims = await self.list_naming(holder)
+        return tuple(each for each in claims if each.spec.held or (released and each.spec.released))
+
+    async def list_naming(self, holder: Holder) -> tuple[Claim, ...]:
+        """Return the claims that name a resource as their holder, in any phase."""
         pages = self.pages(label_selector=f"{HOLDER_LABEL}={holder.label}")
         # The label is only an index. The spec is authoritative.
-        claims = [claim async for page in pages for claim in page]
-        return tuple(
-            each
-            for each in claims
-            if each.spec.holder.is_same(holder) and (each.spec.held or (released and each.spec.released))
-        )
+        return tuple([each async for page in pages for each in page if each.spec.holder.is_same(holder)])
 
     async def list_by_phase(self, phase: Phase) -> list[Claim]:
         """Return all claims in a phase. The label is only an index, so the spec must agree."""

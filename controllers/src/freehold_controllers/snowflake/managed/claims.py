@@ -335,13 +335,18 @@ async def acquire_reservations(
 
 
 async def release_reservations(
-    deps: Dependencies, managed: ManagedResource, wanted: Wanted | None = None, cached: CachedRead | None = None
+    deps: Dependencies,
+    managed: ManagedResource,
+    wanted: Wanted | None = None,
+    cached: CachedRead | None = None,
+    listed: Iterable[Claim] = (),
 ) -> None:
     """Release the reservations that the spec does not declare, or all without `wanted`.
 
-    One that the cache does not show yet is released by the next reconcile, or garbage-collected.
+    One that neither the cache nor `listed` shows is released by the next reconcile, or garbage-collected.
     """
     names = set(deps.claim_index.reservations.get(managed.holder.key, ()))
+    names.update(each.name for each in listed if each.spec.holder.reservation)
     if wanted:
         names = (names | wanted.names) - wanted.declared.keys()
     if not names or deps.read_only:

@@ -94,10 +94,12 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
             await release_reservations(deps, managed)
         return
     path = managed.kind.resource.path
+    listed: tuple[Claim, ...] = ()
     # Deleting a CRD deletes all its resources, but must not drop their objects. The claims are kept and prove ownership
     # when the resources return. An abandoned resource releases its claims in either case.
     if managed.abandoned or not await drop.crd_terminating(deps, path):
-        held = await deps.store.list_by_holder(managed.holder)
+        listed = await deps.store.list_naming(managed.holder)
+        held = tuple(each for each in listed if each.spec.held)
         # The outcome of a rename decides which of the two claims owns the object.
         if not managed.abandoned and await settle_rename(deps, managed, held):
             held = await deps.store.list_by_holder(managed.holder)
@@ -110,7 +112,8 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
             await run_all([partial(remove_claimed, deps, managed, each) for each in batch])
     if deps.read_only:
         raise ReconcileError.of(read_only_finalizer_result())
-    await release_reservations(deps, managed)
+    # The cache of a new process may not show the reservations yet.
+    await release_reservations(deps, managed, listed=listed)
 
 
 async def settle_rename(deps: Dependencies, managed: ManagedResource, held: Iterable[Claim]) -> bool:

@@ -225,6 +225,13 @@ async def test_resource_that_binds_to_a_kept_table_leaves_a_policy_that_was_adop
     assert not estate.errors
 
 
+async def test_deletion_releases_reservations_that_the_cache_of_a_new_process_does_not_show() -> None:
+    estate = await with_inline()
+    estate.cached_claims = [each for each in estate.claims if "ownership" in each.spec]
+    await estate.reconcile(estate.delete(estate.key("t")))
+    assert (estate.keys, estate.claims) == ([], [])
+
+
 async def test_successor_takes_the_reservations() -> None:
     estate = await with_inline()
     (waiting,) = await admission(estate, "Table", "new", TABLE | MASKING.fields, **replaces("t"))

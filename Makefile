@@ -42,7 +42,7 @@ WORKERS = 4
 .PHONY: test
 test: $(READY) ## Run the unit, emulator, property, model and integration tests; needs neither root nor Go
 	@$(BIN)/python -m freehold_devstack.build.conda install
-	$(BIN)/pytest tests/unit tests/devstack tests/reliability/properties tests/reliability/model tests/reliability/test_invariants.py tests/integration -m 'not go and not root' -n $(WORKERS) -q
+	$(BIN)/pytest tests/unit tests/devstack tests/reliability/properties tests/reliability/model tests/reliability/test_invariants.py tests/reliability/test_registry_crashes.py tests/integration -m 'not go and not root' -n $(WORKERS) -q
 
 .PHONY: test-all
 test-all: test-prerequisites test test-cluster ## Run all tests; needs root and Go

@@ -1,4 +1,4 @@
-"""Crash test of the marker steps. A registry applies to a whole account, so these runs are in process."""
+"""Crash test of the marker steps in process, with a second cluster that acts while the first one is down."""
 
 from __future__ import annotations
 

@@ -18,6 +18,9 @@ USER, ROLE = "ANNA", "FREEHOLD"
 LIMITED_USER, LIMITED_ROLE = "BERT", "SHORTSIGHTED"
 """User and role of the controllers in runs where the role cannot see all objects."""
 
+REGISTRY_USER = "CARL"
+"""User of the ProviderConfigs that declare the registry."""
+
 FOREIGN_ROLE = "ACCOUNTADMIN"
 """Role that creates and changes foreign objects."""
 

@@ -15,6 +15,7 @@ from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
+from freehold.snowflake.registry.declaration import installation_id
 from tests.harness.polling import until
 from tests.harness.sample_manifests import PLATFORM_NAMESPACE
 from tests.reliability.chaos import account, proxy
@@ -74,6 +75,11 @@ class CrashCase:
     def role(self) -> str:
         """Role of the controller's session."""
         return LIMITED_ROLE if self.provider is Provider.LIMITED_ROLE else ROLE
+
+    @property
+    def installation_id(self) -> str:
+        """ID of the lane's controllers in the registry."""
+        return installation_id(self.env.cluster_uid, f"{self.lane.name}/freehold")
 
     @cached_property
     def parts(self) -> Parts:
@@ -234,7 +240,7 @@ def _summarize_claim(spec: Mapping[str, Any]) -> dict[str, object]:
         # Of overlapping grants, only the first may need a statement.
         "outcome": attempt.get("outcome", "succeeded"),
         "unfinished": [each for each in ("intent", "suspended", "rename", "renamedTo", "withdrawnAt") if each in spec],
-        **{each: spec.get(each) for each in ("baseline", "disabled", "previousName")},
+        **{each: spec.get(each) for each in ("access", "baseline", "disabled", "previousName")},
     }
 
 

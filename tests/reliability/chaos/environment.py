@@ -19,6 +19,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.registry.declaration import CLUSTER_NAMESPACE
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.permissions import ACCESS_FOR_ALL, ALLOW_EVERYTHING
@@ -33,9 +34,10 @@ from tests.harness.sample_manifests import (
     load_sample,
     referenced_kinds,
 )
+from tests.harness.tenants.clusters import REGISTRY, setup_statements
 from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import Tenant
-from tests.reliability.chaos.account import FOREIGN_ROLE, LIMITED_ROLE, LIMITED_USER, USER
+from tests.reliability.chaos.account import FOREIGN_ROLE, LIMITED_ROLE, LIMITED_USER, REGISTRY_USER, USER
 from tests.reliability.chaos.lane import Lane, Provider
 from tests.reliability.chaos.process import ForkedController
 from tests.reliability.chaos.proxy import CrashProxy, Upstream
@@ -56,6 +58,7 @@ class ChaosEnvironment:
 
     emulator: EmulatorProcess
     kube: KubeClient
+    cluster_uid: str
     lanes: list[Lane]
     reflectors: Mapping[str, Reflector]
 
@@ -96,6 +99,9 @@ class ChaosEnvironment:
         self.emulator = EmulatorProcess(self._folder, SEED)
         self._stack.callback(self.emulator.stop)
         self.kube = await self._stack.enter_async_context(KubeClient.from_kubeconfig(plane.kubeconfig))
+        self.cluster_uid = (await self.kube.get(NAMESPACES, CLUSTER_NAMESPACE)).uid
+        for statement in setup_statements(REGISTRY_USER):
+            self.emulator.sql(statement, role=FOREIGN_ROLE)
         await self._create_namespace(PLATFORM_NAMESPACE)
         Tenant(plane, self.emulator, PLATFORM_NAMESPACE).setup_provider(USER, PASSWORD, **ALLOW_EVERYTHING)
         self.lanes = [await self._create_lane(f"lane-{number}") for number in range(self._lane_count)]
@@ -130,6 +136,10 @@ class ChaosEnvironment:
             await self._create(
                 PROVIDER_CONFIG.path, lane.provider_name(provider), PLATFORM_NAMESPACE, spec={**default.spec, **spec}
             )
+        # Each lane is an installation. All share one registry, which each reaches through its own proxy.
+        await self._create_namespace(lane.registry_namespace)
+        tenant = Tenant(self._control_plane, emulator, lane.registry_namespace)
+        tenant.setup_provider(REGISTRY_USER, PASSWORD, port=snowflake_port, registry=REGISTRY)
         return lane
 
     async def _set_up_namespace(self, name: str) -> None:
@@ -148,22 +158,24 @@ class ChaosEnvironment:
         """Verify the ProviderConfigs and create the referenced samples, using controllers that bypass the proxies."""
         ports = (self.emulator.port, *(lane.proxy_port for lane in self.lanes))
         hosts = ",".join(f"{self.emulator.host}:{port}" for port in ports)
+        registries = ",".join(lane.registry_namespace for lane in self.lanes)
         options = (
             f"--namespace={NAMESPACE}",
-            f"--watch-namespaces={PLATFORM_NAMESPACE}",
+            f"--watch-namespaces={PLATFORM_NAMESPACE},{registries}",
+            f"--registry-namespaces={registries}",
             f"--allowed-hosts={hosts}",
             self._disable_others,
         )
-        configs = self.kube.list(PROVIDER_CONFIG.path, PLATFORM_NAMESPACE)
-        awaited = [(PROVIDER_CONFIG.path, each.name) async for page in configs for each in page.objects]
+        configs = await self.kube.list_all(PROVIDER_CONFIG.path)
+        awaited = [(PROVIDER_CONFIG.path, each.name, each.namespace) for each in configs]
         for kind in self._referenced:
             manifest = load_sample(kind.name)
             spec = {**manifest["spec"], "access": ACCESS_FOR_ALL}
             await self._create(kind.resource.path, manifest["metadata"]["name"], PLATFORM_NAMESPACE, spec=spec)
-            awaited.append((kind.resource.path, manifest["metadata"]["name"]))
+            awaited.append((kind.resource.path, manifest["metadata"]["name"], PLATFORM_NAMESPACE))
 
         async def ready() -> bool:
-            return all([_is_ready(await self.kube.get(path, name, PLATFORM_NAMESPACE)) for path, name in awaited])
+            return all([_is_ready(await self.kube.get(*each)) for each in awaited])
 
         log = self._folder / "furnishing.log"
         domains = {"account", *(kind.domain.value for kind in self._referenced)}

@@ -82,16 +82,23 @@ class Lane:
         self._options = options
         self._health_ports = dict(zip(kubeconfigs, free_ports(len(kubeconfigs)), strict=True))
         self._processes: dict[Domain, ForkedController] = {}
+        self._uses_registry = False
+
+    @property
+    def registry_namespace(self) -> str:
+        """Namespace of the ProviderConfig that declares the registry for this lane."""
+        return f"{self.name}-registry"
 
     def provider_name(self, provider: Provider) -> str:
         """Return the name of one of the lane's ProviderConfigs."""
         return f"{self.name}-{provider}"
 
-    async def start(self, domains: frozenset[Domain]) -> None:
+    async def start(self, domains: frozenset[Domain], *, registry: bool) -> None:
         """Start the controllers of the domains, unless exactly these are already running."""
-        if domains == self._processes.keys():
+        if domains == self._processes.keys() and registry == self._uses_registry:
             return
         await self.kill_and_expire_leases()
+        self._uses_registry = registry
         for domain in domains:
             options = (
                 f"--namespace={self.name}",
@@ -101,6 +108,7 @@ class Lane:
                 f"--statement-timeout={_STATEMENT_SECONDS}",
                 f"--lease-duration={_LEASE_SECONDS}",
                 f"--workers={_WORKERS}",
+                f"--registry-namespaces={self.registry_namespace if registry else ''}",
                 "--log-format=text",
                 *self._options,
             )

@@ -32,6 +32,7 @@ _TIMING_OVERRIDES = {
     "freehold.kube.transport.MAX_LISTS_PER_TENANT": 16,
     "freehold.kube.transport.MAX_LISTS": 16,
     "freehold_controllers.common.claim_moves.CHECK_INTERVAL": timedelta(seconds=0.5),
+    "freehold_controllers.snowflake.registry.sync.POLL_INTERVAL": timedelta(seconds=0.5),
 }
 """Overrides that let the proxy control the timing of requests.
 

@@ -19,6 +19,8 @@ import orjson
 from aiohttp import web
 from yarl import URL
 
+from tests.harness.tenants.clusters import IN_REGISTRY
+from tests.reliability.chaos.markers import MARKER_WRITE
 from tests.reliability.chaos.request_log import CrashTiming, ProxiedRequest, RequestLog
 
 _HOP_HEADERS = frozenset({"connection", "content-length", "date", "host", "keep-alive", "server", "transfer-encoding"})
@@ -108,10 +110,14 @@ class CrashProxy:
         text = _statement_text(incoming, body) if incoming.secure else _describe_api_write(incoming, body)
         if text is None:
             return await self._relay(incoming, body)
-        token, sender = self._identify(incoming, body)
+        marker = MARKER_WRITE.match(text)
+        token, sender = self._identify(incoming, body, marker["claim"] if marker else incoming.url.name)
+        if marker:
+            # The name and the content of a marker are specific to the run.
+            text = f"MARKER {marker['verb']} of {sender}"
         if text.endswith(" claims"):
             text += f" of {sender}"
-        if self.armed and token == SHARED_TOKEN and text.startswith("SHOW"):
+        if self.armed and token == SHARED_TOKEN and text.startswith("SHOW") and IN_REGISTRY not in text:
             # The set of runs that share a SHOW is random, so a shared SHOW cannot be the crash point of one run. An
             # empty result makes each run send its own.
             return await self._relay_tracked(incoming, orjson.dumps({**orjson.loads(body), "sqlText": _NO_ROWS}))
@@ -141,9 +147,9 @@ class CrashProxy:
             await asyncio.Event().wait()
         return web.Response(status=HTTPStatus.GONE)
 
-    def _identify(self, incoming: web.Request, body: bytes) -> tuple[str, str]:
+    def _identify(self, incoming: web.Request, body: bytes, claim: str) -> tuple[str, str]:
         """Return the token of a request's run and its sender, from a name, the query tag or the claim's last write."""
-        text = f"{incoming.path} {body.decode()} {self._holders.get(incoming.url.name, '')}"
+        text = f"{incoming.path} {body.decode()} {self._holders.get(claim, '')}"
         token, resource = _TOKEN.search(text), _RESOURCE_NAME.search(text)
         if resource and incoming.method in ("POST", "PUT") and "/claims" in incoming.path:
             metadata = orjson.loads(body)["metadata"]

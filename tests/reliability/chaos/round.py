@@ -14,6 +14,7 @@ from freehold_devstack.snowflake.server.control_client import ControlApiError
 from tests.harness.polling import WaitTimeout, until
 from tests.reliability.chaos.environment import ChaosEnvironment
 from tests.reliability.chaos.lane import Lane
+from tests.reliability.chaos.operations.operation import RegistryUse
 from tests.reliability.chaos.proxy import SHARED_TOKEN
 from tests.reliability.chaos.run import CrashRun
 
@@ -22,13 +23,14 @@ MAX_ROUND_RESOURCES = 90
 
 
 class Round:
-    """Baseline runs or crash runs that need the same controllers. A cold-start run has its own round."""
+    """Baseline runs or crash runs that need the same controllers. A run that restarts them has its own round."""
 
     def __init__(self, env: ChaosEnvironment, lane: Lane, runs: Sequence[CrashRun]) -> None:
         self._env = env
         self._lane = lane
         self._runs = runs
         self._domains = runs[0].scenario.domains
+        self._operation = runs[0].scenario.operation
 
     async def execute(self) -> None:
         """Execute all runs, verify them and clean up."""
@@ -37,6 +39,7 @@ class Round:
             await self._run_until_crash()
             if self._runs[0].log.crash:
                 await self._recover()
+            await self._step_all(CrashRun.wait_for_markers)
             await self._wait_until_idle()
         except WaitTimeout as error:
             for run in self._runs:
@@ -48,22 +51,26 @@ class Round:
         await self._verify(since)
 
     async def _run_until_crash(self) -> None:
-        lane, cold_start = self._lane, self._runs[0].scenario.operation.cold_start
-        await (lane.kill_and_expire_leases() if cold_start else lane.start(self._domains))
+        lane, operation, cold_start = self._lane, self._operation, self._operation.cold_start
+        registry = operation.uses_registry and operation.registry is not RegistryUse.TURNED_ON
+        if not cold_start:
+            await lane.start(self._domains, registry=registry)
         await self._step_all(CrashRun.prepare)
         await self._wait_until_idle()
+        if operation.restarts:
+            await lane.kill_and_expire_leases()
         logs = {run.case.token: run.log for run in self._runs}
         lane.proxy.logs = {**logs, SHARED_TOKEN: self._runs[0].log} if cold_start else logs
         lane.proxy.armed = True
         await self._step_all(CrashRun.act)
-        await lane.start(self._domains)
+        await lane.start(self._domains, registry=operation.uses_registry)
         await self._step_all(CrashRun.wait_for_crash)
         await until(lambda: lane.proxy.is_idle, "the pending requests to complete")
 
     async def _recover(self) -> None:
         await self._lane.kill_and_expire_leases()
         await self._step_all(CrashRun.interfere)
-        await self._lane.start(self._domains)
+        await self._lane.start(self._domains, registry=self._operation.uses_registry)
         self._lane.proxy.armed = False
         # The killed process may have written the status, so the new process must reconcile it too.
         await self._wait_until_idle()
@@ -87,6 +94,7 @@ class Round:
             token = run.case.token.lower()
             run_claims = [each for each in claims if token in each.spec["holder"]["name"]]
             await run.verify(run_claims, [each for each in sent if token in each.query_tag])
+            await run.verify_markers(run_claims, sent)
 
         await asyncio.gather(*(_record_errors(run, verify(run)) for run in self._runs))
         await self._env.clear(self._lane, claims)

@@ -14,11 +14,13 @@ from typing import Any
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
 from freehold_devstack.snowflake.engine.journal import OK, JournalEntry
-from tests.harness.polling import TIMEOUT_SECONDS, eventually, until
+from tests.harness.polling import TIMEOUT_SECONDS, WaitTimeout, eventually, until
+from tests.harness.tenants.clusters import IN_REGISTRY
+from tests.reliability.chaos import markers
 from tests.reliability.chaos.account import FOREIGN_OBJECT_REASONS, Parts
 from tests.reliability.chaos.case import CrashCase
 from tests.reliability.chaos.lane import Provider
-from tests.reliability.chaos.operations.operation import ScenarioVariant, wait_until_available
+from tests.reliability.chaos.operations.operation import RegistryUse, ScenarioVariant, wait_until_available
 from tests.reliability.chaos.request_log import CrashPoint, CrashTiming, RequestLog
 from tests.reliability.chaos.scenario import CrashScenario, Recording
 from tests.reliability.chaos.templates import Rows
@@ -30,8 +32,8 @@ _NOT_REPEATABLE = re.compile(r"CREATE (?!OR ALTER)|DROP |REVOKE ")
 _ALREADY_EXISTS = "002002"
 _RETRY_ERRORS = frozenset({("CREATE", _ALREADY_EXISTS), ("ALTER", "003002")})
 """Expected errors of a repeated statement: the object already exists, or the password was already used."""
-_ALREADY_BOUND = frozenset({"003529", "003549", "999999"})
-"""Errors of a retry that a late statement has overtaken: the policy or constraint is already there, or replaced."""
+_OVERTAKEN = frozenset({"002003", "003529", "003549", "999999"})
+"""Errors of a retry that a late statement has overtaken: the policy or key is already there, replaced or gone."""
 
 
 class CrashRun:
@@ -55,6 +57,7 @@ class CrashRun:
         self._baseline = baseline
         self._foreign_rows: Rows = {}
         self._initial_objects: Collection[Parts] = ()
+        self._views: markers.Views = {}
 
     async def prepare(self) -> None:
         """Create the foreign lookalikes and the initial state of the operation."""
@@ -74,6 +77,8 @@ class CrashRun:
     async def wait_for_crash(self) -> None:
         """Wait until the process reaches the crash point or completes the operation."""
         await until(lambda: self.log.crashed or self.scenario.operation.done(self.case), "the operation to complete")
+        if self.scenario.operation.uses_registry:
+            await eventually(self._is_crashed_or_marked, TIMEOUT_SECONDS, "the markers to be written", every=0.3)
         if self.log.crashed and self.scenario.operation.both_controllers:
             # The other controller is still running, and must not misread the unfinished work.
             for each in self.case.existing():
@@ -111,6 +116,7 @@ class CrashRun:
                 lambda: self._is_absence_unproved() or self._matches_baseline(), "the final state of the baseline run"
             )
             if not self._is_absence_unproved():
+                await self._resync_for_reservations()
                 return
             await case.annotate("a", "abandon-on-delete", "true")
         self.log.stop()
@@ -119,6 +125,13 @@ class CrashRun:
             deleted = [name for name, each in case.applied.items() if each.kind.has_bindings or not variant.rebuilds]
             await asyncio.gather(*(case.delete(each) for each in deleted if case.get(each)))
             await wait_until_available(case)
+
+    async def wait_for_markers(self) -> None:
+        """Wait for the first comparison of the markers with the claims. The test ends before the next resync."""
+        if self.scenario.operation.uses_registry:
+            # `verify_markers` reports the difference.
+            with suppress(WaitTimeout):
+                await eventually(self._is_marked, TIMEOUT_SECONDS, "the markers to be repaired", every=0.3)
 
     async def verify(self, claims: Sequence[Object], sent: Sequence[JournalEntry]) -> None:
         """Record the final state and collect violations.
@@ -132,14 +145,53 @@ class CrashRun:
         outcomes = Counter((case.normalize(each.text), each.outcome) for each in sent)
         self.result = Recording(tuple(self.log.requests), case.state(claims, self.rows), outcomes)
         self.violations += (*self._foreign_changes(sent), *self._forbidden_statements(sent))
-        self.violations += (*self._lost_data(sent), *self._wrong_grants())
+        self.violations += (*self._lost_data(sent), *self._wrong_grants(), *self._wrong_access(claims))
         self.violations += _leftover_claims(self.result.state, may_release=case.provider is Provider.DEFAULTS)
         if self._baseline is not None:
             self.violations += self._baseline_differences(self.result, self._baseline)
 
+    async def verify_markers(self, claims: Sequence[Object], sent: Sequence[JournalEntry]) -> None:
+        """Collect the violations of the registry's invariants. `sent` has the write statements of the whole round."""
+        case, operation = self.case, self.scenario.operation
+        if operation.uses_registry:
+            self._views = await markers.read_views(case.env.emulator, case.token)
+            self.violations += markers.wrong_markers(self._views, claims, case.installation_id)
+            if operation.registry is not RegistryUse.TURNED_ON:
+                self.violations += markers.unmarked_writes(sent, case.token)
+
     async def drop_objects(self) -> None:
-        """Remove the objects that `verify` has found."""
+        """Remove the objects, markers and fences that the checks have found."""
         await self.case.execute_sql(self.scenario.template.drop_statements(self.rows))
+        for name in self._views:
+            await markers.execute_in_registry(self.case.env.emulator, f'DROP VIEW IF EXISTS {IN_REGISTRY}."{name}"')
+
+    async def _resync_for_reservations(self) -> None:
+        """Stand in for the resync that releases the reservation of a reset field, if the cache showed it too late."""
+        case, expected = self.case, self._baseline.state["claims"] if self._baseline else {}
+
+        def has_surplus() -> bool:
+            return any(
+                each.spec["holder"].get("reservation") and case.normalize(each.spec["identity"]["fqn"]) not in expected
+                for each in case.claims()
+            )
+
+        if list(case.existing()) == ["a"] and has_surplus():
+            await case.annotate("a", "reconcile-now", "resync")
+            await until(lambda: not has_surplus(), "the reservations to be released")
+
+    async def _is_marked(self) -> bool:
+        views = await markers.read_views(self.case.env.emulator, self.case.token)
+        return not any(markers.wrong_markers(views, self.case.claims(), self.case.installation_id))
+
+    async def _is_crashed_or_marked(self) -> bool:
+        return self.log.crashed or await self._is_marked()
+
+    def _wrong_access(self, claims: Sequence[Object]) -> Iterator[str]:
+        """Yield a violation for each claim that gives other consent than the manifest of its holder."""
+        for claim in claims:
+            applied = self.case.applied[claim.spec["holder"]["name"].partition("-")[2]]
+            if (access := claim.spec.get("access")) != applied.spec.get("access"):
+                yield f"the claim has the access {access}, but the manifest has {applied.spec.get('access')}"
 
     def _matches_baseline(self) -> bool:
         if self._baseline is None or not self.scenario.operation.done(self.case):
@@ -224,6 +276,8 @@ class CrashRun:
         crash, variant, concurrent = self.log.crash, self.scenario.variant, self.scenario.operation.resources > 1
         # A short grace period may end before a reconcile reports it in the status.
         optional = crash and self.case.provider is Provider.DEFAULTS and crash.request.text.endswith("/status")
+        # At the start of a process, a reconcile and the comparison of the markers may both do the same step.
+        concurrent |= self.scenario.operation.registry in (RegistryUse.RESTARTED, RegistryUse.TURNED_ON)
         if crash and crash.request.writes and not self.log.crashed and not concurrent and not optional:
             yield f"the baseline run sent the request {crash.request}, but this run did not"
         if variant is ScenarioVariant.REPLACED or variant.rebuilds:
@@ -234,7 +288,7 @@ class CrashRun:
             times, recorded = actual.outcomes[text, outcome], baseline.outcomes[text, outcome]
             late = crash is not None and crash.timing is CrashTiming.LATE and crash.request.text == text
             if outcome != OK:
-                expected = (text.split()[0], outcome) in _RETRY_ERRORS or (late and outcome in _ALREADY_BOUND)
+                expected = (text.split()[0], outcome) in _RETRY_ERRORS or (late and outcome in _OVERTAKEN)
                 wrong = not recorded and not expected
             else:
                 # Some effects of a statement are not visible in SHOW.

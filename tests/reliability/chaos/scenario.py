@@ -9,7 +9,7 @@ from typing import Any
 
 from freehold.api.resource import Domain
 from tests.reliability.chaos.lane import Provider
-from tests.reliability.chaos.operations import database, lifecycle, succession
+from tests.reliability.chaos.operations import database, lifecycle, registry, succession
 from tests.reliability.chaos.operations.operation import CrashOperation, ScenarioVariant
 from tests.reliability.chaos.request_log import CrashPoint, CrashTiming, ProxiedRequest
 from tests.reliability.chaos.templates import DATABASE_TEMPLATE, TEMPLATES, BindingTemplate, ResourceTemplate
@@ -79,7 +79,7 @@ def all_scenarios() -> list[CrashScenario]:
         CrashScenario(template, operation, variant)
         for variant in ScenarioVariant
         for template in TEMPLATES
-        for operation in (*lifecycle.OPERATIONS, *succession.OPERATIONS)
+        for operation in (*lifecycle.OPERATIONS, *succession.OPERATIONS, *registry.OPERATIONS)
         if operation.applies_to(template)
         and variant in operation.variants
         and (template.only is None or f"{operation.name} {variant}" in template.only)

@@ -114,13 +114,16 @@ class ScenarioRunner:
 
 
 def _group_into_rounds(jobs: Sequence[Job]) -> Iterator[Sequence[Job]]:
-    """Group jobs into rounds, ordered by domain so that a lane rarely switches controllers."""
-    # The slowest rounds come first, so that the lanes finish together.
-    for domains in sorted(
-        {job[0].scenario.domains for job in jobs}, key=lambda each: (-len(each), min(map(str, each)))
-    ):
-        of_domains = [job for job in jobs if job[0].scenario.domains == domains]
-        yield from ([job] for job in of_domains if job[0].scenario.operation.cold_start)
-        batch = [job for job in of_domains if not job[0].scenario.operation.cold_start]
+    """Group jobs into rounds, ordered so that a lane rarely switches controllers."""
+
+    def controllers(job: Job) -> tuple[int, str, bool]:
+        scenario = job[0].scenario
+        # The slowest rounds come first, so that the lanes finish together.
+        return -len(scenario.domains), min(map(str, scenario.domains)), scenario.operation.uses_registry
+
+    for _, group in itertools.groupby(sorted(jobs, key=controllers), controllers):
+        alike = list(group)
+        yield from ([job] for job in alike if job[0].scenario.operation.restarts)
+        batch = [job for job in alike if not job[0].scenario.operation.restarts]
         count = math.ceil(sum(job[0].scenario.operation.resources for job in batch) / MAX_ROUND_RESOURCES)
         yield from (batch[index::count] for index in range(count))

@@ -39,17 +39,19 @@ class ResourceTemplate:
         fields: Spec fields in addition to the sample's.
         changed: Fields that an update changes. By default, an object's comment changes.
         only: The operations and variants to test, such as "update plain". All by default.
+        suffix: Distinguishes the template from another one of the same kind.
     """
 
     kind: Kind
     fields: Mapping[str, Any] = field(default_factory=dict)
     changed: Mapping[str, Any] | None = None
     only: Collection[str] | None = None
+    suffix: str = ""
 
     @property
     def name(self) -> str:
         """First word of a scenario's name."""
-        return self.kind.name
+        return self.kind.name + self.suffix
 
     @property
     def kinds(self) -> Sequence[Kind]:
@@ -422,8 +424,38 @@ _OPTIONS: Mapping[str, Mapping[str, Any]] = {
     "User": {"fields": {"type": "PERSON", "password": {"name": SECRET, "key": "password"}, "disableMFA": True}},
 }
 
+
+def _protecting(column: str) -> Mapping[str, Any]:
+    """Return the fields of a table that has a masking policy and a key on one of its columns."""
+    mask = {column: {"maskingPolicy": {"policy": MASKING_POLICY}}}
+    return {
+        "columns": [{"name": each, "type": "VARCHAR", **mask.get(each, {})} for each in "CDE"],
+        "constraints": [{"name": f"UNIQUE_{column}", "type": "Unique", "columns": [column]}],
+        "clusterBy": ["LENGTH(E)"],
+    }
+
+
+_CLAIM_TEMPLATES = (
+    ResourceTemplate(
+        KINDS["Table"],
+        _protecting("C"),
+        _protecting("D"),
+        [f"{each} plain" for each in ("create", "update", "rename", "delete")],
+        "+reservations",
+    ),
+    ResourceTemplate(
+        KINDS["Warehouse"],
+        {"access": [{"namespaces": ["first", "second"], "verbs": ["use"]}]},
+        {"access": [{"namespaces": ["second"], "verbs": ["observe"]}]},
+        [f"{each} plain" for each in ("create", "update")],
+        "+access",
+    ),
+)
+"""Templates whose fields cause additional writes to claims."""
+
 TEMPLATES = (
     *(ResourceTemplate(kind, **_OPTIONS.get(kind.name, {})) for kind in sample_manifests.crash_tested_kinds()),
+    *_CLAIM_TEMPLATES,
     *_BINDING_TEMPLATES,
 )
 

@@ -23,6 +23,8 @@ _SCENARIOS = frozenset(
         "TagAssociation delete replaced",
         "Warehouse rename plain",
         "User orphan plain",
+        "Warehouse marked-create plain",
+        "Warehouse marked-delete plain",
         "Contents delete-all copy-grants",
     }
 )

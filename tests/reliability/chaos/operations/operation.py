@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Collection
 from dataclasses import dataclass
-from enum import StrEnum
+from enum import Enum, StrEnum, auto
 
 from tests.harness.polling import until
 from tests.reliability.chaos.case import CrashCase
@@ -32,6 +32,17 @@ class ScenarioVariant(StrEnum):
     @property
     def rebuilds(self) -> bool:
         return self in (ScenarioVariant.REBUILT, ScenarioVariant.COPY_GRANTS)
+
+
+class RegistryUse(Enum):
+    """The use of the registry in an operation."""
+
+    OFF = auto()
+    ON = auto()
+    RESTARTED = auto()
+    """No process runs during `act`. The next one compares all markers with the claims."""
+    TURNED_ON = auto()
+    """Like `RESTARTED`, but the registry is off during `prepare`."""
 
 
 @dataclass(frozen=True)
@@ -64,6 +75,16 @@ class CrashOperation:
     sends_once: bool = False
     resources: int = 1
     both_controllers: bool = False
+    registry: RegistryUse = RegistryUse.OFF
+
+    @property
+    def uses_registry(self) -> bool:
+        return self.registry is not RegistryUse.OFF
+
+    @property
+    def restarts(self) -> bool:
+        """True if the process starts only after `act`. Its first requests serve all runs, so a round has only one."""
+        return self.cold_start or self.registry in (RegistryUse.RESTARTED, RegistryUse.TURNED_ON)
 
 
 def is_available(case: CrashCase) -> bool:

@@ -27,7 +27,7 @@ _ALSO_REPLACED = (*_PLAIN, ScenarioVariant.REPLACED)
 
 
 def _one_of(*names: str) -> Callable[[ResourceTemplate], bool]:
-    return lambda template: template.name in names
+    return lambda template: template.kind.name in names
 
 
 async def _rename(case: CrashCase) -> None:

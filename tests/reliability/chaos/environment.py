@@ -162,7 +162,7 @@ class ChaosEnvironment:
         options = (
             f"--namespace={NAMESPACE}",
             f"--watch-namespaces={PLATFORM_NAMESPACE},{registries}",
-            f"--registry-namespaces={registries}",
+            f"--platform-namespaces={registries}",
             f"--allowed-hosts={hosts}",
             self._disable_others,
         )

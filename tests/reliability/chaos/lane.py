@@ -108,7 +108,7 @@ class Lane:
                 f"--statement-timeout={_STATEMENT_SECONDS}",
                 f"--lease-duration={_LEASE_SECONDS}",
                 f"--workers={_WORKERS}",
-                f"--registry-namespaces={self.registry_namespace if registry else ''}",
+                f"--platform-namespaces={self.registry_namespace if registry else ''}",
                 "--log-format=text",
                 *self._options,
             )

@@ -481,6 +481,12 @@ PERMISSION_ERRORS = (
         "the role can transfer ownership only to a role that is granted to it",
         "Grant the new owner role to Freehold's role, or run GRANT MANAGE GRANTS ON ACCOUNT TO ROLE <role>.",
     ),
+    # The rule is in "DROP DATABASE ROLE" in the SQL reference. The wording is not confirmed.
+    by_message(
+        r"future grant.{1,128}MANAGE GRANTS",
+        "the role cannot drop a database role that has future grants",
+        "Revoke the future grants first, or delete their resources.",
+    ),
     by_message("Insufficient privileges", "the role lacks a privilege"),
 )
 

@@ -106,3 +106,8 @@ def test_error_is_classified_by_code_then_message_then_sqlstate(
 )
 def test_future_grant_to_shared_database_role_is_terminal(message: str) -> None:
     assert classify(None, message=message) is ErrorClass.TERMINAL
+
+
+def test_drop_of_a_database_role_with_future_grants_is_a_permission_error() -> None:
+    message = "Database role 'D.R' has future grants: dropping it requires MANAGE GRANTS."
+    assert classify(None, message=message) is ErrorClass.PERMISSION

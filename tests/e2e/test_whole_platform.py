@@ -34,6 +34,7 @@ def scenario(demo: SnowflakeDemo) -> Iterator[Scenario]:
     account.execute(ADMIN, "GRANT ROLE FREEHOLD TO ROLE SYSADMIN")
     for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"):
         account.execute(ADMIN, each.statement.text)
+    # These create the session roles of the teams' ProviderConfigs, and grant them to the user.
     for statement in SCENARIO.setup_statements():
         account.execute(ADMIN, statement)
     demo.run(

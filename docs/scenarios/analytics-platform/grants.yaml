@@ -140,18 +140,6 @@ spec:
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: GrantPrivilegesToDatabaseRole
 metadata:
-  name: marts-reader-uses-schemas-to-come
-  namespace: data-transformation
-spec:
-  providerRef: {name: transformation, namespace: data-platform}
-  privileges: [USAGE]
-  databaseRoleRef: {name: marts-reader}
-  onSchema:
-    futureSchemasInDatabaseRef: {name: marts}
----
-apiVersion: snowflake.freehold.dev/v1alpha1
-kind: GrantPrivilegesToDatabaseRole
-metadata:
   name: marts-reader-uses-sales
   namespace: data-transformation
 spec:
@@ -173,7 +161,7 @@ spec:
   onSchemaObject:
     future:
       objectTypePlural: VIEWS
-      inDatabaseRef: {name: marts}
+      inSchemaRef: {name: sales}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: GrantPrivilegesToDatabaseRole
@@ -219,18 +207,18 @@ spec:
   accountRoleRef: {name: transformer, namespace: data-platform}
   onAccountObject: {objectType: DATABASE, objectName: STAGING}
 ---
-# Gives dbt ownership of future objects, regardless of the role that creates them.
+# Gives dbt ownership of future objects, regardless of the role that creates them. The schema has no managed
+# access, so this needs MANAGE GRANTS, which only the platform team's role has.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: GrantOwnership
 metadata:
   name: dbt-owns-its-tables
-  namespace: data-transformation
+  namespace: data-platform
 spec:
-  providerRef: {name: transformation, namespace: data-platform}
   future:
     objectTypePlural: TABLES
-    inSchemaRef: {name: dbt}
-  accountRoleRef: {name: transformer, namespace: data-platform}
+    inSchema: STAGING.DBT
+  accountRoleRef: {name: transformer}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: GrantPrivilegesToAccountRole
@@ -271,3 +259,51 @@ spec:
   privileges: [VIEW LINEAGE]
   accountRoleRef: {name: transformer}
   onAccount: true
+---
+# spec.access gives consent, but no privileges. The ingestion team's role needs these for its stage and its policy.
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: GrantPrivilegesToAccountRole
+metadata:
+  name: ingestion-uses-lake
+  namespace: data-platform
+spec:
+  privileges: [USAGE]
+  accountRole: FREEHOLD_INGESTION
+  onAccountObject:
+    objectType: INTEGRATION
+    objectRef: {kind: StorageIntegrationAWS, name: lake}
+---
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: GrantPrivilegesToAccountRole
+metadata:
+  name: ingestion-uses-governance
+  namespace: data-platform
+spec:
+  privileges: [USAGE]
+  accountRole: FREEHOLD_INGESTION
+  onAccountObject:
+    objectType: DATABASE
+    objectRef: {kind: Database, name: governance}
+---
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: GrantPrivilegesToAccountRole
+metadata:
+  name: ingestion-uses-rules
+  namespace: data-platform
+spec:
+  privileges: [USAGE]
+  accountRole: FREEHOLD_INGESTION
+  onSchema:
+    schemaRef: {name: rules}
+---
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: GrantPrivilegesToAccountRole
+metadata:
+  name: ingestion-applies-own-region
+  namespace: data-platform
+spec:
+  privileges: [APPLY]
+  accountRole: FREEHOLD_INGESTION
+  onSchemaObject:
+    objectType: ROW ACCESS POLICY
+    objectRef: {kind: RowAccessPolicy, name: own-region}

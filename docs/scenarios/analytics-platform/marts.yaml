@@ -11,6 +11,9 @@ spec:
   transient: true
   dataRetentionTimeInDays: 0
   comment: Work of dbt, which can be done again
+  access:
+    # For the future ownership in grants.yaml.
+    - {namespaces: [data-platform], verbs: [grantOn]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Schema
@@ -36,8 +39,8 @@ spec:
   dataRetentionTimeInDays: 7
   comment: Data to work with
   access:
-    # For tags, and for the defaultNamespace of the user BI.
-    - {namespaces: [data-platform], verbs: [attachTo, use]}
+    # For tags, the share PARTNERS, and the defaultNamespace of the user BI.
+    - {namespaces: [data-platform], verbs: [attachTo, grantOn, use]}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Schema

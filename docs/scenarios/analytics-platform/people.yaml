@@ -77,7 +77,7 @@ spec:
   roleRef: {name: data-engineer}
   toRole: SYSADMIN
 ---
-# The teams' code runs as the roles in setup/roles.sql, and can read only what these roles can.
+# The teams' code runs as the roles TEAM_TRANSFORMATION and TEAM_ANALYTICS, and can read only what these roles can.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: AccountRoleAssignment
 metadata:

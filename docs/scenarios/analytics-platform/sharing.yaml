@@ -10,51 +10,45 @@ spec:
   fromShare: ACME.PARTNER.MARKET
   comment: Prices that a partner offers
 ---
+# Adding consumers needs an account-wide privilege, so the platform team manages the share. MARTS gives it consent.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Share
 metadata:
   name: partners
-  namespace: data-analytics
+  namespace: data-platform
 spec:
-  providerRef: {name: analytics, namespace: data-platform}
   name: PARTNERS
   comment: What partners may read of our sales
-  access:
-    - {namespaces: [data-transformation], verbs: [grantTo]}
 ---
-# The owner of the data decides what the share contains.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: GrantPrivilegesToShare
 metadata:
   name: partners-use-marts
-  namespace: data-transformation
+  namespace: data-platform
 spec:
-  providerRef: {name: transformation, namespace: data-platform}
   privileges: [USAGE]
-  onDatabaseRef: {name: marts}
-  shareRef: {name: partners, namespace: data-analytics}
+  onDatabase: MARTS
+  shareRef: {name: partners}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: GrantPrivilegesToShare
 metadata:
   name: partners-use-sales
-  namespace: data-transformation
+  namespace: data-platform
 spec:
-  providerRef: {name: transformation, namespace: data-platform}
   privileges: [USAGE]
-  onSchemaRef: {name: sales}
-  shareRef: {name: partners, namespace: data-analytics}
+  onSchema: MARTS.SALES
+  shareRef: {name: partners}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: GrantPrivilegesToShare
 metadata:
   name: partners-see-today
-  namespace: data-transformation
+  namespace: data-platform
 spec:
-  providerRef: {name: transformation, namespace: data-platform}
   privileges: [SELECT]
-  onViewRef: {name: orders-today}
-  shareRef: {name: partners, namespace: data-analytics}
+  onView: MARTS.SALES.ORDERS_TODAY
+  shareRef: {name: partners}
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Database

@@ -140,7 +140,7 @@ def test_healthy_checks_report_ok(doctor_runs: DoctorRuns, check: str) -> None:
         ("running", "providers", "error: freehold/wrong: "),
         ("running", "tenants", "warning: freehold/default: spec.allowedWarehouses: '*' matches almost every name"),
         ("running", "tenants", "ok: freehold/weak: not shared"),
-        ("running", "privileges", "warning: freehold/default: spec.allowedOperations: with RunSQL, a tenant's code"),
+        ("running", "privileges", 'warning: freehold/default: spec.role: "FREEHOLD" has APPLY'),
         ("running", "privileges", 'for AccountRole -> GRANT CREATE ROLE ON ACCOUNT TO ROLE "SHORTSIGHTED"'),
         (
             "running",

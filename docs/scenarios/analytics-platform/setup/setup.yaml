@@ -19,7 +19,7 @@ kind: Namespace
 metadata:
   name: data-analytics
 ---
-# The platform team's own. It needs no lists.
+# The platform team's own. It needs no lists. Its role has account-wide privileges, so it is not shared.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: ProviderConfig
 metadata:
@@ -43,7 +43,7 @@ metadata:
 spec:
   account: MYORG-MYACCOUNT
   user: FREEHOLD
-  role: FREEHOLD
+  role: FREEHOLD_INGESTION
   warehouse: FREEHOLD
   authenticationType: KeyPair
   credentials:
@@ -64,19 +64,17 @@ metadata:
 spec:
   account: MYORG-MYACCOUNT
   user: FREEHOLD
-  role: FREEHOLD
+  role: FREEHOLD_TRANSFORMATION
   warehouse: FREEHOLD
   authenticationType: KeyPair
   credentials:
     secretRef: {name: snowflake, key: private_key.pem}
   allowedNamespaces: [data-transformation]
-  allowedRefNamespaces: [data-platform, data-analytics]
+  allowedRefNamespaces: [data-platform]
   allowedDatabases: [STAGING, MARTS]
   allowedSchemas: [STAGING.*, MARTS.*]
   allowedRoles: [TEAM_TRANSFORMATION, TRANSFORMER, ANALYST]
   allowedWarehouses: [TRANSFORMING]
-  allowedShares: [PARTNERS]
-  allowedOperations: [TransferOwnership]
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: ProviderConfig
@@ -86,7 +84,7 @@ metadata:
 spec:
   account: MYORG-MYACCOUNT
   user: FREEHOLD
-  role: FREEHOLD
+  role: FREEHOLD_ANALYTICS
   warehouse: FREEHOLD
   authenticationType: KeyPair
   credentials:
@@ -95,7 +93,6 @@ spec:
   allowedDatabases: [MARKET, DASHBOARDS]
   allowedSchemas: [MARKET.*, DASHBOARDS.*]
   allowedRoles: [TEAM_ANALYTICS]
-  allowedShares: [PARTNERS]
   allowedInboundShares: [ACME.PARTNER.MARKET]
 ---
 # Lets Freehold's controllers read that Secret.

@@ -9,10 +9,12 @@ from typing import Any
 
 import pytest
 import yaml
+from typer.testing import CliRunner
 
 from freehold.api.access import Operation
 from freehold.cli.doctor import tenants
 from freehold.cli.doctor.tenants import check_tenant_roles
+from freehold.cli.main import app
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.tenancy.allowlists import OBJECT_LISTS
@@ -102,6 +104,10 @@ async def role_findings(
     statements: Sequence[str], configs: Sequence[Sharing], owned: Collection[str] = ()
 ) -> list[str]:
     rig = ReconcilerRig(["CREATE ROLE R", "GRANT RESOLVE ALL ON ACCOUNT TO ROLE R", *statements])
+    return await findings_in(rig, configs, owned)
+
+
+async def findings_in(rig: ReconcilerRig, configs: Sequence[Sharing], owned: Collection[str] = ()) -> list[str]:
     async with rig.client() as client:
         query = partial(client.query, SETTINGS, tag=QueryTag("ProviderConfig", "n", "default", "u"))
         return [found.message for each in configs async for found in check_tenant_roles(query, each, configs, owned)]
@@ -114,9 +120,11 @@ TEAM = {"allowedRoles": ["TEA*"]}
 @pytest.mark.parametrize(
     ("spec", "grant", "expected"),
     [
-        ({}, "MANAGE GRANTS ON ACCOUNT TO ROLE BOT", None),
-        (RUN_SQL, "MANAGE GRANTS ON ACCOUNT TO ROLE BOT", 'can use MANAGE GRANTS of role "BOT"'),
-        (RUN_SQL, "CREATE INTEGRATION ON ACCOUNT TO ROLE PUBLIC", "can use CREATE INTEGRATION"),
+        ({}, "MANAGE GRANTS ON ACCOUNT TO ROLE BOT", "can make this role the owner of its code"),
+        ({}, "CREATE INTEGRATION ON ACCOUNT TO ROLE PUBLIC", 'spec.role: "BOT" has CREATE INTEGRATION'),
+        ({"role": "TEAM"}, "APPLY TAG ON ACCOUNT TO ROLE LOW", 'spec.role: "TEAM" has APPLY TAG'),
+        ({"allowedNamespaces": None}, "MANAGE GRANTS ON ACCOUNT TO ROLE BOT", None),
+        (RUN_SQL, "MANAGE GRANTS ON ACCOUNT TO ROLE BOT", "RunSQL lets a tenant run code as this role"),
         (RUN_SQL | TEAM, "CREATE DATABASE, EXECUTE TASK, RESOLVE ALL ON ACCOUNT TO ROLE PUBLIC", None),
         ({}, "ROLE SYSADMIN TO ROLE BOT", 'spec.role: "BOT" inherits "SYSADMIN"'),
         (TEAM, "APPLY MASKING POLICY ON ACCOUNT TO ROLE LOW", 'role "TEAM", a tenant can use APPLY MASKING POLICY'),
@@ -128,6 +136,19 @@ async def test_privileges_count_if_a_tenant_can_use_them(
     spec: dict[str, Any], grant: str, expected: str | None
 ) -> None:
     assert_reports(await role_findings([*ROLES, f"GRANT {grant}"], [config(spec)]), expected)
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ([], 'spec.role: "R" has APPLY'),
+        (["--tenant", "--create=database", "--create=warehouse", "--create=user"], None),
+    ],
+)
+async def test_only_the_role_script_for_a_tenant_may_be_shared(options: list[str], expected: str | None) -> None:
+    script = CliRunner().invoke(app, ["role-script", "--role=R", *options]).output.splitlines()
+    rig = ReconcilerRig(line for line in script if not line.startswith("--"))
+    assert_reports(await findings_in(rig, [config(TEAM | {"role": "R"})]), expected)
 
 
 @pytest.mark.parametrize(("owned", "warnings"), [((), 2), (("TEAM",), 0)])
@@ -179,6 +200,6 @@ async def test_roles_of_the_analytics_platform_have_no_warning() -> None:
     scenario = SCENARIOS["analytics-platform"]
     owned = [each["spec"]["name"] for each in scenario.manifests() if each["kind"] == "AccountRole"]
     roles = [f"CREATE ROLE {each}" for each in ("FREEHOLD", *owned)]
-    statements = ["CREATE WAREHOUSE FREEHOLD", *roles, *scenario.setup_statements()]
+    statements = ["CREATE WAREHOUSE FREEHOLD", "CREATE USER FREEHOLD", *roles, *scenario.setup_statements()]
     configs = examples(f"docs/scenarios/{scenario.name}/setup/setup.yaml")
     assert await role_findings([*statements, "GRANT MANAGE GRANTS ON ACCOUNT TO ROLE FREEHOLD"], configs, owned) == []

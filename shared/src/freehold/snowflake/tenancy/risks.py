@@ -160,12 +160,8 @@ def role_warnings(
     own, neighbors = grants.get(config.role or "", RoleGrants()), config.in_same_account(others)
     if config.role not in ADMINISTRATOR_ROLES and (inherited := own.roles & ADMINISTRATOR_ROLES):
         yield _privileged_session_role(config, f"inherits {_names(inherited)}")
-    elif config.allows(Operation.RUN_SQL) and (powers := _account_wide(own)):
-        yield Risk(
-            f"spec.allowedOperations: with RunSQL, a tenant's code can use {powers} of role "
-            f"{_names([config.role or ''])} on the whole account",
-            "remove RunSQL and let resources set useRole, or use a role from `freehold role-script --tenant`",
-        )
+    elif powers := _account_wide(own):
+        yield _account_wide_session_role(config, powers)
     for role in roles_to_check(config, grants):
         if powers := _account_wide(grants[role]):
             yield Risk(
@@ -185,6 +181,19 @@ def _privileged_session_role(config: Sharing, reason: str) -> Risk:
         f"spec.role: {_names([config.role or ''])} {reason}, and every resource that uses this ProviderConfig has its "
         "privileges",
         "use a dedicated least-privilege role",
+    )
+
+
+def _account_wide_session_role(config: Sharing, powers: str) -> Risk:
+    # An owner can transfer an object to the role in Snowflake, where no allow-list applies.
+    reason = (
+        "RunSQL lets a tenant run code as this role"
+        if config.allows(Operation.RUN_SQL)
+        else "a tenant that can log in with one of its roles can make this role the owner of its code"
+    )
+    return Risk(
+        f"spec.role: {_names([config.role or ''])} has {powers} on the whole account, and {reason}",
+        "give each tenant a ProviderConfig with its own role from `freehold role-script --tenant`",
     )
 
 

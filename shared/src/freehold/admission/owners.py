@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache, partial
@@ -92,6 +92,24 @@ class OwnerLookup:
         refusing = counted[0] if await self._is_own(refusing) else refusing
         return Answer(answer, refusing, may_follow=later is Consent.GIVEN or may_create)
 
+    async def find_outdated(
+        self, touched: TouchedObject, is_current: Callable[[ClaimSpec], Awaitable[bool]]
+    ) -> ClaimSpec | None:
+        """Return a claim that has outlived its object, if the owner of a container refuses without that claim.
+
+        Another team may have created an object with the same name. `is_current` observes the object of a claim. It is
+        called only if the answer depends on it.
+        """
+        claims = [each for each in await self._claims(touched, past_own=True) or () if each.is_verified]
+        owners = [Owner(await self._is_own(each), each.access) for each in claims]
+        without = [await self.decide(owners[start:], touched.verb) for start in range(1, len(claims))]
+        for index, claim in enumerate(claims):
+            if Consent.REFUSED not in without[index:] or await is_current(claim):
+                break
+            if without[index] is Consent.REFUSED:
+                return claim
+        return None
+
     async def decide(self, owners: Sequence[Owner], verb: Verb) -> Consent:
         """Apply the rule. The labels of the namespace are read only if a rule selects by them."""
         selects = any(rule.namespace_selector for each in owners for rule in each.access or ())
@@ -99,8 +117,11 @@ class OwnerLookup:
         labels: Mapping[str, str] = namespace.labels if namespace else {}
         return consent.decide(owners, self._namespace, labels, verb)
 
-    async def _claims(self, touched: TouchedObject) -> list[ClaimSpec] | None:
-        """Return the claims on an object and its containers, nearest first, or None if the nearest is our own."""
+    async def _claims(self, touched: TouchedObject, *, past_own: bool = False) -> list[ClaimSpec] | None:
+        """Return the claims on an object and its containers, nearest first.
+
+        Return None if the nearest is our own, unless `past_own` is set.
+        """
         claims: list[ClaimSpec] = []
         for identity in consent.identities_to_ask(self._account, touched):
             stored = await self._once(CLAIM.path, "", self._hash(identity))
@@ -111,7 +132,7 @@ class OwnerLookup:
             claimed = claim.identity
             if (claimed.account.key, claimed.namespace_class) != (self._account, identity.namespace_class):
                 continue
-            if not claims and claim.is_verified and await self._is_own(claim):
+            if not (claims or past_own) and claim.is_verified and await self._is_own(claim):
                 return None
             claims.append(claim)
         return claims

@@ -2,7 +2,8 @@
 
 A reservation has the name of the claim that the separate kind takes, such as a MaskingPolicyApplication, so etcd
 decides between the two. It has no proof of ownership. It is live while its holder declares the field, or has applied it
-and has yet to reset it. Only a resource that holds its own claim makes reservations.
+and has yet to reset it. Only a resource that holds its own claim makes reservations. They outlast the grace period only
+if it owns its object.
 """
 
 from __future__ import annotations

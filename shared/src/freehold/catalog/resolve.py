@@ -6,7 +6,7 @@ that is invalid in Snowflake raises `InvalidName`.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -22,7 +22,7 @@ from freehold.base.identity import Binding, Identity, Name
 from freehold.base.large_inputs import without_blocking
 from freehold.catalog import reservations
 from freehold.catalog.registry import CUSTOM_KINDS, DECLARED_KINDS
-from freehold.claims.model import Account, Claim
+from freehold.claims.model import CLAIM, Account, Claim, ClaimSpec
 from freehold.claims.rules import transfer_target
 from freehold.claims.store import ClaimStore, HolderState
 from freehold.claims.succession import Requester
@@ -242,7 +242,10 @@ async def resolves_to(resource: Object, identity: Identity, get: ResourceGetter)
 
 
 async def _reserves(resource: Object, identity: Identity, get: ResourceGetter) -> bool | None:
-    """Return whether a resource declares a reserved binding or has yet to reset it, or None if that is not known."""
+    """Return whether a resource declares a reserved binding or has yet to reset it, or None if that is not known.
+
+    A resource that does not own its object reserves nothing.
+    """
     if (kind := KINDS.get(resource.kind)) is None:
         return None
     if resource.deleting:
@@ -264,7 +267,20 @@ async def _reserves(resource: Object, identity: Identity, get: ResourceGetter) -
         own.add(Identity.parse(identity.account, kind.object_class, resource.status.get("fullyQualifiedName", "")))
     names = resource.status.get("trackedParameters") or ()
     tracked = (each for one in own for each in reservations.tracked_by(kind, names, one).values())
-    return await without_blocking(lambda: identity.hash in (each.hash for each in {*declared, *tracked}), spec, names)
+    if not await without_blocking(lambda: identity.hash in (each.hash for each in {*declared, *tracked}), spec, names):
+        return False
+    # Any namespace that may create objects can declare the name of another team's unmanaged table.
+    return await _may_own_any(resource, own, get)
+
+
+async def _may_own_any(resource: Object, identities: Iterable[Identity], get: ResourceGetter) -> bool | None:
+    """Return whether a resource owns one of the objects or may have created it, or None if that is not known."""
+    try:
+        stored = [await get(CLAIM.path, "", each.hash) for each in identities]
+    except ApiError:
+        return None
+    claims = (ClaimSpec.model_validate(each.spec) for each in stored if each)
+    return any(each.may_own_object and each.holder.resource_key == resource.key for each in claims)
 
 
 def _covers(declared: Identity, identity: Identity) -> bool:

@@ -8,9 +8,10 @@ from typing import cast
 
 from pydantic import ValidationError
 
+from freehold.admission.owners import OwnerLookup
 from freehold.admission.permissions import access_denial, is_adopted_elsewhere, namespace_denial, role_refusal
 from freehold.admission.result import Cause
-from freehold.admission.subject import Subject
+from freehold.admission.subject import SnowflakeSubject, Subject
 from freehold.admission.validate import permission_error, reference_error
 from freehold.api.common import Condition, ResourceRef, SecretKeyReference
 from freehold.api.reasons import OBJECT_LOST, Reason
@@ -19,25 +20,30 @@ from freehold.base.text import format_names
 from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import Resolved, Unresolved, resolve_provider
-from freehold.claims.model import ClaimSpec
+from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.credentials import SecretValues
-from freehold.snowflake.client.errors import ConfigurationError
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import (
     find_references,
     find_secret_references,
 )
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.tenancy.request import AccessRequest
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner.state import matches_ownership
+from freehold.snowflake.tenancy import consent
+from freehold.snowflake.tenancy.request import AccessRequest, field_path
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, ConditionUpdate, ConditionUpdates
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
-from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.context import CachedRead, Dependencies, ManagedResource
 
 
 async def resolve_dependencies(
@@ -198,19 +204,83 @@ async def check_provider_usable(deps: Dependencies, kind: DeclaredKind, resource
         raise ReconcileError(Reason(finding.cause), finding.message)
 
 
-async def resolve_names(deps: Dependencies, managed: ManagedResource, get: ResourceGetter) -> Resolved:
+def subject_of(deps: Dependencies, managed: ManagedResource, get: ResourceGetter) -> SnowflakeSubject:
+    """Return the resource as the input of the admission checks."""
+    return Subject(managed.kind, managed.object, managed.spec, get, deps.policy)
+
+
+async def resolve_names(subject: SnowflakeSubject) -> Resolved:
     """Run the reference checks of admission, and return the names of the resource's objects.
 
     Raises:
         ReconcileError: A name is invalid, a dependency is missing, or the ProviderConfig denies the request.
     """
-    subject = Subject(managed.kind, managed.object, managed.spec, get, deps.policy)
     if finding := await reference_error(subject):
         if Cause.DEPENDENCY in (finding.cause, finding.reason):
             raise unresolved_error(finding.message)
         raise ReconcileError(Reason(finding.cause), finding.message)
     # The checks have rejected every other resolution.
     return cast("Resolved", await subject.resolve())
+
+
+async def check_claims_current(
+    deps: Dependencies,
+    managed: ManagedResource,
+    login: VerifiedLogin,
+    subject: SnowflakeSubject,
+    cached: CachedRead,
+    not_before: float,
+) -> None:
+    """Raise `ReconcileError` if consent rests on a claim whose object was dropped or replaced outside Freehold.
+
+    Only objects in another namespace's container are observed. A resync from the cache accepts rows that were read
+    after the monotonic time `not_before`.
+    """
+    known: dict[str, bool] = {}
+
+    async def is_current(claim: ClaimSpec) -> bool:
+        # The reconcile itself verifies the resource's own object, and may have to create it again.
+        if claim.holder.is_same(managed.holder):
+            return True
+        if (name := claim.identity.identity.hash) not in known:
+            observed = await _observe_claimed(deps, managed, login, claim, None if cached.confirmed else not_before)
+            if observed and observed.cached:
+                cached.forbid_writes()
+            known[name] = bool(observed and matches_ownership(claim.ownership, KINDS[claim.holder.kind], observed))
+        return known[name]
+
+    request, _ = await subject.request()
+    owners = OwnerLookup(subject.get, login.account.key, managed.object.namespace)
+    for touched in consent.actions(request, login.role):
+        if claim := await owners.find_outdated(touched, is_current):
+            deps.tracker.track(managed.key, Key(CLAIM.kind, "", claim.identity.identity.hash))
+            message = (
+                f"{field_path(touched) or 'spec'}: {claim.identity.fqn} was dropped or replaced outside Freehold, or "
+                "is not visible. Its container belongs to another namespace, whose spec.access does not allow "
+                f"{touched.verb} to namespace {managed.object.namespace}. Restore the object, or ask the container's "
+                "owner to add the namespace and the verb."
+            )
+            raise ReconcileError(Reason.NOT_ALLOWED_BY_OWNER, message, retryable=True)
+
+
+async def _observe_claimed(
+    deps: Dependencies, managed: ManagedResource, login: VerifiedLogin, claim: ClaimSpec, not_before: float | None
+) -> Observation | None:
+    """Observe another resource's object, or return None if neither our role nor the role that claimed it sees it."""
+    kind, proof, roles = KINDS[claim.holder.kind], claim.ownership, [managed.spec.use_role or login.role]
+    if proof and proof.provider == "/".join(managed.provider):
+        roles.append(proof.role)
+    target = kind.target_for(claim.identity.identity.name)
+    for role in dict.fromkeys(roles):
+        acting = login.acting_as(role)
+        try:
+            observer = Observer(deps.snowflake, acting.settings, acting.role, kind, target, managed.tag)
+            if observed := await observer.observe("shallow", not_before):
+                return observed
+        except SnowflakeError as error:
+            if error.error_class is not ErrorClass.MISSING:
+                raise
+    return None
 
 
 async def check_permission(deps: Dependencies, dependent: Key, spec: SnowflakeSpec, usage: AccessRequest) -> None:

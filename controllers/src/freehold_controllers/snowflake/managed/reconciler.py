@@ -288,8 +288,10 @@ async def reconcile(ctx: ReconcileContext) -> None:
     # 3. Prepare before claiming, so that a waiting resource does not block others. Names and permissions come before
     # references, so that a denied resource cannot probe what exists.
     get = deps.getter_for(managed.key)
-    resolved = await prepare.resolve_names(deps, managed, get)
+    subject = prepare.subject_of(deps, managed, get)
+    resolved = await prepare.resolve_names(subject)
     prepared = await prepare.resolve_dependencies(managed, login.account.name, get, deps.secrets, writer.tracked or ())
+    await prepare.check_claims_current(deps, managed, login, subject, ctx.cached, ctx.not_before)
     managed = replace(managed, spec=prepared.spec)
     writer.references = await without_blocking(partial(prepare.reference_conditions, managed), managed.spec)
     now = deps.now

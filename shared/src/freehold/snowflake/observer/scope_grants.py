@@ -232,6 +232,16 @@ async def read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
     ]
 
 
+async def read_covering(store: ClaimStore, claim: ClaimSpec) -> list[Overlap]:
+    """Like `read_overlaps`, and mark the inactive claims. They limit what `claim` leaves in place."""
+    return [
+        replace(each, inactive=True)
+        if each.holder and each.holder.namespace != claim.holder.namespace and scope_grants.is_inactive(each.holder)
+        else each
+        for each in await read_overlaps(store, claim.identity.identity)
+    ]
+
+
 async def _read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
     on_all, overlaps = parse_scope(identity.name), []
     scope = on_all or parse_bulk_grant(identity.name, "FUTURE")
@@ -251,13 +261,13 @@ async def _read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]
 
 
 async def read_for_removal(store: ClaimStore, observer: Observer, claim: ClaimSpec) -> list[Overlap]:
-    """Like `read_overlaps`, and add what the roles of other namespaces may grant on.
+    """Like `read_covering`, and add what the roles of other namespaces may grant on.
 
     A claim needs no GRANT for a privilege that already exists. A namespace could otherwise keep any grant by declaring
     it.
     """
     overlaps = []
-    for each in await read_overlaps(store, claim.identity.identity):
+    for each in await read_covering(store, claim):
         proof, is_foreign = each.claim.spec.ownership, each.claim.spec.holder.namespace != claim.holder.namespace
         role = proof.role if proof and is_foreign and each.covers and proof.role != observer.role else None
         overlaps.append(replace(each, grantable=await _read_grantable(observer, role, each)) if role else each)
@@ -325,8 +335,8 @@ async def with_overlaps(
     loses_option = turns_option_off and has_grant_option(observed.row)
     if claim.ownership and not loses_option:
         return subject
-    overlaps, state = await _containing(observer, binding, await read_overlaps(store, claim.identity.identity))
-    if loses_option and scope_grants.covered(state.objects, overlaps, grant_option=True):
+    overlaps, state = await _containing(observer, binding, await read_covering(store, claim))
+    if loses_option and scope_grants.covered(state.objects, overlaps, state, grant_option=True):
         subject = replace(subject, spec=subject.spec.model_copy(update={"with_grant_option": True}))
     return replace(subject, granted_by_overlap=any(each.given(state.objects, state) for each in overlaps))
 
@@ -347,7 +357,7 @@ async def find_kept_grant(
     _, name = bindings.parse_grant(binding).type_and_name
     candidates = (each for each in overlaps if each.covers and each.may_grant(name))
     covering, state = await _containing(observer, binding, candidates)
-    if not covering:
+    if not (covering := [each for each in covering if each.reaches(name, state)]):
         return None
     observed = None if any(each.grant_option for each in covering) else await observer.observe("shallow")
     excess = observed is not None and has_grant_option(observed.row)
@@ -411,7 +421,7 @@ async def dry_run(
     invisible = () if unlisted and await observer.can_see_all() else unlisted
     claim = scope_grants.update_baseline(scope, state, claim, subject.spec, invisible)
     excess = scope_grants.excess_grant_options(scope, state, claim, subject.spec)
-    overlaps = await read_overlaps(store, claim.identity.identity) if excess else []
+    overlaps = await read_covering(store, claim) if excess else []
     return ScopePlan(claim, scope_grants.plan_grant(binding, scope, state, claim, subject.spec, overlaps))
 
 

@@ -25,6 +25,7 @@ from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.claims.model import Claim, ClaimSpec
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 from freehold.snowflake.model.bulk_grants import BulkGrant, parse_bulk_grant, parse_scope
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Row, has_grant_option
@@ -82,6 +83,12 @@ def is_withdrawn(resource: Object, name: Name | Binding | None) -> bool:
     return all(privilege != bindings.canonical_privilege(str(each)) for each in listed)
 
 
+def is_inactive(resource: Object) -> bool:
+    """Return True if a resource is paused, or its last reconcile failed."""
+    failed = any((each.type, each.status) == ("Synced", "False") for each in get_conditions(resource))
+    return failed or bool(resource.spec.get("paused"))
+
+
 def with_withdrawal(subject: ReconcileInput, resource: Object) -> ReconcileInput:
     """Mark the input if its privilege was removed from the spec. Only abandoning a deleted resource then keeps it."""
     if not is_withdrawn(resource, subject.target.binding):
@@ -98,12 +105,15 @@ class Overlap:
         grantable: Names, as SHOW GRANTS prints them, of all objects that the claim's role owns or has the grant option
             on. None if the role may grant on any object, or if that is unknown.
         renamed_baseline: The new names of objects that the claim's baseline still lists by an old name.
+        inactive: The holder is in another namespace, and is paused or fails to reconcile. It may have lost its
+            permission, so it keeps no grant option, and no grant on an object newer than those that it granted on.
     """
 
     claim: Claim
     holder: Object | None = None
     grantable: frozenset[str] | None = None
     renamed_baseline: frozenset[str] = frozenset()
+    inactive: bool = False
 
     @cached_property
     def binding(self) -> Binding:
@@ -138,7 +148,12 @@ class Overlap:
     @property
     def grant_option(self) -> bool:
         """True if the holder declares the grant option."""
-        return self.holder is not None and self.holder.spec.get(GRANT_OPTION_FIELD) is True
+        return self.holder is not None and not self.inactive and self.holder.spec.get(GRANT_OPTION_FIELD) is True
+
+    def reaches(self, name: Name, state: ScopeState) -> bool:
+        """Return False if the object was created after the last GRANT of an inactive grant on all objects."""
+        proof = self.claim.spec.ownership
+        return not (self.inactive and self.scope and proof) or state.created_on(name) <= proof.created_on
 
     def may_grant(self, name: Name) -> bool:
         """Return False if the claim's role provably cannot grant on an object. The owner of a container may be able."""
@@ -176,10 +191,13 @@ def outside_baseline(names: Iterable[Name], baseline: Iterable[str] | None) -> s
     return {each for each in names if str(each) not in quoted} if quoted else set(names)
 
 
-def covered(names: Collection[Name], overlaps: Iterable[Overlap], *, grant_option: bool = False) -> set[Name]:
+def covered(
+    names: Collection[Name], overlaps: Iterable[Overlap], state: ScopeState, *, grant_option: bool = False
+) -> set[Name]:
     """Return those of the objects on which another claim keeps the privilege, or also its grant option."""
     covering = (each for each in overlaps if each.covers and (each.grant_option or not grant_option))
-    return {name for each in covering for name in each.select(names) if each.may_grant(name)}
+    selected = ((each, name) for each in covering for name in each.select(names))
+    return {name for each, name in selected if each.may_grant(name) and each.reaches(name, state)}
 
 
 def find_baseline(scope: BulkGrant, state: ScopeState, overlaps: Iterable[Overlap]) -> tuple[str, ...]:
@@ -331,7 +349,7 @@ def plan_grant(
     skipped = drifted(scope, state, claim, spec)
     missing = {each for each in members if each not in held or (option and not held[each])} - skipped
     excess = excess_grant_options(scope, state, claim, spec)
-    excess -= covered(excess, overlaps, grant_option=True)
+    excess -= covered(excess, overlaps, state, grant_option=True)
     changes = (
         ScopeChange(Action.GRANT, binding, scope, _sorted(missing), len(members), not skipped, option),
         ScopeChange(Action.REVOKE_OPTION, binding, scope, _sorted(excess), len(members), len(excess) == len(held)),
@@ -355,11 +373,12 @@ def plan_revoke(
     """
     held = state.held(scope)
     everything = {*state.members(scope), *held}
-    revocable = outside_baseline(everything, remaining_baseline(claim, state, overlaps)) - covered(everything, overlaps)
+    revocable = outside_baseline(everything, remaining_baseline(claim, state, overlaps))
+    revocable -= covered(everything, overlaps, state)
     options: set[Name] = set()
     if claim.grant_option_baseline is not None:
         options = given_options(scope, state, claim.grant_option_baseline) - revocable
-        options -= covered(options, overlaps, grant_option=True)
+        options -= covered(options, overlaps, state, grant_option=True)
     unlisted = not listed_only and ineffective_grant(claim, "unlisted")
     names, on_all = _sorted(revocable if unlisted else revocable & held.keys()), revocable == everything
     changes = (

@@ -173,7 +173,7 @@ class ScopeReconciler:
         """Leave the grant options that the spec no longer gives to the claims that have kept them."""
         claim = held.handle.spec
         if options := rules.excess_grant_options(held.scope, state, claim, self.managed.spec):
-            overlaps = await reads.read_overlaps(self.deps.store, claim.identity.identity)
+            overlaps = await reads.read_covering(self.deps.store, claim)
             await changes.leave_to(self.deps, overlaps, (), options)
 
     async def _skip_if_unsupported(self, state: ScopeState, change: ScopeChange) -> bool:

@@ -102,7 +102,9 @@ class ClaimsEnv(ReconcilerEnv):
 
     async def acquire(self, managed: ManagedResource) -> HeldClaims:
         dependencies = self.reconciler._deps
-        resolved = await prepare.resolve_names(dependencies, managed, dependencies.getter_for(managed.key))
+        resolved = await prepare.resolve_names(
+            prepare.subject_of(dependencies, managed, dependencies.getter_for(managed.key))
+        )
         login = await dependencies.connector.login(managed.key, *managed.provider, deleting=False)
         return await acquire_claims(
             dependencies, managed, prepare.verified_identities(resolved, login), login.account.name

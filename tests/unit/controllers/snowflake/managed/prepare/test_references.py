@@ -19,7 +19,7 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.prepare import resolve_dependencies, resolve_names
+from freehold_controllers.snowflake.managed.prepare import resolve_dependencies, resolve_names, subject_of
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
 SPEC = {"name": "WH", "warehouseType": "INTERACTIVE", "fallbackWarehouseRef": {"name": "other"}}
@@ -233,9 +233,9 @@ async def test_task_reference_must_be_in_same_schema(schema: str, *, allowed: bo
     managed = ManagedResource.parse(task("last", "S", finalizeRef={"name": "root"}), KINDS["Task"])
     deps = Mock(Dependencies, policy=Policy())
     if allowed:
-        await resolve_names(deps, managed, get)
+        await resolve_names(subject_of(deps, managed, get))
         assert (await resolve_references(managed, "ORG.ACC", get)).spec.model_dump()["finalize_name"] == "ROOT"
         return
     with pytest.raises(ReconcileError) as raised:
-        await resolve_names(deps, managed, get)
+        await resolve_names(subject_of(deps, managed, get))
     assert 'is in schema "D"."ELSEWHERE", not in "D"."S"' in raised.value.message

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import pytest
 
+from freehold.snowflake.model.observation import Row
 from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, sales
 from tests.unit.tenancy.test_attacks import GRANT, MASK, OBSERVE, TABLE, grant, on_table, with_column
 from tests.unit.tenancy.test_consent import access
@@ -100,6 +103,20 @@ async def test_table_that_is_not_owned_reserves_no_column_of_another_team(accoun
     )
     assert account.sync_error(sales("Table")).startswith("ResourceAlreadyExists")
     for claim in account.claims:
-        claim.metadata["creationTimestamp"] = "2020-01-01T00:00:00Z"
+        claim.raw["metadata"]["creationTimestamp"] = "2020-01-01T00:00:00Z"
     masking = {"tableName": "D.MARTS.T", "columnName": "C", "policyName": "D.MARTS.MASK"}
     await account.create(finance("MaskingPolicyApplication"), masking)
+
+
+async def test_object_that_is_replaced_during_the_reconcile_gets_no_grant(account: SharedAccount) -> None:
+    await account.create(sales("Table"), {**TABLE, **MARTS})
+    key = await account.create(sales(GRANT), SELECT)
+
+    def replace_table(query: str, rows: Sequence[Row]) -> Sequence[Row]:
+        if query.startswith("SHOW TABLES"):
+            account.sql("CREATE OR REPLACE TABLE D.MARTS.T (ID NUMBER)", role="R")
+        return rows
+
+    account.rewrite_rows = replace_table
+    assert await account.reconcile(key) == []
+    assert account.sync_error(key).startswith("NotAllowedByOwner")

@@ -312,7 +312,6 @@ class CachedRead:
     def __init__(self, deps: Dependencies) -> None:
         self._deps = deps
         self._unconfirmed: list[tuple[ResourceType, Object]] = []
-        self._unconfirmable = False
 
     @property
     def confirmed(self) -> bool:
@@ -326,14 +325,8 @@ class CachedRead:
             self._unconfirmed.append((path, obj))
         return obj
 
-    def forbid_writes(self) -> None:
-        """Make `confirm` fail, because the reconcile relies on a shared observation that cannot justify a write."""
-        self._unconfirmable = True
-
     async def confirm(self) -> None:
         """Check the cached reads against the API server. Raise `StaleCache` if an object has changed or was deleted."""
-        if self._unconfirmable:
-            raise StaleCache("a shared observation")
         get = live_getter(self._deps.kube)
         for path, cached in self._unconfirmed:
             current = await get(path, cached.namespace, cached.name)

@@ -67,6 +67,7 @@ class ExternalClient(Observer):
     Attributes:
         require_active: Raises if another process may be working on the same object.
         check_registry: Raises `RegistryRefused` unless the registry, if there is one, allows a write to a target.
+        check_consent: Raises `ReconcileError` if another namespace's consent to a write has ended.
         user: Exact name of the Snowflake user.
         privileges: Account privileges that the spec needs, for the remedy of a permission error.
         touched: Returns the other objects that the spec names, for the same purpose.
@@ -76,6 +77,7 @@ class ExternalClient(Observer):
 
     require_active: Callable[[], None] = field(kw_only=True)
     check_registry: Callable[[Target], Awaitable[None]] = field(default=_allow, kw_only=True)
+    check_consent: Callable[[], Awaitable[object]] | None = field(default=None, kw_only=True)
     user: str = field(default="", kw_only=True)
     privileges: frozenset[str] = field(default=frozenset(), kw_only=True)
     touched: Callable[[], tuple[TouchedObject, ...]] = field(default=tuple, kw_only=True)
@@ -100,8 +102,13 @@ class ExternalClient(Observer):
             yield
 
     async def authorize(self) -> None:
-        """Raise `RegistryRefused` unless this installation may write to the target or record that it owns it."""
+        """Raise `RegistryRefused` unless this installation may write to the target or record that it owns it.
+
+        Also raises as `check_consent` does.
+        """
         await self.check_registry(self.target)
+        if self.check_consent:
+            await self.check_consent()
 
     async def execute(self, statement: Sql) -> None:
         """Execute a write statement."""

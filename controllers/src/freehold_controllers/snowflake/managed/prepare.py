@@ -43,7 +43,7 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, ConditionUpdate, ConditionUpdates
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
-from freehold_controllers.snowflake.managed.context import CachedRead, Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 
 
 async def resolve_dependencies(
@@ -228,13 +228,12 @@ async def check_claims_current(
     managed: ManagedResource,
     login: VerifiedLogin,
     subject: SnowflakeSubject,
-    cached: CachedRead,
-    not_before: float,
-) -> None:
+    not_before: float | None = None,
+) -> bool:
     """Raise `ReconcileError` if consent rests on a claim whose object was dropped or replaced outside Freehold.
 
-    Only objects in another namespace's container are observed. A resync from the cache accepts rows that were read
-    after the monotonic time `not_before`.
+    Only objects in another namespace's container are observed. Return True if there are any. Shared rows that were read
+    after the monotonic time `not_before` are acceptable.
     """
     known: dict[str, bool] = {}
 
@@ -243,9 +242,7 @@ async def check_claims_current(
         if claim.holder.is_same(managed.holder):
             return True
         if (name := claim.identity.identity.hash) not in known:
-            observed = await _observe_claimed(deps, managed, login, claim, None if cached.confirmed else not_before)
-            if observed and observed.cached:
-                cached.forbid_writes()
+            observed = await _observe_claimed(deps, managed, login, claim, not_before)
             known[name] = bool(observed and matches_ownership(claim.ownership, KINDS[claim.holder.kind], observed))
         return known[name]
 
@@ -261,6 +258,7 @@ async def check_claims_current(
                 "owner to add the namespace and the verb."
             )
             raise ReconcileError(Reason.NOT_ALLOWED_BY_OWNER, message, retryable=True)
+    return bool(known)
 
 
 async def _observe_claimed(

@@ -291,7 +291,8 @@ async def reconcile(ctx: ReconcileContext) -> None:
     subject = prepare.subject_of(deps, managed, get)
     resolved = await prepare.resolve_names(subject)
     prepared = await prepare.resolve_dependencies(managed, login.account.name, get, deps.secrets, writer.tracked or ())
-    await prepare.check_claims_current(deps, managed, login, subject, ctx.cached, ctx.not_before)
+    check_claims = partial(prepare.check_claims_current, deps, managed, login, subject)
+    relies_on_claims = await check_claims(ctx.not_before)
     managed = replace(managed, spec=prepared.spec)
     writer.references = await without_blocking(partial(prepare.reference_conditions, managed), managed.spec)
     now = deps.now
@@ -301,7 +302,9 @@ async def reconcile(ctx: ReconcileContext) -> None:
     writer.name = format_names([str(each) for each in resolved.names])
 
     def client_for(name: Name | Binding) -> ExternalClient:
-        return deps.external_client(managed, login, kind.target_for(name), prepared.detail_queries)
+        client = deps.external_client(managed, login, kind.target_for(name), prepared.detail_queries)
+        # A replaced object has no grants, so its replacement during this reconcile would itself cause a GRANT.
+        return replace(client, check_consent=check_claims) if relies_on_claims else client
 
     if managed.spec.management_policies.observe_only:
         clients = [client_for(each) for each in await expand_bulk_grants(resolved.names, client_for)]

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 import pytest
 
+from freehold.claims.model import ClaimSpec
 from freehold.snowflake.model.observation import Row
 from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, sales
 from tests.unit.tenancy.test_attacks import GRANT, MASK, OBSERVE, TABLE, grant, on_table, with_column
@@ -120,3 +121,4 @@ async def test_object_that_is_replaced_during_the_reconcile_gets_no_grant(accoun
     account.rewrite_rows = replace_table
     assert await account.reconcile(key) == []
     assert account.sync_error(key).startswith("NotAllowedByOwner")
+    assert not [each for each in account.claims if each.parsed(ClaimSpec).in_flight]

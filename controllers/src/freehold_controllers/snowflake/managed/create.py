@@ -131,6 +131,11 @@ async def _attempt_create(
         return observed
     try:
         await client.execute(statement)
+    except ReconcileError as error:
+        if error.reason is Reason.NOT_ALLOWED_BY_OWNER:
+            # Nothing was sent, so an object that appears later is not from this attempt.
+            await handle.record_failed_attempt(previous_attempt)
+        raise
     except SnowflakeError as error:
         if not error.outcome_known:
             raise

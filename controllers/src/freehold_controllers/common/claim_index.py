@@ -40,13 +40,14 @@ class ClaimIndex:
         self._by_grantee: defaultdict[tuple[str, bool], dict[Identity, Key]] = defaultdict(dict)
         self._reservations: dict[_HolderKey, set[str]] = {}
         self._followers: dict[str, Follower] = {}
+        self._by_followed: defaultdict[Identity, dict[str, Follower]] = defaultdict(dict)
         self._renames: dict[Identity, ClaimSpec] = {}
         self._former: dict[str, Identity] = {}
         self._unverified: set[str] = set()
-        self._names: set[str] = set()
+        self._identities: dict[str, Identity] = {}
 
     def __contains__(self, name: str) -> bool:
-        return name in self._names
+        return name in self._identities
 
     def includes(self, claim: ClaimSpec) -> bool:
         """Return True if the claim's holder is of an indexed kind."""
@@ -60,20 +61,20 @@ class ClaimIndex:
                 container, held = self._by_container[_container_key(identity)], self._by_holder[spec.holder.key]
                 container.pop(claim.name, None)
                 held.pop(claim.name, None)
-                self._followers.pop(claim.name, None)
+                self._remove_follower(claim.name)
+                self._index_identity(claim.name, identity if claim is after else None)
                 self._renames.pop(identity, None)
                 self._former.pop(claim.name, None)
                 self._unverified.discard(claim.name)
                 if claim is after and not spec.protects_container:
                     self._unverified.add(claim.name)
-                (self._names.add if claim is after else self._names.discard)(claim.name)
                 if claim is after and spec.previous_name:
                     self._former[claim.name] = identity.with_name(spec.previous_name)
                 if claim is after and (spec.rename or spec.renamed_to):
                     self._renames[identity] = spec
                 if claim is after and not NameChange.of(spec):
                     if spec.may_own_object and (objects := followed_objects(spec)):
-                        self._followers[claim.name] = Follower(spec.holder.resource_key, not spec.held, objects)
+                        self._add_follower(claim.name, Follower(spec.holder.resource_key, not spec.held, objects))
                     container[claim.name] = identity, None if spec.released else spec.holder.resource_key
                 if claim is after and spec.held:
                     held[claim.name] = spec.may_own_object
@@ -84,6 +85,24 @@ class ClaimIndex:
                     del self._by_holder[spec.holder.key]
                 if not container:
                     del self._by_container[_container_key(identity)]
+
+    def _index_identity(self, name: str, identity: Identity | None) -> None:
+        if identity:
+            self._identities[name] = identity
+        else:
+            self._identities.pop(name, None)
+
+    def _add_follower(self, name: str, follower: Follower) -> None:
+        self._followers[name] = follower
+        for each in follower.objects:
+            self._by_followed[each][name] = follower
+
+    def _remove_follower(self, name: str) -> None:
+        follower = self._followers.pop(name, None)
+        for each in follower.objects if follower else ():
+            del self._by_followed[each][name]
+            if not self._by_followed[each]:
+                del self._by_followed[each]
 
     def _index_reservation(self, name: str, holder: Holder, *, exists: bool) -> None:
         names = self._reservations.setdefault(holder.key, set())
@@ -108,6 +127,15 @@ class ClaimIndex:
     def held_by(self, holder: Holder) -> frozenset[str]:
         """Return the names of the claims that a resource holds, except Released ones, pointers and reservations."""
         return frozenset(self._by_holder.get(holder.key, ()))
+
+    def owned_by(self, holder: _HolderKey) -> Iterator[Identity]:
+        """Yield the identities of the objects and bindings that a resource owns or may have created."""
+        return (self._identities[name] for name, owns in self._by_holder.get(holder, {}).items() if owns)
+
+    def objects_of(self, identity: Identity) -> tuple[Identity, ...]:
+        """Return the objects that one claim lies inside or names."""
+        follower = self._followers.get(identity.hash)
+        return follower.objects if follower else ()
 
     def identities_of(self, holder: Holder) -> Iterator[Identity]:
         """Yield the identities of the bindings that a resource holds."""
@@ -142,9 +170,9 @@ class ClaimIndex:
         """Return the last identity of each renamed object that had the same own name, in any container, by claim."""
         return {name: each for name, each in self._former.items() if each.own_name == identity.own_name}
 
-    def followers_of(self, renamed: Identity) -> dict[str, Follower]:
-        """Return the claims that lie inside an object or name it, by name. This scans all claims."""
-        return {name: each for name, each in self._followers.items() if renamed in each.objects}
+    def followers_of(self, identity: Identity) -> dict[str, Follower]:
+        """Return the claims that lie inside an object or name it, by name."""
+        return dict(self._by_followed.get(identity, {}))
 
     def to_move(self, holder: Holder) -> list[str]:
         """Return the names of the claims of a resource that must follow a pointer."""

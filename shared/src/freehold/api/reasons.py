@@ -22,7 +22,9 @@ class Reason(StrEnum):
     """The object, its container or an object that the spec names is being renamed. Remedy: Wait. If it lasts, check the
     resource of the renamed object."""
     DELETING = "Deleting"
-    """A DROP is pending, or an earlier statement may still be running. Remedy: Wait about a minute."""
+    """A DROP is pending, another deletion goes first, or an earlier statement may still be running. Remedy: Wait about
+    a minute, or check the resource that the message names.
+    """
     IN_PROGRESS = "InProgress"
     """Long work, such as a grant on thousands of objects, runs in slices. The message shows the progress. Remedy: Wait.
     """

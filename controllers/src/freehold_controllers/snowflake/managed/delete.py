@@ -9,7 +9,7 @@ A DROP is sent only if it passes three checks, in this order:
 
 `_observe_and_drop` runs the last two. It also checks that the ProviderConfig may be used and uses the claim's
 account. `drop` in `drop.py` then sends the statement. For a grant, `grants/revocation.py` first spares what other
-claims cover.
+claims cover. `deletion_order.py` decides which other deletions go first.
 
 Deletion does not depend on references or the rest of the spec, because these may be gone. A namespace that has lost its
 permission still revokes the grants that it made, and keeps everything else.
@@ -46,6 +46,7 @@ from freehold.snowflake.planner.decide_deletion import (
     check_grace_period,
     decide_deletion,
     grace_period,
+    only_disables,
 )
 from freehold.snowflake.planner.scope_grants import with_withdrawal
 from freehold.snowflake.planner.state import (
@@ -65,6 +66,7 @@ from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.common.status import parse_status
+from freehold_controllers.snowflake.deletion_order import DeletionOrder, blocked_by_predecessor, wait_limit
 from freehold_controllers.snowflake.managed import drop, prepare, rename, update
 from freehold_controllers.snowflake.managed.claims import release_reservations
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
@@ -187,6 +189,7 @@ async def _remove_claimed(deps: Dependencies, managed: ManagedResource, claim: C
         _check_registry_untouched(deps, managed, identity)
         # Wait for children before sending any statement, so that waiting does not tie up the login they need.
         raise_if_blocked(check_children(inputs, drop.child_resources(deps, managed, identity)))
+        _await_predecessors(deps, managed, inputs)
         async with update.graph_lock(deps, managed.kind, identity):
             decision = await _observe_and_drop(deps, managed, handle, inputs)
     if deps.read_only and isinstance(decision, Release | TransferClaim):
@@ -214,6 +217,19 @@ async def _remove_claimed(deps: Dependencies, managed: ManagedResource, claim: C
         )
     elif isinstance(decision, Blocked):
         raise ReconcileError.of(decision)
+
+
+def _await_predecessors(deps: Dependencies, managed: ManagedResource, inputs: ReconcileInput) -> None:
+    """Raise `ReconcileError` while another terminating resource of the namespace needs this one, for a limited time."""
+    resource, started = managed.object, inputs.claim is not None and inputs.claim.intent is not None
+    if resource.deleted is None or deps.read_only or started or only_disables(inputs):
+        return
+    config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
+    end, now = resource.deleted + grace_period(config) + wait_limit(resource), deps.now
+    order = DeletionOrder(deps.claim_index, deps.unready, resource.namespace)
+    if now < end and (predecessor := order.find_predecessor(managed.key)):
+        deps.tracker.track(managed.key, predecessor)
+        raise ReconcileError.of(blocked_by_predecessor(predecessor, end, now))
 
 
 def _check_registry_untouched(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:

@@ -81,7 +81,7 @@ class Takeover:
         return found
 
     def _select(self, state: RegistryState) -> Installation:
-        """Return the old installation."""
+        """Return the old installation. If `source` does not select one, list them and raise `typer.Exit`."""
         counts = state.count_by_owner()
         fences = [each for fence in state.fences.values() if fence for each in (fence.installation, fence.successor)]
         known = {each.id: each for each in (*fences, *counts) if each.id != state.installation.id}
@@ -95,8 +95,15 @@ class Takeover:
         rows = [
             (key, each.name, str(by_id[key]), "yes" if key in state.fences else "no") for key, each in known.items()
         ]
-        console.print_table(("ID", "NAME", "OBJECTS", "FENCED"), rows)
-        raise console.fail("select one other installation with --from ID", console.EXIT_USAGE)
+        if rows:
+            console.print_table(("ID", "NAME", "OBJECTS", "FENCED"), rows)
+        if self.source is None:
+            hint = "To take over from one of them, run `freehold claims takeover --from ID`."
+            console.err.print(hint if rows else "The registry lists no other installation.", markup=False)
+            raise typer.Exit
+        problem = "several installations" if matches else "no other installation"
+        remedy = "use an ID from the list" if rows else "the registry lists none"
+        raise console.fail(f"--from {self.source} matches {problem}; {remedy}", console.EXIT_USAGE)
 
     async def _fence(self, registry: RegistryClient, state: RegistryState, old: Installation) -> None:
         own = state.installation

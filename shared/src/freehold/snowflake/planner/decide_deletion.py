@@ -136,6 +136,11 @@ def _decide_drop(
     )
 
 
+def only_disables(subject: ReconcileInput) -> bool:
+    """Return True if the deletion disables the object instead of dropping it."""
+    return subject.kind.drop.disable is not None and _default_retention_reason(subject) is not None
+
+
 def _decide_disable(subject: ReconcileInput, observed: Observation) -> Disable | Release:
     disable = subject.kind.drop.disable
     name, disabled = (disable.field, disable.value) if disable else ("", True)

@@ -170,6 +170,17 @@ async def test_only_one_of_two_clusters_takes_over(old: Cluster) -> None:
     assert (third.claims, second.markers) == ([], second.expected_markers)
 
 
+@pytest.mark.parametrize(("source", "code", "text"), [(None, 0, "To take over"), ("typo", 2, "--from typo matches no")])
+async def test_installations_are_listed_unless_one_is_selected(
+    old: Cluster, capsys: pytest.CaptureFixture[str], source: str | None, code: int, text: str
+) -> None:
+    with pytest.raises(typer.Exit) as stopped:
+        await old.other().take_over(source)
+    out, err = capsys.readouterr()
+    assert (stopped.value.exit_code, old.installation.id in out, text in err) == (code, True, True)
+    assert ("error" in err) is bool(code)
+
+
 async def test_status_that_was_restored_from_another_cluster_is_refused(old: Cluster) -> None:
     new = old.other()
     new.config["status"] = old.other("third").config["status"]

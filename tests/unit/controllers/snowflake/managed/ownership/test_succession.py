@@ -326,15 +326,15 @@ async def test_grace_period_ends_at_once_if_the_claim_was_taken_after_it_was_rea
     rig: Rig, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old = rig.delete_now(await rig.create("Warehouse", "old", WAREHOUSE))
-    new, list_by_holder = rig.apply("Warehouse", "new", WAREHOUSE), ClaimStore.list_by_holder
+    new, list_naming = rig.apply("Warehouse", "new", WAREHOUSE), ClaimStore.list_naming
 
     async def list_and_lose(store: ClaimStore, holder: Holder) -> tuple[Claim, ...]:
         monkeypatch.undo()
-        claims = await list_by_holder(store, holder)
+        claims = await list_naming(store, holder)
         await rig.reconcile(new)
         return claims
 
-    monkeypatch.setattr(ClaimStore, "list_by_holder", list_and_lose)
+    monkeypatch.setattr(ClaimStore, "list_naming", list_and_lose)
     async with rig.client() as client:
         reconcile = ManagedReconciler(build_dependencies(rig.kube, client, lambda: 0.0, rig.events))
         assert await reconcile(old) == RetryAfter(timedelta(0))

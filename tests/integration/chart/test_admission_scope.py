@@ -114,7 +114,11 @@ def test_webhook_is_skipped_for_controller_requests(strict: Release) -> None:
     controller = service_account("account")
     assert "can change only Freehold's finalizers" in patch(strict, SPEC, dryRun="All", user=controller)
     strict.bind("creator", "freehold-edit", controller, "default")
-    assert not denial_message(lambda: strict.api(controller).create(database("other"), dryRun="All"))
+    try:
+        assert not denial_message(lambda: strict.api(controller).create(database("other"), dryRun="All"))
+    finally:
+        # Other tests check the exact permissions of the controller.
+        strict.kubectl("delete", "rolebinding", "creator", "--namespace", "default")
 
 
 def test_webhook_is_skipped_on_deletion(strict: Release) -> None:

@@ -12,8 +12,8 @@ import yaml
 from typer.testing import CliRunner
 
 from freehold.api.access import Operation
-from freehold.cli.doctor import tenants
-from freehold.cli.doctor.tenants import check_tenant_roles
+from freehold.cli.doctor import tenant_roles
+from freehold.cli.doctor.tenant_roles import check_tenant_roles
 from freehold.cli.main import app
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -158,7 +158,7 @@ async def test_role_for_several_tenants_needs_an_owner(owned: tuple[str, ...], w
 
 
 async def test_roles_that_were_not_read_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(tenants, "_MAX_ROLES", 2)
+    monkeypatch.setattr(tenant_roles, "_MAX_ROLES", 2)
     assert_reports(await role_findings(ROLES, [config(TEAM)]), "not checked, such as TEAM")
 
 

@@ -13,7 +13,8 @@ from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import Installation
 from freehold.cli.doctor.resources import not_ready_reason
-from freehold.cli.doctor.tenants import check_tenant_roles, sharing_of
+from freehold.cli.doctor.tenant_roles import check_tenant_roles
+from freehold.cli.doctor.tenants import sharing_of
 from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
 from freehold.kube.client import live_getter
 from freehold.kube.objects import Object

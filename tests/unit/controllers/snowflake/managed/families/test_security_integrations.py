@@ -70,7 +70,7 @@ async def test_integration_of_a_login_is_not_changed_or_dropped(
     key = rig.apply("ExternalOAuthIntegration", "i", EXTERNAL)
     await rig.reconcile(key)
     status = {"account": ACCOUNT.model_dump(), "user": "U", "oauthIssuer": issuer}
-    rig.kube.put(PROVIDER_CONFIG.path, "oauth", "m", spec={"authenticationType": "OAuthToken"}, status=status)
+    rig.kube.put(PROVIDER_CONFIG.path, "oauth", "freehold", spec={"authenticationType": "OAuthToken"}, status=status)
     if change is None:
         rig.delete(key)
     else:

@@ -238,7 +238,7 @@ async def test_database_outside_the_allow_lists_is_not_replicated(
 async def test_refreshes_that_replace_a_login_are_not_started(replicated: str) -> None:
     accounts, is_safe = Accounts("FailoverGroup"), replicated == "WAREHOUSES"
     status = {"account": ACCOUNT.model_dump(), "user": "U"}
-    accounts.kube.put(PROVIDER_CONFIG.path, "other", "m", spec={"authenticationType": "KeyPair"}, status=status)
+    accounts.kube.put(PROVIDER_CONFIG.path, "other", "freehold", spec={"authenticationType": "KeyPair"}, status=status)
     accounts.remote(
         f"CREATE FAILOVER GROUP X OBJECT_TYPES = {replicated} ALLOWED_ACCOUNTS = FREEHOLD.DEVSTACK "
         "REPLICATION_SCHEDULE = '10 MINUTE'"

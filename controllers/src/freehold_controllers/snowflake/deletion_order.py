@@ -29,6 +29,9 @@ _USE_ROLE_LIMIT, _GRANT_LIMIT, _OBJECT_LIMIT = timedelta(minutes=2), timedelta(m
 _POLL_INTERVAL = timedelta(seconds=30)
 """No event reports the removal of Freehold's finalizer from a resource that has other finalizers."""
 
+_MAX_SEARCH_STEPS = 20_000
+"""Limit on the search for cycles in one lookup, which runs on the event loop that serves all namespaces."""
+
 _ROLE_CLASSES = frozenset({"ROLE", "DATABASE ROLE"})
 _SCHEMA_OBJECT_PARTS = 3
 
@@ -44,6 +47,7 @@ class DeletionOrder:
         self._by_role = resources.terminating_by_role(namespace)
         self._followers: dict[Key, set[Key]] = {}
         self._users: dict[Key, set[Key]] = {}
+        self._steps = 0
 
     def find_predecessor(self, key: Key) -> Key | None:
         """Return a resource that must be removed before this one, or None."""
@@ -53,11 +57,16 @@ class DeletionOrder:
         return next((each for each in users if not self._waits_for(each, key)), None)
 
     def _waits_for(self, start: Key, target: Key) -> bool:
-        """Return True if a chain of dependencies leads from `start` to `target`."""
+        """Return True if a chain of dependencies leads from `start` to `target`.
+
+        Return False once the search has reached its limit. The time limit then ends the wait.
+        """
         seen, pending = {start}, [start]
-        while pending and target not in seen:
+        while pending and target not in seen and self._steps < _MAX_SEARCH_STEPS:
             key = pending.pop()
-            found = (self._followers_of(key) | self._users_of(key)) - seen
+            awaited = self._followers_of(key) | self._users_of(key)
+            self._steps += len(awaited)
+            found = awaited - seen
             seen |= found
             pending += found
         return target in seen
@@ -77,6 +86,7 @@ class DeletionOrder:
             roles = self._affected_roles(key) if self._by_role else ()
             names = {each.own_name for each in roles if each.namespace_class == "ROLE"}
             users = {user for name in names for user in self._by_role.get(name, ())}
+            self._steps += len(roles) + len(users)
             # The owner of an object needs no grant on it.
             self._users[key] = {each for each in users if each != key and key not in self._followers_of(each)}
         return self._users[key]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import threading
 import tracemalloc
 from typing import Any
@@ -11,6 +12,7 @@ import pytest
 from freehold.admission.checks import annotation_warnings
 from freehold.admission.result import Cause, Outcome
 from freehold.admission.validate import DEFERRED, spec_error
+from freehold.api.resource import ResourceType
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
@@ -18,6 +20,7 @@ from freehold.snowflake.planner import diff
 from freehold.snowflake.sql import lexer
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import context
+from freehold_webhook.admission import AdmissionValidator
 from tests.unit.webhook.admission_env import AdmissionEnv
 
 IN_SCHEMA = {"databaseName": "D", "schemaName": "S", "name": "X"}
@@ -33,6 +36,26 @@ async def test_javascript_with_unterminated_comments_is_read_to_its_end() -> Non
     kind = KINDS["FunctionJavascript"]
     (warning,) = kind.warnings(kind.spec.model_validate(spec))
     assert "the body uses Ab" in warning
+
+
+async def test_long_specs_of_one_namespace_wait_for_each_other_and_delay_no_other_request() -> None:
+    env, long_view = AdmissionEnv(), {**IN_SCHEMA, "statement": "SELECT 1" + ",1" * 5_000}
+    started: set[object] = set()
+    proceed = asyncio.Event()
+
+    async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
+        if (task := asyncio.current_task()) in flood:
+            started.add(task)
+            await proceed.wait()
+        return await env.store.get(path, namespace, name)
+
+    env.admission = AdmissionValidator(env.store, get, allowed_hosts=[], timeout=60)
+    flood = [asyncio.create_task(env.submit("View", "a", "v", long_view, dry_run=True)) for _ in range(8)]
+    others = (env.submit("View", "b", "v", long_view, dry_run=True), env.submit_database("a"))
+    assert {each.outcome for each in await asyncio.gather(*others)} == {Outcome.ALLOWED}
+    assert len(started) == 1
+    proceed.set()
+    assert {each.outcome for each in await asyncio.gather(*flood)} == {Outcome.ALLOWED}
 
 
 async def test_largest_view_is_admitted_with_little_memory() -> None:

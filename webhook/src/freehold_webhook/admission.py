@@ -9,6 +9,8 @@ import asyncio
 import logging
 import time
 from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager, nullcontext
+from weakref import WeakValueDictionary
 
 from prometheus_client import Counter, Histogram
 from pydantic import ValidationError
@@ -20,6 +22,7 @@ from freehold.admission.subject import Policy, Subject, needs_admission, only_pa
 from freehold.admission.validate import AnySubject, admit
 from freehold.api.model import format_validation_error
 from freehold.base.identifiers import InvalidName
+from freehold.base.large_inputs import is_large
 from freehold.base.text_cache import clear_text_caches
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import DECLARED_KINDS, DeclaredKind
@@ -37,6 +40,9 @@ from freehold_webhook.review import AdmissionRequest
 
 DECISION_TIMEOUT_SECONDS = 3.0
 """Time limit of one decision. The API server waits 5 seconds."""
+
+_MAX_CONCURRENT_SPEC_KIB = 8
+"""Size of a spec as JSON, above which the requests of one namespace wait for each other."""
 
 _ADMITTED_KINDS: Mapping[tuple[str, str], DeclaredKind] = {
     (each.resource.path.group, each.name): each for each in (PROVIDER_KIND, *DECLARED_KINDS.values())
@@ -94,6 +100,7 @@ class AdmissionValidator:
         self._store = store
         self._cached_get = cached_get
         self._timeout = timeout
+        self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
         self._policy = Policy(
             login=LoginPolicy(
                 tuple(allowed_hosts),
@@ -115,7 +122,7 @@ class AdmissionValidator:
             return ALLOWED
         requester = Holder.of(kind.resource.path, new)
         try:
-            async with asyncio.timeout(self._timeout):
+            async with asyncio.timeout(self._timeout), self._turn(request.namespace, new, request.old):
                 result = await self._decide(kind, new, request.old, dry_run=request.dry_run)
         except InvalidName as error:
             result = denied(Cause.INVALID, str(error))
@@ -136,6 +143,15 @@ class AdmissionValidator:
             result = ALLOWED.with_warnings(result.message, *result.warnings)
         _record_decision(request, requester, result, time.monotonic() - started)
         return result
+
+    def _turn(self, namespace: str, new: Object, old: Object | None) -> AbstractAsyncContextManager[object]:
+        """Return the lock under which the long specs of a namespace are decided one at a time.
+
+        Each can need hundreds of reads. Together, they would use up the time limit of the other namespaces' requests.
+        """
+        if not any(is_large(each.spec, _MAX_CONCURRENT_SPEC_KIB) for each in (new, old) if each):
+            return nullcontext()
+        return self._locks.setdefault(namespace, asyncio.Lock())
 
     async def _decide(self, kind: DeclaredKind, new: Object, old: Object | None, *, dry_run: bool) -> AdmissionResult:
         if not needs_admission(new, old):

@@ -33,7 +33,6 @@ from release import version
 from tests.e2e.helm import UNINSTALL
 from tests.e2e.load import background_requests
 from tests.e2e.prepare import OLD_VERSION
-from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.controllers import BIN
 
@@ -51,6 +50,12 @@ SPECS: dict[str, dict[str, object]] = {
     "Database": {"dataRetentionTimeInDays": 7, "dropPublicSchemaOnCreation": True},
     "Schema": {"databaseRef": {"name": "lasting"}, "managedAccess": True},
     "Warehouse": {"warehouseSize": "SMALL", "autoSuspend": 60, "initiallySuspended": True, "comment": "For now"},
+}
+ALLOW_LISTS = {
+    "allowedDatabases": ["LASTING", "FREE*"],
+    "allowedSchemas": ["LASTING.*", "FREE*.*"],
+    "allowedRoles": ["LASTING"],
+    "allowedWarehouses": ["LASTING"],
 }
 RESOURCES = f"{' '.join(f'{kind.lower()}/lasting' for kind in SPECS)} --namespace={TEAM}"
 
@@ -158,7 +163,7 @@ def old_release_creates_objects(lifecycle: ReleaseLifecycle) -> None:
         lambda: "failed calling" not in lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to be reachable"
     )
     demo.run("kubectl apply -f providerconfig.yaml")
-    demo.run(f"kubectl patch -f providerconfig.yaml --type=merge --patch='{json.dumps({'spec': ALLOW_EVERYTHING})}'")
+    demo.run(f"kubectl patch -f providerconfig.yaml --type=merge --patch='{json.dumps({'spec': ALLOW_LISTS})}'")
     demo.run(f"kubectl wait -f providerconfig.yaml --for=condition=Ready {WAIT}")
     demo.wait_for(lambda: not lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to cache the account")
     for kind, spec in SPECS.items():

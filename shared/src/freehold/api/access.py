@@ -35,7 +35,7 @@ Allowlist = Annotated[
 
 
 def matches(pattern: str, name: str) -> bool:
-    """Return True if a name matches a pattern, in which `*` stands for any characters. The time is linear."""
+    """Return True if a name matches a pattern, in which `*` matches any characters. The time is linear."""
     first, *rest = pattern.split(WILDCARD)
     if not rest:
         return name == pattern
@@ -113,7 +113,7 @@ class AccessRule(Model):
     )
 
     namespaces: Annotated[list[_Namespace], Field(min_length=1, max_length=100)] | None = None
-    """Names of the namespaces. In a name, * stands for any characters."""
+    """Names of the namespaces. In a name, * matches any characters."""
     namespace_selector: LabelSelector | None = None
     """Selects additional namespaces by their labels."""
     verbs: list[Verb] = Field(min_length=1, max_length=6)

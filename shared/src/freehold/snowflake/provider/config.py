@@ -106,7 +106,7 @@ class RegistrySpec(Model):
 
 class ProviderConfigSpec(Model):
     """A connection to a Snowflake account, with its credentials and the permissions of the namespaces that use it. In
-    an allow-list, names are case-sensitive and * stands for any characters. Unless stated otherwise, an empty list
+    an allow-list, names are case-sensitive and * matches any characters. Unless stated otherwise, an empty list
     allows everything to the ProviderConfig's own namespace, and nothing to other namespaces.
     """
 

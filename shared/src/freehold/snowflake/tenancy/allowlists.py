@@ -102,7 +102,7 @@ class _Schemas:
                     (self._patterns.append if WILDCARD in entry else self._exact.add)(parts)
 
     def allows(self, database: str, schema: str | None) -> bool:
-        """Return True if the schema is listed. None stands for every schema that the database can have."""
+        """Return True if the schema is listed. None means every schema that the database can have."""
         if schema is not None and not self._exact.isdisjoint([(schema,), (database, schema)]):
             return True
         if (database, schema) not in self._matched:

@@ -54,7 +54,7 @@ spec:
         description: 'A connection to a Snowflake account, with its credentials and the permissions of the namespaces that
           use it. In
 
-          an allow-list, names are case-sensitive and * stands for any characters. Unless stated otherwise, an empty list
+          an allow-list, names are case-sensitive and * matches any characters. Unless stated otherwise, an empty list
 
           allows everything to the ProviderConfig''s own namespace, and nothing to other namespaces.'
         required:
@@ -68,8 +68,8 @@ spec:
             type: object
           spec:
             description: A connection to a Snowflake account, with its credentials and the permissions of the namespaces that
-              use it. In an allow-list, names are case-sensitive and * stands for any characters. Unless stated otherwise,
-              an empty list allows everything to the ProviderConfig's own namespace, and nothing to other namespaces.
+              use it. In an allow-list, names are case-sensitive and * matches any characters. Unless stated otherwise, an
+              empty list allows everything to the ProviderConfig's own namespace, and nothing to other namespaces.
             properties:
               account:
                 maxLength: 255

@@ -162,7 +162,7 @@ spec:
                       maxItems: 100
                       minItems: 1
                       type: array
-                      description: Names of the namespaces. In a name, * stands for any characters.
+                      description: Names of the namespaces. In a name, * matches any characters.
                     namespaceSelector:
                       description: Selects additional namespaces by their labels.
                       properties:

@@ -220,6 +220,16 @@ dropping a role with future grants requires MANAGE GRANTS:
   - {as: ACCOUNTADMIN, sql: DROP DATABASE ROLE d.a, status: D.A successfully dropped.}
   - {sql: SHOW FUTURE GRANTS IN DATABASE d, rows: []}
 
+# Assumed. The documentation does not mention dropped schemas.
+a future grant in a dropped schema does not keep a role from being dropped:
+  - CREATE DATABASE d
+  - CREATE SCHEMA d.s WITH MANAGED ACCESS
+  - CREATE DATABASE ROLE d.a
+  - GRANT SELECT ON FUTURE VIEWS IN SCHEMA d.s TO DATABASE ROLE d.a
+  - {as: R, sql: DROP DATABASE ROLE d.a, error: '999999', text: has future grants}
+  - DROP SCHEMA d.s
+  - {as: R, sql: DROP DATABASE ROLE d.a, status: D.A successfully dropped.}
+
 # https://docs.snowflake.com/en/sql-reference/sql/create-database-role
 its roles and their grants are dropped and restored with a database:
   - CREATE DATABASE d

@@ -31,10 +31,10 @@ def _after_create(context: Context, role: CatalogObject) -> None:
 def _before_drop(context: Context, role: CatalogObject) -> None:
     """Transfer the role's objects to the session's role and remove its grants. Future grants require MANAGE GRANTS."""
     catalog = context.catalog
-    future_grants_by_role = (grant for grant in catalog.grants_by(role.id) if grant.future is not None)
-    if any(
-        (*catalog.future_grants_to(role.id), *future_grants_by_role)
-    ) and not context.authorizer.has_account_privilege("MANAGE GRANTS"):
+    grants = (*catalog.future_grants_to(role.id), *catalog.grants_by(role.id))
+    # A future grant in a dropped schema cannot be revoked, so it is assumed not to count.
+    has_future_grants = any(grant.future is not None and catalog.is_live(catalog[grant.on]) for grant in grants)
+    if has_future_grants and not context.authorizer.has_account_privilege("MANAGE GRANTS"):
         raise errors.unnumbered(
             f"Database role '{context.format_path(role)}' has future grants: dropping it requires MANAGE GRANTS."
         )

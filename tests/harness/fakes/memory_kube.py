@@ -71,6 +71,9 @@ class MemoryKube(KubeClient):
     def remove(self, path: ResourceType, name: str, namespace: str = "") -> None:
         del self.objects[path.plural, namespace, name]
 
+    async def is_deleting(self, path: ResourceType, name: str) -> bool:
+        return (await self.get(path, name)).deleting
+
     async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
         self.before_request("get", path.plural, name)
         return Object(deep_copy(self._find(path, namespace, name)))

@@ -18,6 +18,8 @@ DEFAULT_PAGE_SIZE = 500
 WATCH_IDLE_TIMEOUT_SECONDS = 90.0
 """Time without data after which a watch is considered dead."""
 
+_METADATA_ONLY = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1, application/json"
+
 
 class KubeClient(Transport):
     """Client for one API server. Failed requests raise a subclass of `ApiError`."""
@@ -25,6 +27,10 @@ class KubeClient(Transport):
     async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
         """Read an object. Raise NotFound if it does not exist, or NotServed if its type is not served."""
         return Object(await self._call("GET", path, namespace, name))
+
+    async def is_deleting(self, path: ResourceType, name: str) -> bool:
+        """Return True if a cluster-scoped object is being deleted. Only its metadata is read. See `get` for errors."""
+        return Object(await self._call("GET", path, None, name, accept=_METADATA_ONLY)).deleting
 
     async def list(
         self,

@@ -275,6 +275,7 @@ class Transport:
         query: Query | None = None,
         body: Body | None = None,
         content_type: str = "application/json",
+        accept: str = "application/json",
     ) -> dict[str, Any]:
         """Send a request, retrying if that is safe, and return the decoded response."""
         url = build_url(path, namespace, *names)
@@ -285,7 +286,14 @@ class Transport:
                     self.fence()
                 try:
                     async with self._send(
-                        method, path, url, query or {}, timeout=self._timeout, body=body, content_type=content_type
+                        method,
+                        path,
+                        url,
+                        query or {},
+                        timeout=self._timeout,
+                        body=body,
+                        content_type=content_type,
+                        accept=accept,
                     ) as response:
                         return orjson.loads(await response.read())  # type: ignore[no-any-return]  # untyped JSON
                 except ApiError as error:
@@ -310,11 +318,12 @@ class Transport:
         timeout: aiohttp.ClientTimeout,
         body: Body | None = None,
         content_type: str = "application/json",
+        accept: str = "application/json",
     ) -> AsyncIterator[aiohttp.ClientResponse]:
         """Make one attempt. Error responses and errors while reading the body are raised as `ApiError`."""
         status = 0
         try:
-            response = await self._send_authenticated(method, url, query, timeout, body, content_type)
+            response = await self._send_authenticated(method, url, query, timeout, body, content_type, accept)
             async with response:
                 status = response.status
                 self._process_headers(path, response)
@@ -341,6 +350,7 @@ class Transport:
         timeout: aiohttp.ClientTimeout,
         body: Body | None,
         content_type: str,
+        accept: str,
     ) -> aiohttp.ClientResponse:
         """Send a request. On 401, reload the credentials and send it once more."""
         address = URL(f"{self._configuration.host}{url}", encoded=True).with_query(
@@ -354,7 +364,7 @@ class Transport:
         )
         for refreshed in (False, True):
             token = await self._configuration.get_api_key_with_prefix("BearerToken")
-            headers = {"Accept": "application/json", "Content-Type": content_type}
+            headers = {"Accept": accept, "Content-Type": content_type}
             if token:
                 headers["Authorization"] = token
             response = await self._session.request(

@@ -333,3 +333,11 @@ async def test_fence_blocks_only_write_retries_within_reconcile(kube: KubeClient
         await kube.get(SECRETS, "a", "n")
     await kube.patch(SECRETS, "a", "n", {})
     assert [each.method for each in script.requests] == ["DELETE", "GET", "PATCH"]
+
+
+@pytest.mark.parametrize("deleting", [True, False])
+async def test_deletion_check_requests_only_metadata(kube: KubeClient, script: Script, deleting: bool) -> None:
+    metadata = {"name": "a", **({"deletionTimestamp": "2026-11-30T11:00:00Z"} if deleting else {})}
+    script.then(reply({"apiVersion": "meta.k8s.io/v1", "kind": "PartialObjectMetadata", "metadata": metadata}))
+    assert await kube.is_deleting(NAMESPACES, "a") is deleting
+    assert "as=PartialObjectMetadata;" in script.requests[0].headers["Accept"]

@@ -87,7 +87,7 @@ async def _should_delete_data(ctx: ClusterReconcileContext) -> bool:
     requested = ctx.resource.spec.get("clusterDeletionPolicy") == "Delete" and not is_abandoned(
         ctx.resource.annotations
     )
-    return requested and not (await ctx.deps.kube.get(CUSTOM_RESOURCE_DEFINITIONS, CLUSTERS.crd_name)).deleting
+    return requested and not await ctx.deps.kube.is_deleting(CUSTOM_RESOURCE_DEFINITIONS, CLUSTERS.crd_name)
 
 
 async def _read_cluster(ctx: ClusterReconcileContext, provisioner: Provisioner, *, required: bool) -> bool:

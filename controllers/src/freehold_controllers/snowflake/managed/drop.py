@@ -219,7 +219,7 @@ async def crd_terminating(deps: Dependencies, path: ResourceType) -> bool:
     """
     name = path.crd_name
     try:
-        return (await deps.kube.get(CUSTOM_RESOURCE_DEFINITIONS, name)).deleting
+        return await deps.kube.is_deleting(CUSTOM_RESOURCE_DEFINITIONS, name)
     except (Forbidden, NotFound) as error:
         message = (
             f"cannot check whether the CRD of kind {path.kind} is being deleted, in which case objects are kept: "

@@ -11,12 +11,12 @@ from typing import Annotated, Any, TypeVar
 
 import typer
 import yaml
-from kubernetes_asyncio.config import ConfigException
 from pydantic import ValidationError
 
 from freehold.api.resource import ResourceType
 from freehold.cli import console
 from freehold.kube.client import KubeClient
+from freehold.kube.configuration import ConfigException
 from freehold.kube.errors import ApiError, Forbidden, NotServed, Unauthorized
 from freehold.kube.objects import Object
 from freehold.kube.transport import in_cluster

@@ -29,19 +29,29 @@ from freehold.telemetry.metrics import REGISTRY
 
 _StoreKey = tuple[str, str]
 
+_MAX_DICTIONARY_BYTES = 8192
+"""Maximum size of a compression dictionary. zlib processes it again for each object."""
+
 
 class CompressedStore(MutableMapping[_StoreKey, Object]):
-    """Objects by (namespace, name), compressed to save memory. Each read takes tens of microseconds to decode."""
+    """Objects by (namespace, name), compressed to save memory. Each read takes tens of microseconds to decode.
+
+    Objects of one type share most of their text, so the first object is the zlib dictionary for all of them.
+    """
 
     def __init__(self) -> None:
         self._compressed: dict[_StoreKey, bytes] = {}
+        self._dictionary = b""
 
     def __getitem__(self, key: _StoreKey) -> Object:
-        return Object(orjson.loads(zlib.decompress(self._compressed[key])))
+        return Object(orjson.loads(zlib.decompressobj(zdict=self._dictionary).decompress(self._compressed[key])))
 
     def __setitem__(self, key: _StoreKey, obj: Object) -> None:
-        # Copy the result. zlib cuts it from a larger block, and keeping it would prevent reuse of the rest.
-        self._compressed[key] = bytes(memoryview(zlib.compress(orjson.dumps(obj.raw), zlib.Z_BEST_SPEED)))
+        data = orjson.dumps(obj.raw)
+        self._dictionary = self._dictionary or data[:_MAX_DICTIONARY_BYTES]
+        compressor = zlib.compressobj(zlib.Z_BEST_SPEED, zdict=self._dictionary)
+        # Joining copies the parts. zlib cuts them from larger blocks, and keeping them would prevent reuse of the rest.
+        self._compressed[key] = b"".join((memoryview(compressor.compress(data)), compressor.flush()))
 
     def __delitem__(self, key: _StoreKey) -> None:
         del self._compressed[key]

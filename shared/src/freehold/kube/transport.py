@@ -25,8 +25,6 @@ from weakref import WeakSet, WeakValueDictionary
 
 import aiohttp
 import orjson
-from kubernetes_asyncio.client import Configuration
-from kubernetes_asyncio.config import ConfigException, load_incluster_config, load_kube_config
 from prometheus_client import Counter
 from yarl import URL
 
@@ -34,6 +32,7 @@ from freehold.api.resource import ResourceType
 from freehold.base import context
 from freehold.base.backoff import Backoff
 from freehold.base.text import serialize_body
+from freehold.kube.configuration import ConfigException, Configuration, load_incluster_config, load_kube_config
 from freehold.kube.errors import ApiError, NotFound, TooManyRequests, Unavailable, connection_error, error_from_response
 from freehold.kube.objects import LEASES
 from freehold.telemetry.metrics import REGISTRY

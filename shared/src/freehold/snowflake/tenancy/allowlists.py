@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cache, cached_property, lru_cache
 
 from pydantic.alias_generators import to_snake
 
@@ -89,17 +89,27 @@ class _Names:
         return self._known[name]
 
 
+_attribute_name = cache(to_snake)
+
+
+@lru_cache(maxsize=32)
+def _parse_schemas(entries: tuple[str, ...]) -> tuple[frozenset[tuple[str, ...]], tuple[tuple[str, ...], ...]]:
+    """Return the exact names and the patterns of allowedSchemas. Cached, because every request needs them."""
+    exact: list[tuple[str, ...]] = []
+    patterns: list[tuple[str, ...]] = []
+    for entry in entries:
+        with suppress(InvalidName):
+            if len(parts := split_exact(entry)) <= Scope.DATABASE.value:
+                (patterns if WILDCARD in entry else exact).append(parts)
+    return frozenset(exact), tuple(patterns)
+
+
 class _Schemas:
     """The entries of allowedSchemas. An entry without a database applies to all databases."""
 
     def __init__(self, entries: Sequence[str]) -> None:
-        self._exact: set[tuple[str, ...]] = set()
-        self._patterns: list[tuple[str, ...]] = []
+        self._exact, self._patterns = _parse_schemas(tuple(entries))
         self._matched: dict[tuple[str, str | None], bool] = {}
-        for entry in entries:
-            with suppress(InvalidName):
-                if len(parts := split_exact(entry)) <= Scope.DATABASE.value:
-                    (self._patterns.append if WILDCARD in entry else self._exact.add)(parts)
 
     def allows(self, database: str, schema: str | None) -> bool:
         """Return True if the schema is listed. None means every schema that the database can have."""
@@ -243,7 +253,7 @@ class Permissions:
                 yield AccessDenial(Reason.PRIVILEGED_ROLE_NOT_ALLOWED, "allowedPrivilegedRoles", message)
 
     def _entries(self, rule: str) -> Sequence[str]:
-        entries: Sequence[str] | None = getattr(self.spec, to_snake(rule))
+        entries: Sequence[str] | None = getattr(self.spec, _attribute_name(rule))
         return entries or (() if self.is_shared else (WILDCARD,))
 
     def _allows(self, rule: str, name: str) -> bool:

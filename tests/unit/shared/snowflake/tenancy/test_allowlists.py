@@ -460,3 +460,16 @@ def test_account_tag_requires_access_to_all_databases_and_schemas(lists: dict[st
 def test_inherited_grant_is_limited_to_allowed_schemas(container: BindingPart, *, allowed: bool) -> None:
     binding = grant("SELECT", inherited_in("TABLES", container), ROLE)
     assert (binding_denial(binding, {"allowedSchemas": ["S"]}) is None) == allowed
+
+
+def test_allowed_schemas_are_parsed_once_for_all_requests(monkeypatch: pytest.MonkeyPatch) -> None:
+    parsed: list[str] = []
+
+    def split(entry: str) -> tuple[str, ...]:
+        parsed.append(entry)
+        return (entry,)
+
+    monkeypatch.setattr("freehold.snowflake.tenancy.allowlists.split_exact", split)
+    for _ in range(2):
+        denial_reason({"allowedSchemas": ["PARSED_ONCE"]})
+    assert parsed == ["PARSED_ONCE"]

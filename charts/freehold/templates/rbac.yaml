@@ -127,6 +127,29 @@ metadata:
     {{- $labels | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $fullname }}-leases}
 {{- include "freehold.controllerSubjects" (dict "root" . "domains" (include "freehold.domains" . | fromJsonArray)) }}
+---
+# The status of a Pod proves that a replica has terminated, so that the others need not wait for its Lease to expire.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: {{ $fullname }}-pods
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+rules:
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $fullname }}-pods
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $fullname }}-pods}
+{{- include "freehold.controllerSubjects" (dict "root" . "domains" (include "freehold.domains" . | fromJsonArray)) }}
 {{- if or .Values.crds.enabled (not .Values.otherReleases) }}
 ---
 # A RoleBinding of this name lets Freehold read the Secrets of a namespace. The chart creates it in

@@ -37,10 +37,11 @@ from freehold_controllers.common.claim_gc import ClaimCollector
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.secrets import CachedSecret, SecretCache
+from freehold_controllers.runtime.sharding.peers import MAX_TRANSIT_TIME
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.connector import Connector, ResyncIntervals, VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
-from freehold_controllers.snowflake.managed.external import MAX_TRANSIT_TIME, InFlightStatements
+from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_controllers.snowflake.registry.guard import RegistryGuard, RegistryOptions
 from freehold_controllers.snowflake.registry.store import MarkingClaimStore

@@ -19,6 +19,7 @@ from tests.integration.chart.helpers.rbac import (
     EDIT,
     EVENTS,
     LEASES,
+    PODS,
     READ,
     Permission,
     baseline_permissions,
@@ -66,7 +67,13 @@ def freehold_permissions(release: Release, user: str, namespace: str) -> set[tup
         *(
             (
                 domain.value,
-                NAMESPACES | EVENTS | LEASES | CREDENTIALS | crd_permissions(domain) | peer_lease_permissions(domain),
+                NAMESPACES
+                | EVENTS
+                | LEASES
+                | PODS
+                | CREDENTIALS
+                | crd_permissions(domain)
+                | peer_lease_permissions(domain),
                 NAMESPACES | EVENTS | crd_permissions(domain) | peer_lease_permissions(domain),
             )
             for domain in (Domain.ACCOUNT, Domain.SCHEMA)

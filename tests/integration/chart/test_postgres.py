@@ -20,6 +20,7 @@ from tests.integration.chart.helpers.rbac import (
     EDIT,
     EVENTS,
     LEASES,
+    PODS,
     READ,
     baseline_permissions,
     freehold_verbs,
@@ -57,7 +58,7 @@ def enabled(release: Release) -> Iterator[Release]:
 
 def test_postgres_controller_has_exact_permissions(enabled: Release) -> None:
     expected = {
-        NAMESPACE: EVENTS | LEASES | DISCOVERY,
+        NAMESPACE: EVENTS | LEASES | PODS | DISCOVERY,
         "kube-system": EVENTS | DISCOVERY,
         "default": EVENTS | CHILD_PERMISSIONS | DISCOVERY,
     }

@@ -8,17 +8,19 @@ from __future__ import annotations
 import signal
 import time
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import ExitStack, closing
+from functools import partial
 from pathlib import Path
 
 import pytest
 
-from freehold.api.annotations import SHARES_ANNOTATION
-from freehold.kube.objects import LEASES, Object
-from freehold.kube.sharding import SHARD_COUNT, is_replica_lease
+from freehold.api.annotations import CONTROLLER_LABEL, SHARES_ANNOTATION
+from freehold.kube.objects import LEASES, PODS, Object
+from freehold.kube.sharding import SHARD_COUNT, ShardAssignment, is_replica_lease
 from freehold.kube.transport import build_url
 from freehold.snowflake.client.rate_shares import FULL_SHARE, AccountShare, DemandReport
-from freehold_controllers.snowflake.managed.external import MAX_TRANSIT_TIME
+from freehold_controllers.runtime.sharding.peers import MAX_TRANSIT_TIME
+from freehold_controllers.runtime.sharding.termination import termination_message
 from freehold_controllers.snowflake.shard_key import shard_key
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
@@ -39,7 +41,7 @@ ABORTED = "000604"
 FENCE_DELAY_SECONDS = 2.0
 """Allowed delay between the fence and the emulator on a busy machine. Every freeze lasts longer."""
 
-INSTALLED, DISABLED = select_kinds("Database", "DatabaseRole")
+INSTALLED, DISABLED = select_kinds("Database", "DatabaseRole", "Sequence")
 """Installing few kinds keeps restarts of the replicas and the API server fast."""
 
 
@@ -180,6 +182,78 @@ def test_replica_responds_to_rate_demand_before_lease_renewal(tenant: Tenant, tm
     finally:
         replica.stop()
         control_plane.kubectl("delete", "lease", "short", f"-n={NAMESPACE}", "--ignore-not-found")
+
+
+def test_shards_are_taken_once_the_pod_status_proves_termination_and_written_later(
+    tenant: Tenant, tmp_path: Path
+) -> None:
+    api, emulator = tenant.control_plane.api, tenant.emulator
+    hosts = f"--allowed-hosts={emulator.host}:{emulator.port}"
+    pod = build_url(PODS, NAMESPACE, "killed")
+
+    def start(name: str, stack: ExitStack) -> ControllerProcess:
+        (tmp_path / name).mkdir()
+        (message := tmp_path / name / "message").touch()
+        options = (f"--identity={name}", f"--termination-log={message}", "--lease-duration=3600", hosts, DISABLED)
+        replica = ControllerProcess(tenant.control_plane, "schema", tmp_path / name, *options)
+        replica.launch()
+        stack.callback(replica.stop)
+        replica.wait_ready()
+        return replica
+
+    def owns(replica: ControllerProcess, count: int) -> bool:
+        return f"freehold_shards_owned {count}.0" in replica.metrics()
+
+    def report(message: str, reason: str = "Error") -> None:
+        state = {"terminated": {"exitCode": 137, "reason": reason, "message": message}}
+        container = {"name": "c", "image": "i", "imageID": "", "ready": False, "restartCount": 0, "state": state}
+        api.patch(f"{pod}/status", {"status": {"containerStatuses": [container]}})
+
+    def create_pod() -> None:
+        spec = {"serviceAccountName": "freehold-schema", "containers": [{"name": "c", "image": "i"}]}
+        api.create(
+            {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "killed", "namespace": NAMESPACE}, "spec": spec}
+        )
+
+    def complete_round() -> None:
+        """Start a round by creating a Lease, and wait until the round has deleted it."""
+        metadata = {"name": "released", "namespace": NAMESPACE, "labels": {CONTROLLER_LABEL: "freehold-schema"}}
+        api.create({"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": metadata})
+        wait_until(lambda: not api.get(build_url(LEASES, NAMESPACE, "released")), DEADLINE, "a round")
+
+    with ExitStack() as stack:
+        killed, survivor = start("killed", stack), start("survivor", stack)
+        wait_until(lambda: owns(killed, 32) and owns(survivor, 32), DEADLINE, "equal shares")
+        killed.kill()
+        message = (tmp_path / "killed/message").read_text()
+        create_pod()
+        for not_proof in (
+            partial(report, termination_message("killed_0123abcd")),
+            partial(report, message, "ContainerStatusUnknown"),
+            partial(api.patch, f"{pod}/status", {"status": {"phase": "Failed"}}),
+            partial(api.delete, pod, gracePeriodSeconds="0"),
+        ):
+            not_proof()
+            complete_round()
+            assert owns(survivor, 32)
+        create_pod()
+        stack.callback(api.delete, pod, gracePeriodSeconds="0")
+        lease = Object(api.get(build_url(LEASES, NAMESPACE, "freehold-schema")) or {})
+        owners = ShardAssignment.from_lease(lease).owners
+        spec = next(
+            spec
+            for spec in ({"name": "S", "databaseName": "D", "schemaName": f"S{number}"} for number in range(1000))
+            if owners[
+                shard_key(Object({"kind": "Sequence", "metadata": {"namespace": tenant.namespace}, "spec": spec}))
+            ].replica.startswith("killed_")
+        )
+        tenant.apply("Sequence", "inherited", spec=spec)
+        stack.callback(tenant.control_plane.kubectl, "delete", "sequence", "inherited", f"-n={tenant.namespace}")
+        reported = time.monotonic()
+        report(message)
+        wait_until(lambda: owns(survivor, SHARD_COUNT), DEADLINE, "the takeover")
+        wait_until(lambda: bool(tenant.conditions("Sequence", "inherited")), DEADLINE, "the first write")
+        assert time.monotonic() - reported >= MAX_TRANSIT_TIME.total_seconds()
 
 
 def test_each_replica_reconciles_its_own_shards(scenario: ShardingScenario) -> None:

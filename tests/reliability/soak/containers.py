@@ -130,7 +130,7 @@ class ContainerMonitor:
         for status in pod.status.get("containerStatuses", ()):
             if "running" in status["state"]:
                 record = self.containers.setdefault(status["containerID"], ContainerRecord(pod))
-                record.pod, record.process = pod, record.process or _process_of(status["containerID"])
+                record.pod, record.process = pod, record.process or process_of(status["containerID"])
                 if status["ready"] and record.ready is None:
                     record.ready = time.monotonic()
             for state in (status["lastState"], status["state"]):
@@ -172,7 +172,7 @@ class ContainerMonitor:
                     (self._logs / f"{pod}.{log.stem}.{log.stat().st_ino}.log").hardlink_to(log)
 
 
-def _process_of(container: str) -> ProcessId | None:
+def process_of(container: str) -> ProcessId | None:
     """Return the process whose cgroup contains the container's ID, or None."""
     for folder in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):  # the process has exited

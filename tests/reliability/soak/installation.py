@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from freehold.kube.client import KubeClient
 from freehold.kube.informer import Reflector
-from freehold.kube.objects import SECRETS
+from freehold.kube.objects import PODS, SECRETS
 from freehold_devstack.cluster.cluster import Cluster
 from freehold_devstack.demo.base import REPOSITORY
 from freehold_devstack.snowflake.engine.journal import JournalEntry
@@ -24,7 +24,7 @@ from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import Tenant
 from tests.reliability.soak.containers import ContainerMonitor
 from tests.reliability.soak.population import NAMESPACES
-from tests.reliability.soak.servers import GUEST_NAMESPACE, OPERATOR, PODS, SERVER_NAMESPACE, install_cloudnativepg
+from tests.reliability.soak.servers import GUEST_NAMESPACE, OPERATOR, SERVER_NAMESPACE, install_cloudnativepg
 
 DOMAINS = ("account", "schema", "postgres")
 COMPONENTS = ("webhook", *DOMAINS)

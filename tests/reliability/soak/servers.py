@@ -13,13 +13,10 @@ from typing import Any
 
 import psycopg
 
-from freehold.api.resource import ResourceType
 from freehold.kube.client import KubeClient
-from freehold.kube.objects import SECRETS
+from freehold.kube.objects import PODS, SECRETS
 from freehold_devstack.cluster import addons, cnpg
 from freehold_devstack.cluster.cluster import Cluster
-
-PODS = ResourceType("", "v1", "pods", "Pod")
 
 SERVER_NAMESPACE = "servers"
 """Namespace of the servers, and the name of their class."""

@@ -33,7 +33,7 @@ from freehold.kube.errors import ApiError, NotFound, NotServed, Unavailable
 from freehold.kube.events import EventRecorder
 from freehold.kube.informer import Reflector, hanging_watches_error
 from freehold.kube.lease import LeaseAnnotations
-from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, LEASES, Key, Object
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, LEASES, PODS, Key, Object
 from freehold.kube.probes import serve_health
 from freehold.kube.sharding import lease_holder
 from freehold_controllers.runtime import watches
@@ -41,6 +41,7 @@ from freehold_controllers.runtime.fair_queue import FairQueue, Priority
 from freehold_controllers.runtime.settings import ManagerSettings
 from freehold_controllers.runtime.sharding.membership import Replica
 from freehold_controllers.runtime.sharding.peers import OverlappingInstallations
+from freehold_controllers.runtime.sharding.termination import trim_pod, write_termination_message
 from freehold_controllers.runtime.watches import ReconcileRequest, Watch
 from freehold_controllers.runtime.worker import Dispatcher, KeyHooks, Reconcile, run_workers
 from freehold_controllers.runtime.workqueue import RETRY_BACKOFF, WorkQueue
@@ -150,10 +151,15 @@ class Manager:
         """Run a task on only one replica, the owner of shard 0. Return only when canceled."""
         shards, changed = self.replica.shards, asyncio.Event()
         shards.add_listener(lambda opened, closed: changed.set() if 0 in opened | closed else None)
+
+        async def run_when_writable() -> None:
+            await asyncio.sleep(shards.write_delay(0))
+            await task()
+
         async with asyncio.TaskGroup() as tasks:
             while True:
                 changed.clear()
-                running = tasks.create_task(task()) if 0 in shards.open else None
+                running = tasks.create_task(run_when_writable()) if 0 in shards.open else None
                 await changed.wait()
                 if running is not None:
                     running.cancel()
@@ -167,6 +173,10 @@ class Manager:
                 LEASES, namespace=settings.namespace, label_selector=selector, map_change=self.replica.on_lease_change
             )
         )
+        if write_termination_message(settings.termination_log, self.replica.identity):
+            self.watch(
+                Watch(PODS, namespace=settings.namespace, transform=trim_pod, map_change=self.replica.on_pod_change)
+            )
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self.replica.run())
             tasks.create_task(run_workers(self._queue, reconcile, settings.resync))

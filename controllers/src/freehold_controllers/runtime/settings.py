@@ -6,6 +6,7 @@ import os
 import socket
 from dataclasses import dataclass, field
 from datetime import timedelta
+from pathlib import Path
 from typing import Annotated
 
 import typer
@@ -13,6 +14,8 @@ import typer
 from freehold.api.resource import Domain
 from freehold.kube.probes import Endpoints
 from freehold_controllers.runtime.fair_queue import WorkerLimits
+
+_TERMINATION_LOG = Path("/dev/termination-log")
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,11 +26,12 @@ class ManagerSettings:
         name: Controller name, such as `freehold-schema`. Used for the assignment Lease and in Events.
         namespace: Namespace of the controller's Leases.
         instance: Name of this replica, such as the pod name.
-        lease_duration: Time until peers take over from a crashed replica, in whole seconds.
+        lease_duration: Time until peers take over from an unresponsive replica, in whole seconds.
         resync: Interval between periodic reconciles of a resource.
         workers: Concurrency limits for the groups defined by `Watch.group`.
         grace: Time that running reconciles get to finish at shutdown.
         watch_namespaces: Namespaces to reconcile. Empty means all.
+        termination_log: The `terminationMessagePath` of the container. Outside a Pod, the file does not exist.
     """
 
     name: str
@@ -39,6 +43,7 @@ class ManagerSettings:
     workers: WorkerLimits = field(default_factory=WorkerLimits)
     grace: timedelta = timedelta(seconds=25)
     watch_namespaces: frozenset[str] = frozenset()
+    termination_log: Path = _TERMINATION_LOG
 
     def covers(self, namespace: str) -> bool:
         """Return True if resources in the namespace are reconciled. Cluster-scoped resources always are."""
@@ -58,6 +63,7 @@ class ControllerOptions:
         int,
         typer.Option(min=1, help="Concurrent reconciles per provider. An eighth more workers are kept in reserve."),
     ] = 32
+    termination_log: Annotated[Path, typer.Option(help="terminationMessagePath of the container.")] = _TERMINATION_LOG
 
     def settings(self, domain: Domain, endpoints: Endpoints) -> ManagerSettings:
         """Build the settings for the controller of a domain."""
@@ -70,4 +76,5 @@ class ControllerOptions:
             lease_duration=timedelta(seconds=self.lease_duration),
             resync=timedelta(seconds=self.resync_interval),
             workers=WorkerLimits.from_max(self.workers),
+            termination_log=self.termination_log,
         )

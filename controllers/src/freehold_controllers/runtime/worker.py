@@ -248,12 +248,17 @@ class Dispatcher:
                 self._queue.add(key, priority)
 
     async def reconcile(self, reconcile: Reconcile, key: Key, not_before: float) -> ReconcileOutcome:
-        """Reconcile a key if its shard is still open on this replica."""
+        """Reconcile a key if its shard is still open on this replica.
+
+        A reconcile may write. It therefore starts after the shard's write delay, and uses no observation from before.
+        """
         shard, result = self._shard(key), None
         try:
             if shard is not None and shard in self._shards.open:
+                if delay := self._shards.write_delay(shard):
+                    return RetryAfter(timedelta(seconds=delay))
                 async with self._shards.reconciling(shard):
-                    result = await reconcile(key, not_before)
+                    result = await reconcile(key, max(not_before, self._shards.writable_at(shard)))
             return result or Forget()
         finally:
             if isinstance(result, Forget) or not self._owns(key):

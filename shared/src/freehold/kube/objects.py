@@ -18,6 +18,7 @@ SECRETS = ResourceType("", "v1", "secrets", "Secret")
 ROLE_BINDINGS = ResourceType("rbac.authorization.k8s.io", "v1", "rolebindings", "RoleBinding")
 NAMESPACES = ResourceType("", "v1", "namespaces", "Namespace", namespaced=False)
 LEASES = ResourceType("coordination.k8s.io", "v1", "leases", "Lease")
+PODS = ResourceType("", "v1", "pods", "Pod")
 EVENTS = ResourceType("events.k8s.io", "v1", "events", "Event")
 CUSTOM_RESOURCE_DEFINITIONS = ResourceType(
     "apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition", namespaced=False

@@ -117,6 +117,10 @@ class ShardAssignment:
         """Return the shards of a replica with their epochs."""
         return {shard: owner.epoch for shard, owner in sorted(self.owners.items()) if owner.replica == replica}
 
+    def without(self, shards: Collection[int]) -> ShardAssignment:
+        """Return the assignment in which these shards are free."""
+        return ShardAssignment(self.epoch, {each: owner for each, owner in self.owners.items() if each not in shards})
+
     def rebalance(
         self, replica: str, *, alive: Collection[str], keeps: Collection[int], takes: Collection[int]
     ) -> ShardAssignment:

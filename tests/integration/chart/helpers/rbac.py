@@ -10,6 +10,7 @@ READ = {"get", "list", "watch"}
 EDIT = {"create", "update", "patch", "delete", "deletecollection"}
 EVENTS = {("events.k8s.io", "events", verb) for verb in ("create", "patch")}
 LEASES = {("coordination.k8s.io", "leases", verb) for verb in ("get", "list", "watch", "create", "update", "delete")}
+PODS = {("", "pods", verb) for verb in ("list", "watch")}
 
 Permission = tuple[str, str, str]
 """API group, resource (`resource/name` if the rule names an object) and verb."""

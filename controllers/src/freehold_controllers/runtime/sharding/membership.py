@@ -9,6 +9,9 @@ A replica that renewed in time does not need to win the write, which a slow repl
 considered it expired, and the winner has already changed the assignment Lease.
 
 Rounds run periodically and on watch events. The watch only reduces latency and is not needed for correctness.
+
+A replica whose container has terminated cannot return, so its shards are taken before its Lease expires. Such a shard
+passes directly to a replica that has seen the proof. That replica delays its writes and keeps the shard meanwhile.
 """
 
 from __future__ import annotations
@@ -48,6 +51,7 @@ from freehold_controllers.runtime.sharding.peers import (
     merge_watch_namespaces,
     replica_lease_name,
 )
+from freehold_controllers.runtime.sharding.termination import terminated_replicas
 
 _MAX_FAILED_ROUNDS = 3
 
@@ -164,6 +168,13 @@ class Replica:
             self._rebalance_requested.set()
         return ()
 
+    def on_pod_change(self, before: Object | None, after: Object | None) -> tuple[()]:
+        """Handle a watch event for a Pod in the namespace of the release. No keys are enqueued."""
+        for replica in terminated_replicas(after) - terminated_replicas(before) - {self.identity}:
+            self._peers.record_termination(replica)
+            self._rebalance_requested.set()
+        return ()
+
     def trigger_rebalance(self) -> None:
         """Start the next round immediately."""
         self._rebalance_requested.set()
@@ -178,7 +189,7 @@ class Replica:
     async def run(self) -> None:
         """Run rounds until the replica has left."""
         try:
-            while not self._stopping or self.shards.busy:
+            while not self._stopping or self.shards.retained:
                 self._rebalance_requested.clear()
                 started = self._clock()
                 await self._try_round()
@@ -219,7 +230,7 @@ class Replica:
                 self._health.record_failure()
 
     async def _run_round(self) -> None:
-        last = self._leaving and not self.shards.busy
+        last = self._leaving and not self.shards.retained
         if not self._health.not_renewing:
             await self._lease.renew()
         while True:
@@ -262,7 +273,11 @@ class Replica:
         # The response may be lost, so close shards before releasing them and open them only after taking them.
         shards.drain(keep=desired)
         may_take = bool(desired) and stored is not None and await self._may_take(stored, peers)
-        after = before.rebalance(me, alive=peers.alive, keeps=desired | shards.busy, takes=desired if may_take else ())
+        takes = desired if may_take else frozenset()
+        inherited = {each: at for peer, at in peers.terminated.items() for each in takes & before.held_by(peer).keys()}
+        for shard, expires in inherited.items():
+            shards.delay_writes(shard, expires - self._clock())
+        after = before.without(inherited).rebalance(me, alive=peers.alive, keeps=desired | shards.retained, takes=takes)
         try:
             written = await self._write_assignment(stored, after, peers)
         except Conflict:

@@ -1,12 +1,14 @@
 """Shards held by this replica and the reconciles running in them.
 
 Reconciles start only in open shards. A shard that is moving to another replica is closed and drains, so its running
-reconciles can finish. The reconciles of a lost shard are aborted.
+reconciles can finish. The reconciles of a lost shard are aborted. A shard that was taken from a killed replica is open
+at once, but nothing may be written in it until the last requests of that replica have arrived.
 """
 
 from __future__ import annotations
 
 import asyncio
+import math
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import asynccontextmanager
 
@@ -36,11 +38,29 @@ class OwnedShards:
         self._listeners: list[ShardListener] = []
         self._on_drained = on_drained
         self._reconciles: dict[asyncio.Timeout, FencingToken] = {}
+        self._writable_at: dict[int, float] = {}
 
     @property
     def busy(self) -> frozenset[int]:
         """Shards with a running reconcile."""
         return frozenset(each.shard for each in self._reconciles.values())
+
+    @property
+    def retained(self) -> frozenset[int]:
+        """Shards that must not be released yet. The next owner would not know of a reconcile or a write delay."""
+        return self.busy | {each for each in self._writable_at if self.write_delay(each)}
+
+    def delay_writes(self, shard: int, seconds: float) -> None:
+        """Allow no writes in a shard for this long, even if it is lost and acquired again meanwhile."""
+        self._writable_at[shard] = max(self.writable_at(shard), asyncio.get_running_loop().time() + seconds)
+
+    def writable_at(self, shard: int) -> float:
+        """Return the monotonic time at which the latest write delay of a shard ends, or minus infinity."""
+        return self._writable_at.get(shard, -math.inf)
+
+    def write_delay(self, shard: int) -> float:
+        """Return the seconds until writes are allowed in a shard, or 0."""
+        return max(0.0, self.writable_at(shard) - asyncio.get_running_loop().time())
 
     @property
     def abort_overrun(self) -> float:

@@ -2,14 +2,18 @@
 
 A replica is alive until it releases its Lease, or until the Lease has not changed for its duration on the observer's
 clock. Deleting a Lease counts as its last change, because the holder may have just renewed it and not know yet.
+
+A replica whose container has terminated expires `MAX_TRANSIT_TIME` after the observer learns of it, unless its Lease
+expires first. Until then it counts as alive, because its last requests may still arrive, but its shards can be taken.
 """
 
 from __future__ import annotations
 
 import logging
 import math
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 
 from freehold.api.annotations import ASSIGNMENT_UID_ANNOTATION, DRAINING_ANNOTATION, WATCH_NAMESPACES_ANNOTATION
 from freehold.base.identity import digest
@@ -19,6 +23,9 @@ from freehold.kube.lease import NEVER, LeaseObserver, lease_duration_seconds
 from freehold.kube.objects import LEASES, Object
 from freehold.kube.sharding import SHARED_HOLDER, is_replica_lease, lease_holder
 
+MAX_TRANSIT_TIME = timedelta(seconds=5)
+"""Time that a request is assumed to take, at most, from its sender to the server."""
+
 
 @dataclass(frozen=True, slots=True)
 class PeerSnapshot:
@@ -27,12 +34,14 @@ class PeerSnapshot:
     Attributes:
         alive: Lease of each replica that may be active.
         accepting: Live replicas that accept shards.
+        terminated: Replicas in `alive` whose containers have terminated, and the time at which each expires.
         dead: Leftover Leases of replicas that are no longer alive.
         unsharded_peer: True if a version without sharding, which reconciles all keys, may be active.
     """
 
     alive: dict[str, Object]
     accepting: frozenset[str]
+    terminated: Mapping[str, float]
     dead: Sequence[Object]
     unsharded_peer: bool
 
@@ -55,10 +64,15 @@ class PeerTracker:
         self._controller = controller
         self._clock = clock
         self._seen: dict[str, _ObservedLease] = {}
+        self._terminated: dict[str, float] = {}
 
     def next_expiry(self, after: float) -> float:
         """Return the earliest time later than `after` at which a replica expires unless it renews."""
-        return min((each.expires for each in self._seen.values() if each.expires > after), default=math.inf)
+        return min((each for each in map(self._expiry, self._seen) if each > after), default=math.inf)
+
+    def record_termination(self, replica: str) -> None:
+        """Record proof that a replica's container has terminated. Its Lease may not have been seen yet."""
+        self._terminated.setdefault(replica, self._clock() + MAX_TRANSIT_TIME.total_seconds())
 
     def observe(self, lease: Object) -> None:
         """Record a Lease from a watch. The watch may lag, so this can only extend a replica's lifetime."""
@@ -93,14 +107,19 @@ class PeerTracker:
             self._record_missing(replica, released=last.uid in existing or last.name in existing)
             if self._seen[replica].expires <= as_of and replica not in assigned:
                 del self._seen[replica]
-        alive = {replica: each.lease for replica, each in self._seen.items() if each.expires > as_of}
+        self._terminated = {each: at for each, at in self._terminated.items() if each in self._seen or at > as_of}
+        alive = {replica: each.lease for replica, each in self._seen.items() if self._expiry(replica) > as_of}
         accepting = {lease_holder(each) for each in replica_leases if DRAINING_ANNOTATION not in each.annotations}
         return PeerSnapshot(
             alive=alive,
-            accepting=frozenset(alive.keys() & accepting),
+            accepting=frozenset((alive.keys() & accepting) - self._terminated.keys()),
+            terminated={each: self._expiry(each) for each in alive.keys() & self._terminated.keys()},
             dead=[each for each in replica_leases if lease_holder(each) not in alive],
             unsharded_peer=any(each.name == self._controller for each in alive.values()),
         )
+
+    def _expiry(self, replica: str) -> float:
+        return min(self._seen[replica].expires, self._terminated.get(replica, math.inf))
 
     def _record(self, replica: str, lease: Object) -> None:
         known = self._seen.get(replica)

@@ -34,6 +34,7 @@ from freehold.snowflake.observer.remedies import hidden_object_remedy, hidden_pa
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.state import Absence
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.runtime.sharding.peers import MAX_TRANSIT_TIME
 from freehold_controllers.runtime.worker import RECONCILE_TIMEOUT
 
 STEP_WAIT_TIMEOUT = timedelta(seconds=60)
@@ -276,9 +277,6 @@ class ExternalClient(Observer):
             "seconds. Wait for or cancel the operation that blocks it, such as a running query.",
         )
 
-
-MAX_TRANSIT_TIME = timedelta(seconds=5)
-"""Maximum time for a statement to reach Snowflake."""
 
 StatementId = int | Literal["DROP", "RENAME", "CREATE OR ALTER"]
 """Identifies a statement of a claim: the number of a create attempt, the intended DROP or RENAME, or a CREATE OR

@@ -17,6 +17,7 @@ from freehold.kube.objects import LEASES, Object
 from freehold.kube.sharding import SHARD_COUNT, SHARED_HOLDER, ShardAssignment, desired_shards, lease_holder
 from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.runtime.sharding.peers import replica_lease_name
+from freehold_controllers.runtime.sharding.termination import termination_message
 from tests.harness.fakes.clock import VirtualTimeLoop
 from tests.unit.controllers.runtime.sharding.simulation import (
     GRACE_SECONDS,
@@ -342,3 +343,42 @@ def test_random_faults_never_give_shard_two_owners_and_converge(
         lambda: simulation.is_balanced() and len(simulation.kube.objects) == len(simulation.replicas) + 1,
         5 * LEASE_SECONDS,
     )
+
+
+def report_termination(killed: SimulatedReplica, *observers: SimulatedReplica) -> None:
+    state = {"terminated": {"message": termination_message(killed.membership.identity)}}
+    pod = Object({"metadata": {"name": "pod"}, "status": {"containerStatuses": [{"state": state}]}})
+    for each in observers:
+        each.membership.on_pod_change(None, pod)
+
+
+@pytest.mark.parametrize("event", ["none", "one observer", "taker leaves", "replica joins", "Lease deleted"])
+def test_shards_of_terminated_replica_are_writable_after_five_seconds(
+    simulation: ShardingSimulation, event: str
+) -> None:
+    killed, first, second = simulation.start_balanced(3)
+    lost = killed.active_shards
+    killed.kill()
+    report_termination(killed, *([first] if event == "one observer" else [first, second]))
+    simulation.until(lambda: lost & first.active_shards if event == "one observer" else simulation.is_balanced(), 0.5)
+    if event == "taker leaves":
+        first.terminate()
+    elif event == "replica joins":
+        simulation.start()
+    elif event == "Lease deleted":
+        delete_lease(simulation, replica_lease_name(NAME, killed.membership.identity))
+
+    def writable() -> set[int]:
+        owned = [each.membership.shards for each in simulation.replicas]
+        return {shard for shards in owned for shard in lost & shards.open if not shards.write_delay(shard)}
+
+    assert simulation.until(writable, 6) >= 4.5
+    simulation.until(lambda: writable() == lost and simulation.is_balanced(), 1)
+
+
+def test_restarted_container_takes_over_from_its_predecessor(simulation: ShardingSimulation) -> None:
+    (killed,) = simulation.start_balanced(1)
+    killed.kill()
+    restarted = simulation.start()
+    report_termination(killed, restarted)
+    simulation.until(partial(owns_all_shards, restarted), 0.5)

@@ -112,7 +112,7 @@ def _measure_container_kill(cluster: Cluster, pod: Object) -> list[float]:
                 times.setdefault(shard, time.monotonic() - killed_at)
         return times.keys() == epochs.keys()
 
-    poll_until(is_taken_over, "the other replicas to take over")
+    poll_until(is_taken_over, "the other replicas to take over", interval=0.05)
     return list(times.values())
 
 
@@ -121,8 +121,8 @@ def _measure_on_node(lease_duration: int) -> list[float]:
     values = {"replicas": REPLICAS, "extraArgs": [f"--lease-duration={lease_duration}"]}
     with start_cluster_demo(Screen()) as demo:
         demo.run(
-            f"helm install freehold charts/freehold --namespace={chart.NAMESPACE} --create-namespace --wait --hide-notes"
-            " --set image.registry=registry.example --set webhook.enabled=false"
+            f"helm install freehold charts/freehold --namespace={chart.NAMESPACE} --create-namespace --wait"
+            " --hide-notes --set image.registry=registry.example --set webhook.enabled=false"
             f" --set-json 'schema={orjson.dumps(values).decode()}'"
         )
         pods = demo.cluster.api.items(

@@ -1,6 +1,6 @@
-// Command comparison_go is a minimal Snowflake operator on controller-runtime. It caches every kind and sends
-// separate statements for each object. It has no driver, rate limit, references, events, claims or diff, and writes
-// nothing while an object exists. A real operator costs more.
+// Command comparison_go is a Snowflake operator on controller-runtime that sends separate statements for each object.
+// It caches every kind, has no rate limit, and has two modes: "reference" (reference.go) and "floor" (floor.go).
+// It handles only what the benchmark applies: it creates and observes objects, and never alters or drops one.
 package main
 
 import (
@@ -8,31 +8,44 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
-	"strings"
+	"os/signal"
+	"syscall"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
+	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/util/workqueue"
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
-	metrics "sigs.k8s.io/controller-runtime/pkg/metrics/server"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
+	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
 const (
-	workers  = 3 // of each kind
-	resync   = 5 * time.Minute
-	creating = "benchmark.freehold.dev/creating"
+	workers = 15 // shared by all kinds, so that none is idle while there is work
+	// No timer fires during a measurement. SIGUSR1 starts a resync instead.
+	resync    = 24 * time.Hour
+	finalizer = "benchmark.example/finalizer"
+	creating  = "benchmark.example/creation-initiated"
+)
+
+var (
+	busy   = make(chan struct{}, workers)
+	synced = prometheus.NewCounter(prometheus.CounterOpts{
+		Name: "benchmark_synced_total", Help: "Reconciles that left a resource in sync.",
+	})
 )
 
 // settings are the only argument, in JSON.
 type settings struct {
+	Mode       string
 	Metrics    string
 	Snowflake  snowflake
 	API        schema.GroupVersion
@@ -42,7 +55,10 @@ type settings struct {
 
 // statements have @NAME and @SCHEMA in place of an object's names.
 type statements struct {
-	Show, Describe, Create string
+	Preflight []string // each must return a row
+	Show      string
+	Details   string // DESCRIBE or SHOW PARAMETERS, if any
+	Create    string
 }
 
 func main() {
@@ -58,7 +74,8 @@ func run(ctx context.Context) error {
 	if err := json.Unmarshal([]byte(os.Args[1]), s); err != nil {
 		return err
 	}
-	manager, err := ctrl.NewManager(ctrl.GetConfigOrDie(), ctrl.Options{Metrics: metrics.Options{BindAddress: s.Metrics}})
+	metrics.Registry.MustRegister(synced)
+	manager, err := ctrl.NewManager(ctrl.GetConfigOrDie(), ctrl.Options{Metrics: server.Options{BindAddress: s.Metrics}})
 	if err != nil {
 		return err
 	}
@@ -70,87 +87,68 @@ func run(ctx context.Context) error {
 			return err
 		}
 	}
+	register[providerConfig](manager, s, "ProviderConfig")
+	register[database](manager, s, "Database")
 	if err := errors.Join(
 		s.Snowflake.logIn(),
+		control[databaseSchema](manager, s, "Schema"),
 		control[table](manager, s, "Table"),
 		control[view](manager, s, "View"),
 		control[sequence](manager, s, "Sequence"),
 		control[fileFormat](manager, s, "FileFormat"),
 		control[tag](manager, s, "Tag"),
+		control[grant](manager, s, "GrantPrivilegesToAccountRole"),
 	); err != nil {
 		return err
 	}
 	return manager.Start(ctx)
 }
 
-func control[K any](manager ctrl.Manager, s *settings, kind string) error {
+func register[K any](manager ctrl.Manager, s *settings, kind string) {
 	manager.GetScheme().AddKnownTypeWithName(s.API.WithKind(kind), &resource[K]{})
 	manager.GetScheme().AddKnownTypeWithName(s.API.WithKind(kind+"List"), &list[K]{})
-	r := &reconciler[K]{manager.GetClient(), &s.Snowflake, s.Reconciled[kind]}
+}
+
+func control[K any](manager ctrl.Manager, s *settings, kind string) error {
+	register[K](manager, s, kind)
+	base := floor[K]{manager.GetClient(), &s.Snowflake, s.Reconciled[kind]}
+	inner := reconcile.AsReconciler[*resource[K]](base.client, &base)
+	if s.Mode == "reference" {
+		full := &reference[K]{base, s.API.WithKind(kind), manager.GetEventRecorder("benchmark-controller")}
+		inner = reconcile.AsReconciler[*resource[K]](base.client, full)
+	}
 	return ctrl.NewControllerManagedBy(manager).
 		For(&resource[K]{}).
 		WithEventFilter(predicate.GenerationChangedPredicate{}).
+		WatchesRawSource(resyncOnSignal[K](base.client)).
 		WithOptions(controller.Options{MaxConcurrentReconciles: workers}).
-		Complete(reconcile.AsReconciler(r.client, r))
+		Complete(reconcile.Func(func(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+			busy <- struct{}{}
+			defer func() { <-busy }()
+			result, err := inner.Reconcile(ctx, request)
+			if result.RequeueAfter == resync {
+				synced.Inc()
+			}
+			return result, err
+		}))
 }
 
-type reconciler[K any] struct {
-	client    client.Client
-	snowflake *snowflake
-	sql       statements
-}
-
-func (r *reconciler[K]) Reconcile(ctx context.Context, object *resource[K]) (ctrl.Result, error) {
-	var spec struct {
-		Name      string
-		SchemaRef struct{ Name string }
+// resyncOnSignal enqueues every resource of a kind on SIGUSR1, as the timers of an interval would.
+func resyncOnSignal[K any](cache client.Reader) source.Func {
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, syscall.SIGUSR1)
+	return func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[ctrl.Request]) error {
+		go func() {
+			for range signals {
+				all := &list[K]{}
+				if err := cache.List(context.WithoutCancel(ctx), all, client.UnsafeDisableDeepCopy); err != nil {
+					klog.Fatal(err)
+				}
+				for index := range all.Items {
+					queue.Add(ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&all.Items[index])})
+				}
+			}
+		}()
+		return nil
 	}
-	if err := json.Unmarshal(object.Spec, &spec); err != nil {
-		return ctrl.Result{}, err
-	}
-	names := strings.NewReplacer("@NAME", spec.Name, "@SCHEMA", strings.ToUpper(spec.SchemaRef.Name))
-	row, err := r.observe(names)
-	if err == nil && row == nil {
-		err = r.create(ctx, object, names)
-	}
-	if err != nil {
-		return ctrl.Result{}, err
-	}
-	return ctrl.Result{RequeueAfter: resync}, nil
-}
-
-// observe returns the object's SHOW row, or nil if there is none.
-func (r *reconciler[K]) observe(names *strings.Replacer) (map[string]string, error) {
-	row, err := r.snowflake.firstRow(names.Replace(r.sql.Show))
-	if row != nil && r.sql.Describe != "" {
-		_, err = r.snowflake.firstRow(names.Replace(r.sql.Describe))
-	}
-	return row, err
-}
-
-// create marks the resource for as long as the outcome of its CREATE is unknown.
-func (r *reconciler[K]) create(ctx context.Context, object *resource[K], names *strings.Replacer) error {
-	before := client.MergeFrom(object.clone())
-	controllerutil.AddFinalizer(object, "benchmark.freehold.dev/finalizer")
-	metav1.SetMetaDataAnnotation(&object.ObjectMeta, creating, "true")
-	if err := r.client.Patch(ctx, object, before); err != nil {
-		return err
-	}
-	if _, err := r.snowflake.firstRow(names.Replace(r.sql.Create)); err != nil {
-		return err
-	}
-	row, err := r.observe(names)
-	if err != nil {
-		return err
-	}
-	before = client.MergeFrom(object.clone())
-	delete(object.Annotations, creating)
-	if err := r.client.Patch(ctx, object, before); err != nil {
-		return err
-	}
-	object.Status.ShowOutput, object.Status.ObservedGeneration = row, object.Generation
-	meta.SetStatusCondition(&object.Status.Conditions, metav1.Condition{
-		Type: "Ready", Status: metav1.ConditionTrue, Reason: "Available", ObservedGeneration: object.Generation,
-	})
-	return r.client.Status().Update(ctx, object)
 }

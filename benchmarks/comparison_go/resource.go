@@ -5,17 +5,22 @@ import (
 	"maps"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
 // A scheme distinguishes kinds by their Go types.
 type (
-	table      struct{}
-	view       struct{}
-	sequence   struct{}
-	fileFormat struct{}
-	tag        struct{}
+	providerConfig struct{}
+	database       struct{}
+	databaseSchema struct{}
+	grant          struct{}
+	table          struct{}
+	view           struct{}
+	sequence       struct{}
+	fileFormat     struct{}
+	tag            struct{}
 )
 
 // resource is a struct, as an operator's generated types are: unstructured objects would inflate its memory.
@@ -24,9 +29,12 @@ type resource[K any] struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              json.RawMessage `json:"spec"`
 	Status            struct {
-		Conditions         []metav1.Condition `json:"conditions,omitempty"`
-		ObservedGeneration int64              `json:"observedGeneration,omitempty"`
-		ShowOutput         map[string]string  `json:"showOutput,omitempty"`
+		Conditions          []metav1.Condition `json:"conditions,omitempty"`
+		ObservedGeneration  int64              `json:"observedGeneration,omitempty"`
+		ShowOutput          map[string]string  `json:"showOutput,omitempty"`
+		FullyQualifiedName  string             `json:"fullyQualifiedName,omitempty"`
+		LastAppliedSpecHash string             `json:"lastAppliedSpecHash,omitempty"`
+		Outputs             map[string]string  `json:"outputs,omitempty"`
 	} `json:"status"`
 }
 
@@ -36,7 +44,14 @@ func (r *resource[K]) clone() *resource[K] {
 	c.Spec = slices.Clone(r.Spec)
 	c.Status.Conditions = slices.Clone(r.Status.Conditions)
 	c.Status.ShowOutput = maps.Clone(r.Status.ShowOutput)
+	c.Status.Outputs = maps.Clone(r.Status.Outputs)
 	return &c
+}
+
+func (r *resource[K]) setCondition(name, reason, message string) {
+	meta.SetStatusCondition(&r.Status.Conditions, metav1.Condition{
+		Type: name, Status: metav1.ConditionTrue, Reason: reason, Message: message, ObservedGeneration: r.Generation,
+	})
 }
 
 func (r *resource[K]) DeepCopyObject() runtime.Object { return r.clone() }

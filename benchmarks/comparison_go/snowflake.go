@@ -11,10 +11,31 @@ import (
 
 // snowflake is a minimal client for the protocol of Snowflake's drivers.
 type snowflake struct {
-	URL, CA string
-	Login   map[string]string
-	client  http.Client
-	token   string
+	URL, CA     string
+	Login       map[string]string
+	client      http.Client
+	token       string
+	credentials string // digest of the password
+}
+
+// row has the cells of a result by column name.
+type row map[string]string
+
+// A status holds only the main columns of SHOW.
+var statusColumns = []string{
+	"created_on", "name", "database_name", "schema_name", "kind", "comment", "owner", "retention_time", "cluster_by",
+	"change_tracking", "enable_schema_evolution", "is_secure", "text", "next_value", "interval", "ordered", "type",
+	"allowed_values", "privilege", "granted_on", "granted_to", "grantee_name", "grant_option", "granted_by",
+}
+
+func (r row) showOutput() map[string]string {
+	kept := map[string]string{}
+	for _, column := range statusColumns {
+		if r[column] != "" {
+			kept[column] = r[column]
+		}
+	}
+	return kept
 }
 
 type answer struct {
@@ -32,21 +53,21 @@ func (s *snowflake) logIn() error {
 	roots.AppendCertsFromPEM([]byte(s.CA))
 	s.client.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, MaxIdleConnsPerHost: 30}
 	got, err := s.post("/session/v1/login-request", map[string]any{"data": s.Login})
-	s.token = got.Data.Token
+	s.token, s.credentials = got.Data.Token, digest([]byte(s.Login["PASSWORD"]))
 	return err
 }
 
-// firstRow runs a statement and returns its first row, or nil.
-func (s *snowflake) firstRow(statement string) (map[string]string, error) {
+func (s *snowflake) query(statement string) ([]row, error) {
 	got, err := s.post("/queries/v1/query-request", map[string]any{"sqlText": statement})
-	if err != nil || len(got.Data.RowSet) == 0 {
-		return nil, err
+	var rows []row
+	for _, cells := range got.Data.RowSet {
+		each := make(row, len(cells))
+		for place, column := range got.Data.RowType {
+			each[column.Name] = cells[place]
+		}
+		rows = append(rows, each)
 	}
-	row := map[string]string{}
-	for place, column := range got.Data.RowType {
-		row[column.Name] = got.Data.RowSet[0][place]
-	}
-	return row, nil
+	return rows, err
 }
 
 func (s *snowflake) post(path string, body any) (got answer, err error) {

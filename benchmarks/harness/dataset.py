@@ -1,7 +1,7 @@
 """Fast seeding of many resources that are in sync.
 
 Freehold creates one template resource per kind from the kind's sample. All others are renamed copies: the template's
-CREATE is replayed, and its resource and claim are written directly to etcd, including managed fields.
+CREATE is replayed, and its resource and claims are written directly to etcd, including managed fields.
 `require_no_writes` verifies that a controller accepts the copies as its own.
 """
 
@@ -65,15 +65,29 @@ class DatasetItem:
         parts = (DATABASE, self.schema, self.name)[: self.kind.scope.value]
         return self.kind.target(tuple(map(str.upper, parts)))
 
+    @property
+    def create_pattern(self) -> str:
+        """Regular expression for the statement that creates the object."""
+        return f'^CREATE {self.kind.object_type} \\S*"{self.name}"'
+
+    @property
+    def listing(self) -> str:
+        """The SHOW whose `name` column has the object's name, alone or as the last part."""
+        return self.kind.list_query(self.target).query.text
+
     def manifest(self, namespace: str = NAMESPACE) -> dict[str, Any]:
         """Return the kind's sample with this name, as `kubectl apply` would send it."""
-        sample = _load_sample(self.kind.name)
-        parents = {"databaseRef": DATABASE, "schemaRef": self.schema}
-        spec = sample["spec"] | {"name": self.name.upper()}
-        spec |= {field: {"name": name, "namespace": NAMESPACE} for field, name in parents.items() if field in spec}
-        body = sample | {"metadata": {"name": self.name, "namespace": namespace}, "spec": spec}
+        metadata = {"name": self.name, "namespace": namespace}
+        body = _load_sample(self.kind.name) | {"metadata": metadata, "spec": self._spec()}
         body["metadata"]["annotations"] = {LAST_APPLIED: orjson.dumps(body).decode()}
         return body
+
+    def _spec(self) -> dict[str, Any]:
+        spec = dict(_load_sample(self.kind.name)["spec"], name=self.name.upper())
+        parents = {"databaseRef": DATABASE, "schemaRef": self.schema}
+        return spec | {
+            field: {"name": name, "namespace": NAMESPACE} for field, name in parents.items() if field in spec
+        }
 
 
 @cache
@@ -88,13 +102,13 @@ class ResourceTemplate:
     Attributes:
         create: The CREATE statement that Freehold sent.
         resource: JSON of the resource in etcd.
-        claim: JSON of its claim in etcd.
+        claims: JSON of its claims in etcd, including reservations.
     """
 
     item: DatasetItem
     create: str
     resource: str
-    claim: str
+    claims: tuple[str, ...]
 
     def substitute_names(self, text: str, item: DatasetItem) -> str:
         """Replace the template's name and schema in `text` with those of `item`."""
@@ -103,17 +117,21 @@ class ResourceTemplate:
         return text
 
     def etcd_entries(self, item: DatasetItem, created_on: datetime) -> Iterator[tuple[str, str]]:
-        """Yield the etcd keys and values of a copy and its claim."""
-        resource, claim = (orjson.loads(self.substitute_names(each, item)) for each in (self.resource, self.claim))
-        resource["metadata"]["uid"] = claim["spec"]["holder"]["uid"] = str(uuid.uuid4())
+        """Yield the etcd keys and values of a copy and its claims."""
+        resource = orjson.loads(self.substitute_names(self.resource, item))
+        resource["metadata"]["uid"] = str(uuid.uuid4())
         resource["status"]["showOutput"]["created_on"] = str(created_on)
-        claim["spec"]["ownership"]["createdOn"] = created_on.isoformat()
-        spec = ClaimSpec.model_validate(claim["spec"])
-        name = spec.identity.identity.hash
-        claim["metadata"] |= {"name": name, "uid": str(uuid.uuid4())}
-        claim["metadata"]["labels"][HOLDER_LABEL] = spec.holder.label
         yield resource_key(item.kind.resource.path, NAMESPACE, item.name), orjson.dumps(resource).decode()
-        yield resource_key(CLAIM.path, name), orjson.dumps(claim).decode()
+        for text in self.claims:
+            claim = orjson.loads(self.substitute_names(text, item))
+            claim["spec"]["holder"]["uid"] = resource["metadata"]["uid"]
+            if "ownership" in claim["spec"]:
+                claim["spec"]["ownership"]["createdOn"] = created_on.isoformat()
+            spec = ClaimSpec.model_validate(claim["spec"])
+            name = spec.identity.identity.hash
+            claim["metadata"] |= {"name": name, "uid": str(uuid.uuid4())}
+            claim["metadata"]["labels"][HOLDER_LABEL] = spec.holder.label
+            yield resource_key(CLAIM.path, name), orjson.dumps(claim).decode()
 
 
 class Dataset:
@@ -122,7 +140,7 @@ class Dataset:
     Attributes:
         templates: Template resources by kind.
         schemas: Names of the schemas.
-        size: Number of the schema controller's resources that are in sync, including schemas and templates.
+        size: Number of resources that are in sync, including schemas and templates.
         stored_bytes: Size of the copies and their claims in etcd.
     """
 
@@ -133,16 +151,18 @@ class Dataset:
         self.tenant = installation.create_tenant(NAMESPACE)
         # The latency benchmark creates objects in it from another namespace.
         self.tenant.apply("Database", DATABASE, spec={"name": DATABASE.upper(), "access": ACCESS_FOR_ALL})
-        items = [
-            DatasetItem(SCHEMA, TEMPLATE_SCHEMA),
-            *(DatasetItem(kind, f"{TEMPLATE_PREFIX}{kind.name.lower()}") for kind in SEEDED_KINDS),
-        ]
-        self.create(items)
+        schema = DatasetItem(SCHEMA, TEMPLATE_SCHEMA)
+        self.create([schema])
         poll_until(lambda: replica.unready_reason() is None, "the schema controller")
-        self.templates = {item.kind.name: self._read_template(item) for item in items}
+        self.tenant.wait_ready(SCHEMA.name, schema.name)
+        # The sample of a view selects from this table.
+        self._emulator.sql("CREATE SCHEMA SALES.RAW", ROLE)
+        self._emulator.sql("CREATE TABLE SALES.RAW.ORDERS (LINES VARIANT)", ROLE)
+        self.create(items := self._prepare_templates())
+        self.templates = {item.kind.name: self._read_template(item) for item in (schema, *items)}
         replica.stop()
         self.schemas = [TEMPLATE_SCHEMA]
-        self.size = len(items)
+        self.size = len(self.templates)
         self.stored_bytes = 0
 
     def seed(self, resources: int, schemas: int | None = None) -> None:
@@ -174,34 +194,39 @@ class Dataset:
         for kind in SEEDED_KINDS:
             self._etcd.delete(resource_key(kind.resource.path, NAMESPACE, prefix))
 
+    def _prepare_templates(self) -> list[DatasetItem]:
+        """Create the objects that the templates need, and return the templates' items."""
+        return [DatasetItem(kind, f"{TEMPLATE_PREFIX}{kind.name.lower()}") for kind in SEEDED_KINDS]
+
     def _read_template(self, item: DatasetItem) -> ResourceTemplate:
         self.tenant.wait_ready(item.kind.name, item.name)
-        (create,) = self._emulator.statements(f'^CREATE {item.kind.object_type} \\S*"{item.name}"')
-        claims = self._control_plane.api.get(build_url(CLAIM.path, None)) or {}
-        (claim,) = (each["metadata"]["name"] for each in claims["items"] if each["spec"]["holder"]["name"] == item.name)
-        keys = resource_key(item.kind.resource.path, NAMESPACE, item.name), resource_key(CLAIM.path, claim)
-        return ResourceTemplate(item, create.text, *map(self._etcd.get, keys))
+        (create,) = self._emulator.statements(item.create_pattern)
+        claims = self._control_plane.api.items(build_url(CLAIM.path, None))
+        holder = {"kind": item.kind.name, "name": item.name}
+        names = [each["metadata"]["name"] for each in claims if holder.items() <= each["spec"]["holder"].items()]
+        resource = self._etcd.get(resource_key(item.kind.resource.path, NAMESPACE, item.name))
+        stored = tuple(self._etcd.get(resource_key(CLAIM.path, each)) for each in names)
+        return ResourceTemplate(item, create.text, resource, stored)
 
     def _store_copies(self, items: Sequence[DatasetItem]) -> None:
         for item in items:
             template = self.templates[item.kind.name]
             self._emulator.sql(template.substitute_names(template.create, item), ROLE)
-        scopes = {item.kind.list_query(item.target).query.text for item in items}
         created_on = {
-            row["name"].lower(): row["created_on"] for scope in scopes for row in self._emulator.sql(scope, ROLE)
+            (listing, row["name"].rpartition(".")[2].lower()): datetime.fromtimestamp(row["created_on"] / 1000, UTC)
+            for listing in {item.listing for item in items}
+            for row in self._emulator.sql(listing, ROLE)
         }
         values: dict[str, str] = {}
         for item in items:
-            values |= self.templates[item.kind.name].etcd_entries(
-                item, datetime.fromtimestamp(created_on[item.name] / 1000, UTC)
-            )
+            values |= self.templates[item.kind.name].etcd_entries(item, created_on[item.listing, item.name])
         self._etcd.put(values)
         self.size += len(items)
         self.stored_bytes += sum(map(len, values.values()))
         # resourceVersion=0 reads from the API server's watch cache, which must catch up first.
         last = [
             f"{build_url(each.kind.resource.path, NAMESPACE, each.name)}?resourceVersion=0"
-            for each in items[-len(SEEDED_KINDS) :]
+            for each in {item.kind.name: item for item in items}.values()
         ]
         poll_until(lambda: all(map(self._control_plane.api.get, last)), "the API server to catch up")
 

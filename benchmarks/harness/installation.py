@@ -6,6 +6,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
+from functools import cache
 from pathlib import Path
 
 from prometheus_client.parser import text_string_to_metric_families
@@ -13,7 +14,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from freehold.kube.sharding import SHARD_COUNT
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.chart import install_without_pods
-from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.controllers import BIN, ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import Tenant
@@ -34,8 +35,8 @@ class Installation:
         identities: The identity of each controller that was started.
     """
 
-    def __init__(self, stack: ExitStack, *options: str) -> None:
-        self._stack = stack
+    def __init__(self, stack: ExitStack, *options: str, programs: Path = BIN) -> None:
+        self._stack, self._programs = stack, programs
         self.identities: dict[ControllerProcess, str] = {}
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.control_plane = stack.enter_context(ControlPlane(from_source=True))
@@ -50,20 +51,27 @@ class Installation:
 
     @classmethod
     @contextmanager
-    def open(cls, *options: str) -> Iterator[Installation]:
+    def open(cls, *options: str, programs: Path = BIN) -> Iterator[Installation]:
         """Start an installation, and stop all its processes on exit.
 
         Args:
             options: Command-line options for every controller.
+            programs: The `bin` folder of the virtual environment that the controllers run from.
         """
         with ExitStack() as stack:
-            yield cls(stack, *options)
+            yield cls(stack, *options, programs=programs)
 
     def start_replica(self, *options: str, domain: str = "schema") -> ControllerProcess:
         """Start a controller with extra options, without waiting for readiness."""
         identity = f"{domain}-{len(self.identities)}"
         controller = ControllerProcess(
-            self.control_plane, domain, self.folder, f"--identity={identity}", *self._options, *options
+            self.control_plane,
+            domain,
+            self.folder,
+            f"--identity={identity}",
+            *self._options,
+            *options,
+            programs=self._programs,
         )
         self.identities[controller] = identity
         controller.launch()
@@ -103,9 +111,15 @@ def metric_sum(metrics: Callable[[], str], name: str, **labels: str) -> float:
     return sum(each.value for each in samples if labels.items() <= each.labels.items())
 
 
+def in_sync_count(metrics: Callable[[], str]) -> float:
+    """Return the completed reconciles, plus the resources that a resync found unchanged and did not reconcile."""
+    unchanged = metric_sum(metrics, "freehold_resync_checks_total", result="unchanged")
+    return unchanged + metric_sum(metrics, "freehold_reconciles_total", result="success")
+
+
 def reconcile_count(controller: ControllerProcess) -> float:
-    """Return the number of reconciles that a controller has completed."""
-    return metric_sum(controller.metrics, "freehold_reconciles_total", result="success")
+    """Return the `in_sync_count` of a controller."""
+    return in_sync_count(cache(controller.metrics))
 
 
 def wait_for_rebalance(replicas: Sequence[ControllerProcess]) -> list[int]:

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 import orjson
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.patches import Patch
 from rich.console import Console
 from rich.table import Table
 
@@ -61,11 +62,16 @@ class BenchmarkReport:
             for position, label in enumerate(y_labels, 1)
         ]
 
-    def finish(self, metrics: Mapping[str, float], *goals: Goal, record: bool) -> None:
+    def add_legend(self, colors: Mapping[str, str]) -> None:
+        """Add one legend below all panels, from colors by label."""
+        handles = [Patch(color=color, label=label) for label, color in colors.items()]
+        self._figure.legend(handles=handles, loc="outside lower center", ncols=len(handles), frameon=False, fontsize=9)
+
+    def finish(self, metrics: Mapping[str, float], *goals: Goal, record: bool, **details: object) -> None:
         """Print the table and save the plot.
 
         Without `record`, the plot is written to results/latest, which is not committed. A missed goal is reported but
-        does not fail the run, because the machine may be the cause.
+        does not fail the run, because the machine may be the cause. `details` are extra entries of a recorded result.
         """
         for panel in self._figure.axes:
             panel.set_ylim(bottom=0)
@@ -77,7 +83,7 @@ class BenchmarkReport:
         self._figure.savefig(plot)
         rounded = {name: round(value, 3) for name, value in metrics.items()}
         if record:
-            results.record(self._benchmark, rounded, table=self._rows)
+            results.record(self._benchmark, rounded, table=self._rows, **details)
         Console(highlight=False).print(
             self._table, *(each.format_result(metrics[each.metric]) for each in goals), sep="\n"
         )

@@ -33,6 +33,7 @@ class ControllerProcess:
         *options: str,
         namespace: str = NAMESPACE,
         fullname: str = "freehold",
+        programs: Path = BIN,
     ) -> None:
         """Configure the process without starting it.
 
@@ -42,12 +43,14 @@ class ControllerProcess:
             options: Extra command-line options.
             namespace: Namespace of the release.
             fullname: Name prefix of the release's objects.
+            programs: The `bin` folder of the virtual environment to run from.
         """
         self.log = folder / f"{namespace}-{domain}.log"
         self._control_plane = control_plane
         self._domain = domain
         self._namespace = namespace
         self._fullname = fullname
+        self._programs = programs
         self._options = options
         self._port = 0
         self._process: subprocess.Popen[bytes]
@@ -59,7 +62,7 @@ class ControllerProcess:
     @property
     def program(self) -> tuple[str, ...]:
         """The command without its options."""
-        return (str(BIN / f"freehold-{self._domain}"),)
+        return (str(self._programs / f"freehold-{self._domain}"),)
 
     def kubeconfig(self) -> Path:
         """Return a kubeconfig for the controller's service account."""
@@ -104,6 +107,7 @@ class ControllerProcess:
             *all_options,
             namespace=self._namespace,
             fullname=self._fullname,
+            programs=self._programs,
         )
 
     def kill(self) -> None:

@@ -74,6 +74,7 @@ class WebhookProcess:
     folder: Path
     kubeconfig: Path
     options: tuple[str, ...] = ()
+    program: Path = PROGRAM
     port: int = field(init=False)
     health_port: int = field(init=False)
     process: subprocess.Popen[bytes] = field(init=False)
@@ -82,7 +83,7 @@ class WebhookProcess:
         self.port, self.health_port = free_ports(2)
         self.process = self.instance.spawn(
             [
-                str(PROGRAM),
+                str(self.program),
                 f"--port={self.port}",
                 f"--health-port={self.health_port}",
                 f"--certificate-dir={self.folder}",

@@ -18,10 +18,13 @@ MAX_SMALL_KIB = 100
 _THREAD = ThreadPoolExecutor(max_workers=1, thread_name_prefix="large-inputs")
 
 
-def is_large(value: object, kib: int = MAX_SMALL_KIB) -> bool:
-    """Return True if a value is larger than `kib`. It may contain JSON values, dataclasses and models."""
+def is_large(value: object, kib: int | None = None) -> bool:
+    """Return True if a value is larger than `kib`, or `MAX_SMALL_KIB` by default.
+
+    The value may contain JSON values, dataclasses and models.
+    """
     try:
-        return len(orjson.dumps(value, default=_measurable)) > kib * 1024
+        return len(orjson.dumps(value, default=_measurable)) > (MAX_SMALL_KIB if kib is None else kib) * 1024
     except orjson.JSONEncodeError:
         # It is nested too deeply to measure.
         return True

@@ -54,7 +54,10 @@ def role_script(
     ] = False,
     create: Annotated[
         list[script.TenantObject] | None,
-        typer.Option(help="With --tenant, a type of object that the team creates itself. Can be repeated."),
+        typer.Option(
+            metavar=f"<{'|'.join(script.TenantObject)}>",
+            help="With --tenant, a type of object that the team creates itself. Can be repeated.",
+        ),
     ] = None,
     registry: Annotated[
         str | None,

@@ -40,9 +40,14 @@ def test_policy_in_the_spec_of_a_table_is_reserved_by_that_table(cluster: CliClu
     identity = Identity.parse(ACCOUNT, KINDS["MaskingPolicyApplication"].object_class, fqn)
     cluster.add_claim(identity, "a", "t", kind="Table", reservation=True)
     cluster.expire_grace()
+    assert cluster.run("whoowns", "DB.S.T").exit_code == 1
+    # A resource that does not own its table reserves nothing.
+    assert [each["liveness"] for each in cluster.json("whoowns", fqn)] == [Liveness.FREE.value]
+    table = make_identity("TABLE", "DB", "S", "T")
+    cluster.add_claim(table, "a", "t", kind="Table")
+    cluster.record_ownership(table)
     (found,) = cluster.json("whoowns", fqn)
     assert (found["holder"]["name"], found["phase"], found["liveness"]) == ("t", "Reserved", Liveness.LIVE.value)
-    assert cluster.run("whoowns", "DB.S.T").exit_code == 1
 
 
 def test_unowned_object_exits_1(cluster: CliCluster) -> None:

@@ -8,6 +8,7 @@ from random import Random
 
 from freehold.kube.objects import Key
 from freehold_controllers.common.context import CommonDependencies
+from freehold_controllers.postgres.schedule import DatabaseSchedule
 from freehold_controllers.postgres.sql_client import SqlClient
 
 
@@ -23,6 +24,7 @@ class PostgresDependencies(CommonDependencies):
         namespaces: Namespaces to reconcile. Empty means all.
     """
 
+    tracker: DatabaseSchedule
     watch_secret: Callable[[Key, str, str], Awaitable[None]]
     random: Random
     sql: SqlClient

@@ -28,6 +28,7 @@ from freehold_controllers.postgres.cluster_class import ClusterClassReconciler
 from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.database import reconciler
 from freehold_controllers.postgres.kopf_watches import KopfWatcher
+from freehold_controllers.postgres.schedule import DatabaseSchedule
 from freehold_controllers.postgres.sql_client import PsycopgClient
 from freehold_controllers.postgres.watches import CHILD_TYPES, EventMapper
 from freehold_controllers.runtime import watches
@@ -78,12 +79,12 @@ def run(
 
 async def serve(settings: ManagerSettings, conflict_detail: OwnerDetail) -> None:
     """Run the controller until SIGTERM or SIGINT."""
-    tracker = DependencyTracker()
+    tracker = DatabaseSchedule(settings.resync)
     async with KubeClient.from_environment() as kube:
         mapper = EventMapper(tracker)
         watcher = KopfWatcher(mapper, settings.watch_namespaces)
         crd_watches = [_crd_watch(each, tracker, watcher) for each in THIRD_PARTY_TYPES]
-        keys = KeyHooks(unwatched=mapper.keys, forget=tracker.forget)
+        keys = KeyHooks(unwatched=mapper.keys, forget=tracker.forget_moved)
         manager = Manager(
             kube,
             settings,

@@ -21,11 +21,11 @@ from freehold.kube.events import EventRecorder
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Key, Object
 from freehold.postgres.api.children import CNPG_CLUSTERS
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
-from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.postgres.cluster.reconciler import ClusterReconciler
 from freehold_controllers.postgres.cluster_class import ClusterClassReconciler
 from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.main import CLOUDNATIVEPG
+from freehold_controllers.postgres.schedule import DatabaseSchedule
 from freehold_controllers.postgres.watches import LABEL_SELECTORS, WATCHED_TYPES, EventMapper
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.watches import ReconcileRequest
@@ -77,7 +77,7 @@ class PostgresWorld:
 
     def start(self, *namespaces: str) -> None:
         """Start a new controller process, which lists all objects. By default it manages all namespaces."""
-        self._dependencies = DependencyTracker()
+        self._dependencies = DatabaseSchedule(timedelta(seconds=RESYNC))
         self._event_mapper = EventMapper(self._dependencies)
         self._watched_by_name: set[Key] = set()
         self._due: dict[Key, datetime] = {}

@@ -31,9 +31,25 @@ class DatabaseClaims:
         self._deps = cluster.deps
         self._account = account_from_object(cluster.resource) if cluster.resource else None
         self._other_cluster_claims: list[Claim] = []
+        self._listed = False
 
-    async def load(self) -> None:
-        """Load the claims. If the PostgresCluster does not exist, match claims by its namespace and name."""
+    async def load(self, keys: Collection[CatalogKey]) -> None:
+        """Read the claims on these objects by name. Without a PostgresCluster, the names are unknown."""
+        if self._account is None:
+            await self.load_all()
+            return
+        names = [_identity(self._account.key, each).hash for each in sorted(keys)]
+        for claim in (await self._deps.store.read_all(names)).values():
+            if claim and claim.spec.holder.is_same(self.holder) and claim.spec.held and claim.spec.released is None:
+                self.held[_catalog_key(claim)] = ClaimHandle(self._deps.store, claim)
+
+    async def load_all(self) -> None:
+        """Add all other claims of the holder, once. The API server scans every claim for this list.
+
+        If the PostgresCluster does not exist, claims are matched by its namespace and name.
+        """
+        if self._listed:
+            return
         cluster_name = f"{self._cluster.key.namespace}/{self._cluster.key.name}"
         for claim in await self._deps.store.list_by_holder(self.holder, released=True):
             account = claim.spec.identity.account
@@ -41,7 +57,8 @@ class DatabaseClaims:
                 if await belongs_to(self._deps.store, claim.spec, self.holder.namespace):
                     self._other_cluster_claims.append(claim)
             elif claim.spec.released is None:
-                self.held[_catalog_key(claim)] = ClaimHandle(self._deps.store, claim)
+                self.held.setdefault(_catalog_key(claim), ClaimHandle(self._deps.store, claim))
+        self._listed = True
 
     def ownership_proof(self, key: CatalogKey) -> OwnershipProof | None:
         """Return the proof of ownership, or None if there is none."""
@@ -68,13 +85,15 @@ class DatabaseClaims:
         Admission has already acquired it, unless it was down or the cluster was created later.
         """
         if key not in self.held and (account := self._account):
-            identity = Identity(account.key, key[0], Name((key[1],)))
+            identity = _identity(account.key, key)
             self.held[key] = await claims.acquire_claim(
-                self._deps, self._cluster.key, self.holder, identity, account.name, self._resource
+                self._deps, self._resource.key, self.holder, identity, account.name, self._resource
             )
 
     async def resolve_ownership(self, key: CatalogKey, *, requested: bool) -> OwnershipState:
         """Record the outcome of a create attempt and return the ownership state, which is never CREATED."""
+        if self.ownership_state(key, requested=requested) in (OwnershipState.FOREIGN, OwnershipState.REPLACED):
+            await self.load_all()
         await self._inherit_proof(key)
         state = self.ownership_state(key, requested=requested)
         if state is OwnershipState.CREATED:
@@ -134,6 +153,10 @@ class DatabaseClaims:
             ):
                 await self.held[key].update(ownership=claim.spec.ownership)
                 await self._deps.store.delete(claim)
+
+
+def _identity(account_key: str, key: CatalogKey) -> Identity:
+    return Identity(account_key, key[0], Name((key[1],)))
 
 
 def _catalog_key(claim: Claim) -> CatalogKey:

@@ -54,6 +54,11 @@ class CnpgCluster:
         return names.host(names.service("rw"))
 
     @property
+    def primary_instance(self) -> str | None:
+        """Name of the instance that is the primary, or None if there is none yet."""
+        return self.live.status.get("currentPrimary")
+
+    @property
     def ca_secret(self) -> str | None:
         """Name of the Secret with the key `ca.crt`, or None if it does not exist yet."""
         return connectivity.ca_secret_name(self.live)
@@ -69,6 +74,15 @@ class CnpgCluster:
         version = ((status.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
         reconciled = role in ((status.get("byStatus") or {}).get("reconciled") or ())
         return reconciled and self.listed_secret(role) == secret.name and version == secret.resource_version
+
+    def role_facts(self) -> Iterator[tuple[str, object]]:
+        """Yield (role, value) for each entry that the Cluster's spec and status have for a role."""
+        yield from ((str(each.get("name")), each) for each in self._roles)
+        status = self.live.status.get("managedRolesStatus") or {}
+        for state, roles in sorted((status.get("byStatus") or {}).items()):
+            yield from ((role, state) for role in roles or ())
+        for part in ("passwordStatus", "cannotReconcile"):
+            yield from (status.get(part) or {}).items()
 
     def merge_roles(self, requesters: Iterable[RoleRequester], state: RoleState) -> MergedRoles:
         """Merge the role requests with the Cluster's current role list."""

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
+
+from pydantic import ValidationError
 
 from freehold.api.resource import ResourceType
 from freehold.claims.model import Retention
@@ -17,6 +19,7 @@ from freehold.postgres.api.database import (
     ROLE_CLASS,
     DatabaseDefinition,
     DatabaseStatus,
+    PostgresDatabaseSpec,
     PostgresDatabaseStatus,
     RoleStatus,
 )
@@ -71,6 +74,15 @@ class DatabaseResource:
     def desired_roles(self) -> set[str]:
         """The roles of all declared databases."""
         return {role for each in self.databases if each.entry for role in each.entry.role_fields.values()}
+
+    @property
+    def named_keys(self) -> set[CatalogKey]:
+        """Keys of the databases and roles in the status and, if it is valid, in the spec."""
+        keys = {key for each in self.databases for key in each.catalog_keys}
+        with suppress(ValidationError):
+            for entry in self.resource.parsed(PostgresDatabaseSpec).databases:
+                keys |= {(DATABASE_CLASS, entry.name), *((ROLE_CLASS, role) for role in entry.role_fields.values())}
+        return keys
 
     async def checkpoint(self) -> None:
         """Store the status of the databases before acting on it."""
@@ -164,8 +176,8 @@ class DatabaseContext:
             self.passed.add(type_)
 
     async def get_and_watch(self, resource_type: ResourceType, name: str, namespace: str) -> Object | None:
-        """Read an object and enqueue the cluster whenever it changes."""
-        self.cluster.deps.tracker.track(self.cluster.key, Key(resource_type.kind, namespace, name))
+        """Read an object and reconcile the PostgresDatabase whenever it changes."""
+        self.cluster.deps.tracker.track(self.parent.resource.key, Key(resource_type.kind, namespace, name))
         return await self.cluster.children.get(resource_type, name, namespace)
 
     async def record_retention(self) -> None:

@@ -18,6 +18,7 @@ from freehold.postgres.sql.privileges import TERMINATE_UNAUTHORIZED_SESSIONS, Da
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.claims import CatalogKey
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
+from freehold_controllers.postgres.database.cnpg import TemplateCopy
 from freehold_controllers.postgres.database.context import (
     CLAIMED,
     CONFIG_MAPS_READY,
@@ -43,16 +44,23 @@ def require_template_allowed(resource: DatabaseResource, template: str | None) -
         )
 
 
+def pending_copies(cluster: ClusterContext) -> list[TemplateCopy]:
+    """Return the requested copies that do not exist yet. The server must be reachable."""
+    observed = cluster.server().observed
+    return [
+        each for each in cluster.cnpg_databases.template_copies() if (DATABASE_CLASS, each.database) not in observed
+    ]
+
+
 async def cancel_forbidden_copies(cluster: ClusterContext, resources: Sequence[DatabaseResource]) -> None:
     """Delete the requests for pending copies that are no longer allowed.
 
     CloudNativePG would keep retrying them, even if their resource is paused, blocked or deleted. The server must be
-    reachable, and `resources` must list all PostgresDatabases on the cluster.
+    reachable, and `resources` must include all existing requesters of `pending_copies`.
     """
     by_uid = {each.resource.uid: each for each in resources}
-    for copy in cluster.cnpg_databases.template_copies():
-        pending = (DATABASE_CLASS, copy.database) not in cluster.server().observed
-        if pending and not _may_copy(cluster, by_uid.get(copy.requester_uid), copy.template):
+    for copy in pending_copies(cluster):
+        if not _may_copy(cluster, by_uid.get(copy.requester_uid), copy.template):
             await cluster.cnpg_databases.delete(copy.request)
 
 

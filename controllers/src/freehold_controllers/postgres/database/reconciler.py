@@ -1,4 +1,4 @@
-"""Reconcile all PostgresDatabases of a cluster, as the second half of the cluster's reconcile.
+"""Reconcile the PostgresDatabases of a cluster that are due (see `schedule`), after the cluster itself.
 
 Each resource requests its roles, oldest first. The requests are merged into one write. Each resource then continues as
 far as its own roles allow.
@@ -11,7 +11,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from datetime import timedelta
 
 from pydantic import ValidationError
 
@@ -22,13 +21,14 @@ from freehold.api.annotations import FINALIZER, is_abandoned
 from freehold.api.model import format_validation_error
 from freehold.claims import rules
 from freehold.kube.errors import ApiError, Forbidden, Invalid
-from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.postgres.api.cluster import PostgresClusterSpec
 from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.postgres.api.database import DATABASE, ROLE_CLASS, DatabaseStatus, PostgresDatabaseSpec, RoleStatus
 from freehold.postgres.cnpg.phases import Phase
 from freehold.postgres.cnpg.roles import RoleIntent, RoleRequester, RoleState
 from freehold.postgres.sql.catalog import OwnershipState
+from freehold.postgres.sql.statements import roles_owned_by
 from freehold.telemetry import logs
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
@@ -49,12 +49,10 @@ from freehold_controllers.postgres.database.context import (
     DatabaseContext,
     DatabaseResource,
 )
+from freehold_controllers.postgres.database.inputs import ClusterInputs
 from freehold_controllers.postgres.status import CONVERGED, PAUSED
 from freehold_controllers.postgres.watches import list_cluster_databases
 from freehold_controllers.runtime.worker import ReconcileOutcome, Result
-
-RETRY_INTERVAL = timedelta(seconds=10)
-"""Requeue delay after a retryable error. It has no backoff, because one failing resource would delay the others."""
 
 
 async def reconcile_databases(
@@ -68,34 +66,73 @@ async def reconcile_databases(
     objs = [each for each in objs if not deps.namespaces or each.namespace in deps.namespaces]
     cluster_obj = await children.get(CLUSTERS, key.name, key.namespace)
     if not objs and not (cluster_obj and cluster_obj.status.get("managedRolesStatus")):
+        deps.tracker.forget_cluster_databases(key)
         return result
     cluster = ClusterContext(deps, children, key, cluster_obj)
     await cluster.load()
     objs.sort(key=lambda each: (each.created, each.uid))
     resources = [DatabaseResource(cluster, each) for each in objs if not each.deleting or FINALIZER in each.finalizers]
+    deps.tracker.start_cluster(key, [each.resource.key for each in resources], deps.now)
+    inputs = ClusterInputs(cluster)
+    due = _start_due(cluster, resources, inputs)
     failed: dict[DatabaseResource, ApiError] = {}
-    for resource in resources:
+    for resource in due:
         with _isolate_errors(resource, failed):
             await _prepare(resource)
     if isinstance(cluster.state, ReachableServer) and not cluster.paused:
-        await create.cancel_forbidden_copies(cluster, resources)
-        await _sync_roles(cluster.state, resources)
-    for resource in resources:
+        await create.cancel_forbidden_copies(cluster, list(due))
+        await _sync_roles(cluster.state, [_build_requester(each, due=each in due) for each in resources])
+    finished = []
+    for resource in due:
         with _isolate_errors(resource, failed):
             if not resource.blocked:
                 await _finish(resource)
         with _isolate_errors(resource, failed):
             if resource not in failed:
                 await _write_status_or_finalize(resource)
+                finished.append(resource)
+    written = ClusterInputs(cluster)
+    for resource in finished:
+        obj = due[resource]
+        seen = inputs.of(resource, obj)
+        # A write may be undone before the next reconcile, which would then find the same inputs.
+        may_skip = seen == written.of(resource, obj) and _may_skip(resource)
+        recorded = (seen, resource.resource.resource_version) if may_skip else None
+        deps.tracker.finish(obj.key, recorded, deps.now, retry=resource.status.retry)
     if failed:
         raise next(iter(failed.values()))
-    if not any(each.status.retry for each in resources):
-        return result
-    return Result(
-        interval=min(RETRY_INTERVAL, result.interval)
-        if isinstance(result, Result) and result.interval
-        else RETRY_INTERVAL
-    )
+    retry_delay = deps.tracker.retry_delay(key, deps.now)
+    if not isinstance(result, Result):
+        return Result(interval=retry_delay) if retry_delay else result
+    delays = (deps.tracker.resync_delay(key, deps.now), retry_delay, result.interval)
+    return Result(interval=min(filter(None, delays)))
+
+
+def _start_due(
+    cluster: ClusterContext, resources: Sequence[DatabaseResource], inputs: ClusterInputs
+) -> dict[DatabaseResource, Object]:
+    """Start the reconcile of the resources that are due, and return each with its object before any write."""
+    schedule, now = cluster.deps.tracker, cluster.deps.now
+    # Only the claims of its requester show whether a pending copy is still allowed.
+    copies = create.pending_copies(cluster) if isinstance(cluster.state, ReachableServer) else ()
+    copying = {each.requester_uid for each in copies}
+    due = {}
+    for resource in resources:
+        obj = resource.resource
+        if obj.uid in copying or schedule.is_due(obj.key, (inputs.of(resource, obj), obj.resource_version), now):
+            schedule.start(obj.key, cluster.key)
+            due[resource] = obj
+    return due
+
+
+def _may_skip(resource: DatabaseResource) -> bool:
+    """Return True unless the resource has role requests that were not granted, which the next merge must see again."""
+    server = resource.cluster.state
+    if resource.blocked or not isinstance(server, ReachableServer):
+        return True
+    roles_status = server.status.current.managed_roles_status
+    requested = {each.role for each in _role_intents(resource)}
+    return server.roles_error is None and roles_owned_by(resource.role_owner, requested, roles_status) == requested
 
 
 @contextmanager
@@ -116,8 +153,8 @@ def _isolate_errors(resource: DatabaseResource, failed: dict[DatabaseResource, A
 
 async def _prepare(resource: DatabaseResource) -> None:
     cluster, deps = resource.cluster, resource.cluster.deps
-    await resource.claims.load()
-    if _exclude(resource):
+    await (resource.claims.load_all() if resource.resource.deleting else resource.claims.load(resource.named_keys))
+    if await _exclude(resource):
         return
     try:
         spec = resource.resource.parsed(PostgresDatabaseSpec)
@@ -149,10 +186,12 @@ async def _prepare(resource: DatabaseResource) -> None:
     await resource.checkpoint()
 
 
-def _exclude(resource: DatabaseResource) -> bool:
+async def _exclude(resource: DatabaseResource) -> bool:
     """Mark a resource as `excluded` and return True if it is. It is then blocked, unless it is being deleted."""
     cluster, obj = resource.cluster, resource.resource
     denial = stored_namespace_denial(cluster.resource, cluster.key, obj.namespace)
+    if denial and not resource.claims.held:
+        await resource.claims.load_all()
     if denial and not resource.claims.held and not any(each.roles for each in resource.databases):
         resource.excluded, resource.databases = True, []
         resource.blocked = None if obj.deleting else ReconcileError("NamespaceNotAllowed", denial)
@@ -184,9 +223,8 @@ async def _collect_databases(resource: DatabaseResource, spec: PostgresDatabaseS
 async def _mark_for_removal(resource: DatabaseResource) -> None:
     annotations = resource.resource.annotations
     # Deleting the CRD uninstalls Freehold and must not delete data.
-    definition = await resource.cluster.children.get(CUSTOM_RESOURCE_DEFINITIONS, DATABASES.crd_name, "")
     retain = (
-        (definition is not None and definition.deleting)
+        await resource.cluster.deps.kube.is_deleting(CUSTOM_RESOURCE_DEFINITIONS, DATABASES.crd_name)
         or is_abandoned(annotations)
         or rules.transfer_target(resource.claims.holder, annotations)
     )
@@ -220,6 +258,10 @@ async def _finish(resource: DatabaseResource) -> None:
     claims = resource.claims
     if not resource.resource.deleting:
         resource.databases = [each for each in resource.databases if not each.removed]
+        waiting = any(error.waiting for each in resource.databases for error in each.errors.values())
+        if not waiting and resource.status.before.converged_generation != resource.resource.generation:
+            # Before a generation converges, find the claims that neither the spec nor the status names.
+            await claims.load_all()
         # Free retained objects for other resources. Keep unused claims, which admission may have acquired for the next
         # generation.
         needed = {key for each in resource.databases for key in each.catalog_keys}
@@ -244,15 +286,14 @@ async def _write_status_or_finalize(resource: DatabaseResource) -> None:
         await resource.status.write()
 
 
-async def _sync_roles(server: ReachableServer, resources: Sequence[DatabaseResource]) -> None:
+async def _sync_roles(server: ReachableServer, requesters: Sequence[RoleRequester]) -> None:
     """Write the roles of all PostgresDatabases on the cluster in one patch, and record their owners.
 
-    The roles of a blocked resource are left unchanged.
+    The roles of a blocked or skipped resource are left unchanged.
     """
     writer, cnpg = server.status, server.cnpg
     previous = writer.before.managed_roles_status
     owners = (previous.role_owners if previous else None) or {}
-    requesters = [_build_requester(each) for each in resources]
     existing = {name for class_, name in server.observed if class_ == ROLE_CLASS}
     requested = {intent.role for each in requesters for intent in each.intents or ()}
     state = RoleState(
@@ -276,9 +317,10 @@ async def _sync_roles(server: ReachableServer, resources: Sequence[DatabaseResou
     await writer.checkpoint()
 
 
-def _build_requester(resource: DatabaseResource) -> RoleRequester:
+def _build_requester(resource: DatabaseResource, *, due: bool) -> RoleRequester:
     created = resource.resource.created or resource.cluster.deps.now
-    return RoleRequester(resource.role_owner, created, None if resource.blocked else tuple(_role_intents(resource)))
+    intents = tuple(_role_intents(resource)) if due and not resource.blocked else None
+    return RoleRequester(resource.role_owner, created, intents)
 
 
 def _role_intents(resource: DatabaseResource) -> Iterator[RoleIntent]:

@@ -61,7 +61,7 @@ async def remove_secrets(database: DatabaseContext, role_types: Iterable[RoleTyp
 
 async def _use_external_secret(database: DatabaseContext, role_type: RoleType, role: str, name: str) -> Object:
     names, cluster = database.names, database.cluster
-    await cluster.deps.watch_secret(cluster.key, names.namespace, name)
+    await cluster.deps.watch_secret(database.parent.resource.key, names.namespace, name)
     live = await cluster.children.get(SECRETS, name, names.namespace)
     unusable = secrets.check_secret(name, live, role)
     if unusable or live is None:

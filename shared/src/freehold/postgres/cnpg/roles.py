@@ -8,7 +8,7 @@ is assigned only to a resource that has proof of ownership.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
@@ -111,9 +111,18 @@ def merge_roles(requesters: Iterable[RoleRequester], state: RoleState) -> Merged
     """Assign each role to an owner and build the role list. The order of `requesters` does not matter."""
     ordered = sorted(requesters, key=lambda each: each.sort_key)
     builder = _MergeBuilder()
-    requested = {intent.role for each in ordered for intent in each.intents or ()}
-    for role in sorted(requested | state.owners.keys()):
-        _merge_role(role, ordered, state, builder)
+    by_uid = {each.owner.uid: each for each in ordered}
+    listed = {each.get("name"): each for each in reversed(state.listed)}
+    by_role: dict[str, dict[str, RoleRequester]] = {role: {} for role in state.owners}
+    for each in ordered:
+        for intent in each.intents or ():
+            by_role.setdefault(intent.role, {})[each.owner.uid] = each
+    # Each role is merged with only its own requesters, owner and item, so the work is linear.
+    for role, involved in sorted(by_role.items()):
+        if (owner := state.owners.get(role)) and owner.uid in by_uid:
+            involved.setdefault(owner.uid, by_uid[owner.uid])
+        role_state = replace(state, listed=[listed[role]] if role in listed else ())
+        _merge_role(role, list(involved.values()), role_state, builder)
     ours = builder.items.keys() | builder.owners.keys() | state.owners.keys()
     foreign_items = {str(each.get("name")): each for each in state.listed if each.get("name") not in ours}
     items = foreign_items | builder.items
@@ -225,7 +234,7 @@ WAITING_FOR_CNPG = "WaitingForCNPG"
 def build_roles_status(merged: MergedRoles, live: Object) -> ManagedRolesStatus:
     """Build the status of the merged roles from the Cluster's status. Entries for unlisted roles are ignored."""
     reported = live.status.get("managedRolesStatus") or {}
-    applied = (reported.get("byStatus") or {}).get("reconciled") or ()
+    applied = set((reported.get("byStatus") or {}).get("reconciled") or ())
     errors: Mapping[str, Sequence[str]] = reported.get("cannotReconcile") or {}
     requested = {str(each["name"]) for each in merged.items} & merged.owners.keys()
     failed = {role: _join_messages(errors[role]) for role in requested if errors.get(role)} | dict(merged.rejected)

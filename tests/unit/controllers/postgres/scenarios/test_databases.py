@@ -136,6 +136,7 @@ async def test_server_error_clears_without_spec_change(
     app: Application, sqlstate: str, reason: str, seconds: int
 ) -> None:
     app.world.sql.errors["kv"] = sqlstate
+    app.annotate("freehold.dev/reconcile-now", "changed")
     await Application(app.world, "other").provision("shop")
     assert app.condition("PrivilegesReady").startswith(f"False {reason}")
     app.world.sql.errors.clear()

@@ -1,0 +1,57 @@
+"""The inputs of each PostgresDatabase among the objects that are read once for the whole cluster.
+
+Secrets and ConfigMaps are tracked through their watches instead. Claims and privileges are not inputs. A change to
+them is found by the resync.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from contextlib import suppress
+
+from pydantic import ValidationError
+
+from freehold.kube.objects import Object
+from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, PostgresDatabaseSpec
+from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
+from freehold_controllers.postgres.database.context import DatabaseResource
+
+
+class ClusterInputs:
+    """A snapshot of a cluster before any write, indexed by the names of databases and roles."""
+
+    def __init__(self, cluster: ClusterContext) -> None:
+        obj, state = cluster.resource, cluster.state
+        self._shared: list[object] = [
+            obj and (obj.uid, obj.generation, obj.deleting, obj.annotations),
+            cluster.data_gone,
+            cluster.endpoints,
+        ]
+        self._by_key: defaultdict[tuple[str, str], list[object]] = defaultdict(list)
+        for each in cluster.cnpg_databases.live.values():
+            self._by_key[DATABASE_CLASS, each.spec["name"]].append((each.uid, each.resource_version))
+        if isinstance(state, ReachableServer):
+            self._add_server(state)
+        else:
+            self._shared.append((state.reason, state.message))
+
+    def of(self, resource: DatabaseResource, obj: Object) -> object:
+        """Return a value that changes with any input of the resource, apart from its status. `obj` is as listed."""
+        keys = resource.named_keys
+        with suppress(ValidationError):
+            entries = obj.parsed(PostgresDatabaseSpec).databases
+            keys |= {(DATABASE_CLASS, each.template) for each in entries if each.template}
+        named = {key: self._by_key[key] for key in keys if key in self._by_key}
+        return obj.uid, obj.generation, obj.deleting, obj.annotations, self._shared, named
+
+    def _add_server(self, server: ReachableServer) -> None:
+        # A new primary may lack the latest grants.
+        self._shared.append((server.uid, server.cnpg.primary_instance))
+        for key, observed in sorted(server.observed.items()):
+            self._by_key[key].append(observed)
+            if observed.owner:
+                self._by_key[ROLE_CLASS, observed.owner].append(key)
+        roles_status = server.status.before.managed_roles_status
+        owners = (roles_status.role_owners if roles_status else None) or {}
+        for role, fact in (*server.cnpg.role_facts(), *owners.items()):
+            self._by_key[ROLE_CLASS, role].append(fact)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from datetime import timedelta
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
@@ -19,7 +20,8 @@ from freehold.kube.client import live_getter
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner import hashes
+from freehold.snowflake.model.kind import create_clause
+from freehold.snowflake.planner import hashes, statements
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.telemetry.metrics import REGISTRY
 from freehold_webhook.admission import AdmissionValidator
@@ -716,3 +718,12 @@ async def test_disabled_kind_and_new_references_to_it_are_denied(env: AdmissionE
     env.store_database("a")
     orphaned = await env.submit("Schema", "a", "s", {**referring, "deletionPolicy": "Orphan"}, old=referring)
     assert orphaned.outcome is Outcome.ALLOWED
+
+
+async def test_update_renders_each_distinct_value_once(env: AdmissionEnv) -> None:
+    old = {"name": "LOADS", "autoSuspend": 60, "comment": "nightly"}
+    with patch.object(statements, "create_clause", wraps=create_clause) as render:
+        result = await env.submit("Warehouse", "a", "loads", {**old, "autoSuspend": 120}, old=old)
+    assert result.outcome is Outcome.ALLOWED
+    rendered = [field.value(spec) for field, spec in (each.args for each in render.call_args_list)]
+    assert [rendered.count(each) for each in (60, 120, "nightly", None)] == [1, 1, 1, 0]

@@ -95,12 +95,21 @@ def references_enabled(subject: SnowflakeSubject) -> Iterator[Finding]:
 
 def _comparable(new: SnowflakeSubject, old: SnowflakeSubject) -> bool:
     """Return True if both specs are valid. An invalid spec may be impossible to compare."""
-    return not any(_is_invalid(each) or each.errors(render_errors) for each in (old, new))
+    if new.comparable is None:
+        # A value that both specs have is rendered only once.
+        new.comparable = not (
+            _is_invalid(old)
+            or _is_invalid(new)
+            or new.errors(render_errors)
+            or list(render_errors(old.kind, old.spec, diff.differing_fields(new.kind, old.spec, new.spec)))
+        )
+    return new.comparable
 
 
 def _is_invalid(subject: SnowflakeSubject) -> bool:
     """Return True if a spec has errors other than unsupported fields, which do not affect a comparison."""
-    return len(subject.errors(spec_errors)) > len(list(unsupported_fields(subject.spec)))
+    errors = subject.errors(spec_errors)
+    return bool(errors) and len(errors) > len(unsupported_fields(subject.spec))
 
 
 def signature_unchanged(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
@@ -177,5 +186,7 @@ async def references_in_schema(subject: SnowflakeSubject) -> AsyncIterator[Findi
     """Deny a reference to another schema where Snowflake requires the object's own."""
     # Invalid names and unreadable specs are reported by other checks.
     with suppress(ValueError):
+        if not any(each.same_schema for each in await subject.references()):
+            return
         if message := await cross_schema_reference(subject.kind, subject.namespace, subject.spec, subject.get):
             yield error(Cause.INVALID, message, tolerable=True, reason=Cause.DEPENDENCY)

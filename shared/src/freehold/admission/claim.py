@@ -52,6 +52,8 @@ async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIt
         account, identities = added
         requested = [new_claim(each, account.name, subject.holder) for each in identities]
         extra, deferred = await _new_reservations(subject, account, claims)
+        if not (requested or extra or deferred):
+            return
         outcome = await acquire_all(
             claims.store, [*requested, *extra], requester_of(subject.resource), dry_run=claims.dry_run
         )

@@ -276,8 +276,9 @@ async def owners_consent(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
     if isinstance(resolved, InvalidIdentity | Unresolved) or resolved.provider.account is None:
         return
     request, _ = await subject.request()
+    if not (actions := list(consent.actions(request, resolved.provider.role))):
+        return
     owners = OwnerLookup(subject.get, resolved.provider.account.key, subject.namespace)
-    actions = list(consent.actions(request, resolved.provider.role))
     await owners.prefetch(actions)
     waiting = None
     for touched in actions:

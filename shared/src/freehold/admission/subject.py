@@ -85,6 +85,7 @@ class Subject(Generic[K, S]):
         old: The stored version, if this is an update.
         creating: True if the resource is not stored yet, or if its stored spec is unreadable.
         parents: Resources that the caller or a check has already read. None marks a missing one.
+        comparable: True if this spec and that of `old` are valid. None until a check has determined it.
         item_diffs: Differences from the lists of `old` that a check has already computed.
     """
 
@@ -97,6 +98,7 @@ class Subject(Generic[K, S]):
     old: Subject[K, S] | None = None
     creating: bool = False
     parents: dict[Key, Object | None] = field(default_factory=dict)
+    comparable: bool | None = field(default=None, init=False)
     item_diffs: ItemDiffs = field(default_factory=dict, init=False)
     _resolution: Resolution | None = field(default=None, init=False)
     _references: tuple[ResourceRef, ...] | None = field(default=None, init=False)

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
+from functools import cache
 from typing import Any, Generic, TypeVar
 
 from freehold.admission import checks, checks_registry, claim, identity, permissions
@@ -184,10 +185,15 @@ def _blocker(findings: list[Finding]) -> Finding | None:
 
 
 def _select(entries: Iterable[Check[R]], subject: AnySubject, *, advisory: bool) -> Iterator[Check[R]]:
+    types = type(subject.kind), type(subject.spec)
     for check in entries:
-        applies = isinstance(subject.kind, check.applies_to) or isinstance(subject.spec, check.applies_to)
-        if applies and (advisory or not check.advisory) and (subject.old or not check.update):
+        if (advisory or not check.advisory) and (subject.old or not check.update) and _applies(check.applies_to, types):
             yield check
+
+
+@cache
+def _applies(bases: type | tuple[type, ...], types: tuple[type, ...]) -> bool:
+    return any(issubclass(each, bases) for each in types)
 
 
 def _check_spec(

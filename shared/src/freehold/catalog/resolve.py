@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import cached_property, lru_cache, partial
 from typing import TypeVar, cast
 
 from pydantic import ValidationError
@@ -40,6 +40,9 @@ from freehold.snowflake.tenancy.allowlists import allows_namespace
 
 T = TypeVar("T")
 
+_account = lru_cache(maxsize=256)(Account)
+"""Return a shared model. Every resolution needs one."""
+
 
 @dataclass(frozen=True, slots=True)
 class Provider:
@@ -59,13 +62,13 @@ class Provider:
     def from_object(cls, obj: Object) -> Provider:
         """Parse a ProviderConfig. Raise ValidationError if this release cannot parse the spec."""
         status_account = obj.status.get("account")
-        account = Account(key=status_account["key"], name=status_account["name"]) if status_account else None
+        account = _account(key=status_account["key"], name=status_account["name"]) if status_account else None
         # Cache this model, since many resources share it. Parents are too numerous, and their models too large.
         spec, privileged = obj.parsed(ProviderConfigSpec), frozenset(obj.status.get("privilegedRoles") or ())
         return cls(obj.namespace, obj.name, spec, account, spec.role or obj.status.get("role"), privileged)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Resolved:
     """A resource whose references were all resolved, with the object name or the bindings that it manages."""
 
@@ -78,7 +81,7 @@ class Resolved:
         """Exact name parts of the object, outermost first. Empty for a binding kind."""
         return next((name.parts for name in self.names if isinstance(name, Name)), ())
 
-    @property
+    @cached_property
     def identities(self) -> tuple[Identity, ...] | None:
         """Sorted, unique identities, or None until the account is verified."""
         account = self.provider.account

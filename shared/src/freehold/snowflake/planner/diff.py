@@ -254,6 +254,20 @@ def fields_not_in_create(kind: Kind, spec: SnowflakeSpec) -> frozenset[str]:
     return frozenset(field.name for field in kind.fields if not field.property.create and field.value(spec) is not None)
 
 
+def differing_fields(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> list[SpecField]:
+    """Return the fields whose values differ between two valid specs."""
+    before, after = vars(old), vars(new)
+    return [
+        each
+        for each in kind.fields
+        if (
+            each.value(old) != each.value(new)
+            if each.property.derived
+            else before[each.attribute] != after[each.attribute]
+        )
+    ]
+
+
 def changes_requiring_recreate(
     kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec, known: ItemDiffs | None = None
 ) -> tuple[tuple[SpecField, object, object], ...]:
@@ -263,12 +277,13 @@ def changes_requiring_recreate(
     resolved_fields = {
         field.property.resolves_to
         for field in kind.fields
+        if field.property.resolves_to
         for spec in (old, new)
         if getattr(spec, field.attribute) is not None
     }
-    for field in kind.fields:
+    for field in differing_fields(kind, old, new):
         prop, before, after = field.property, field.value(old), field.value(new)
-        if before == after or field.attribute in resolved_fields:
+        if field.attribute in resolved_fields:
             continue
         if prop.diff is not None:
             changes.extend(_item_changes_requiring_recreate(field, old, new, known))

@@ -15,17 +15,17 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.kind import Kind, create_clause
 from freehold.snowflake.model.observation import Observation, Unknown
-from freehold.snowflake.model.property import AlterAction, Change, Phase, Property, Target
+from freehold.snowflake.model.property import AlterAction, Change, Phase, Property, SpecField, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff, Step
 
 
-def render_errors(kind: Kind, spec: SnowflakeSpec) -> Iterator[str]:
-    """Yield a message for each field that cannot be rendered in CREATE."""
-    for field in kind.fields:
+def render_errors(kind: Kind, spec: SnowflakeSpec, fields: Iterable[SpecField] | None = None) -> Iterator[str]:
+    """Yield a message for each field that cannot be rendered in CREATE. `fields` defaults to all of them."""
+    for field in kind.fields if fields is None else fields:
         value = field.value(spec)
         # A name that takes parts from references is incomplete until they are resolved.
-        if isinstance(value, tuple) and None in value:
+        if value is None or (isinstance(value, tuple) and None in value):
             continue
         try:
             create_clause(field, spec)

@@ -26,12 +26,17 @@ def _nul_errors(path: str, value: object) -> Iterator[str]:
         if "\0" in value:
             yield f"{path}: must not contain a NUL character"
     elif isinstance(value, Model):
-        fields = type(value).model_fields
+        names = _manifest_names(type(value))
         for attribute in sorted(value.model_fields_set):
-            yield from _nul_errors(f"{path}.{fields[attribute].alias or attribute}", getattr(value, attribute))
+            yield from _nul_errors(f"{path}.{names[attribute]}", getattr(value, attribute))
     elif isinstance(value, list | dict):
         for key, item in value.items() if isinstance(value, dict) else enumerate(value):
             yield from _nul_errors(f"{path}[{key}]", item)
+
+
+@cache
+def _manifest_names(model: type[Model]) -> Mapping[str, str]:
+    return {attribute: info.alias or attribute for attribute, info in model.model_fields.items()}
 
 
 def validate_resolved_references(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:

@@ -17,6 +17,7 @@ from freehold.api.access import WILDCARD, Operation, matches
 from freehold.api.common import ResourceRef
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import InvalidName, qualified, split_exact
+from freehold.base.identity import Binding
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.touched import TouchedObject
@@ -76,17 +77,27 @@ class AccessDenial:
     message: str
 
 
+@lru_cache(maxsize=64)
+def _parse_names(entries: tuple[str, ...]) -> tuple[frozenset[str], tuple[str, ...], tuple[str, ...]]:
+    """Return the entries of an allow-list as a set, the prefixes of those like `TEAM_*`, and the other patterns."""
+    patterns = [each.partition(WILDCARD) for each in entries if WILDCARD in each]
+    prefixes = tuple(prefix for prefix, _, rest in patterns if not rest)
+    return frozenset(entries), prefixes, tuple("".join(each) for each in patterns if each[-1])
+
+
 class _Names:
-    """The entries of an allow-list, indexed so that only patterns are compared one by one."""
+    """The entries of an allow-list, indexed so that only unusual patterns are compared one by one."""
 
     def __init__(self, entries: Sequence[str]) -> None:
-        self._known = dict.fromkeys(entries, True)
-        self._patterns = [each for each in entries if WILDCARD in each]
+        self._exact, self._prefixes, self._patterns = _parse_names(tuple(entries))
+        self._matched: dict[str, bool] = {}
 
     def __contains__(self, name: str) -> bool:
-        if name not in self._known:
-            self._known[name] = any(matches(each, name) for each in self._patterns)
-        return self._known[name]
+        if name in self._exact or name.startswith(self._prefixes):
+            return True
+        if name not in self._matched:
+            self._matched[name] = any(matches(each, name) for each in self._patterns)
+        return self._matched[name]
 
 
 _attribute_name = cache(to_snake)
@@ -240,7 +251,7 @@ class Permissions:
         ]
         uses += [
             (role, "spec.privileges", f"{grant}, which can be equivalent to privileged role {qualified([role])},")
-            for name in map(str, request.names)
+            for name in (str(each) for each in request.names if isinstance(each, Binding))
             for grant, role in _EQUIVALENT_ROLE_BY_GRANT.items()
             if name.startswith(f"{grant} ")
         ]
@@ -284,5 +295,5 @@ class Permissions:
 def allows_namespace(spec: ProviderConfigSpec, own: str, namespace: str, labels: Mapping[str, str]) -> bool:
     """Return True if a namespace with these labels may use a ProviderConfig in the namespace `own`."""
     selector = spec.allowed_namespace_selector
-    listed = namespace == own or any(matches(each, namespace) for each in spec.allowed_namespaces or ())
+    listed = namespace == own or namespace in _Names(spec.allowed_namespaces or ())
     return listed or (selector is not None and selector.selects(labels))

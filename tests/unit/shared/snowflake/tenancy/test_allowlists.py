@@ -473,3 +473,9 @@ def test_allowed_schemas_are_parsed_once_for_all_requests(monkeypatch: pytest.Mo
     for _ in range(2):
         denial_reason({"allowedSchemas": ["PARSED_ONCE"]})
     assert parsed == ["PARSED_ONCE"]
+
+
+@pytest.mark.parametrize("pattern", ["*", "a", "a*", "*a", "a*b", "a**", "*a*", "a*b*"])
+def test_indexed_list_agrees_with_pattern_matching(pattern: str) -> None:
+    for name in ("a", "b", "ab", "ba", "abc", "acb", "bab"):
+        assert may_use({"allowedNamespaces": ["other-*", pattern]}, name, {}) == matches(pattern, name), name

@@ -66,6 +66,7 @@ from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.common.status import parse_status
+from freehold_controllers.snowflake import current_claims
 from freehold_controllers.snowflake.deletion_order import DeletionOrder, blocked_by_predecessor, wait_limit
 from freehold_controllers.snowflake.managed import drop, prepare, rename, update
 from freehold_controllers.snowflake.managed.claims import release_reservations
@@ -100,22 +101,29 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
     # Deleting a CRD deletes all its resources, but must not drop their objects. The claims are kept and prove ownership
     # when the resources return. An abandoned resource releases its claims in either case.
     if managed.abandoned or not await drop.crd_terminating(deps, path):
-        listed = await deps.store.list_naming(managed.holder)
-        held = tuple(each for each in listed if each.spec.held)
-        # The outcome of a rename decides which of the two claims owns the object.
-        if not managed.abandoned and await settle_rename(deps, managed, held):
-            held = await deps.store.list_by_holder(managed.holder)
-        # Only the ownership of all objects has a claim for each object.
-        work = deps.work.of(managed.object)
-        pending = [each for each in held if each.name not in work.visited]
-        batch = pending[:TRANSFER_BATCH] if managed.kind.transfer else pending
-        done, total = len(work.visited) + len(batch), len(work.visited) + len(pending)
-        with work.batch([each.name for each in batch], total - done, f"removed {done} of {total} claims"):
-            await run_all([partial(remove_claimed, deps, managed, each) for each in batch])
+        # The ownership of all objects has a claim for each object, and removes them in batches.
+        if not managed.kind.transfer and (listed := await current_claims.read_cached_claims(deps, managed.holder)):
+            await _remove_all(deps, managed, listed)
+        if not listed or not (deps.read_only or await current_claims.are_all(deps, managed.holder, listed)):
+            listed = await deps.store.list_naming(managed.holder)
+            await _remove_all(deps, managed, listed)
     if deps.read_only:
         raise ReconcileError.of(read_only_finalizer_result())
     # The cache of a new process may not show the reservations yet.
     await release_reservations(deps, managed, listed=listed)
+
+
+async def _remove_all(deps: Dependencies, managed: ManagedResource, listed: Iterable[Claim]) -> None:
+    held = tuple(each for each in listed if each.spec.held)
+    # The outcome of a rename decides which of the two claims owns the object.
+    if not managed.abandoned and await settle_rename(deps, managed, held):
+        held = await deps.store.list_by_holder(managed.holder)
+    work = deps.work.of(managed.object)
+    pending = [each for each in held if each.name not in work.visited]
+    batch = pending[:TRANSFER_BATCH] if managed.kind.transfer else pending
+    done, total = len(work.visited) + len(batch), len(work.visited) + len(pending)
+    with work.batch([each.name for each in batch], total - done, f"removed {done} of {total} claims"):
+        await run_all([partial(remove_claimed, deps, managed, each) for each in batch])
 
 
 async def settle_rename(deps: Dependencies, managed: ManagedResource, held: Iterable[Claim]) -> bool:

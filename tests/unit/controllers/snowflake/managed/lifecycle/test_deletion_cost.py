@@ -1,0 +1,112 @@
+"""The work of n deletions is linear, and a stale cache of claims leaves nothing behind."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from freehold.api.annotations import FINALIZER
+from freehold.claims.model import CLAIM
+from freehold.kube.informer import Reflector
+from freehold.kube.objects import Key, Object
+from freehold_controllers.snowflake import current_claims
+from freehold_controllers.snowflake.managed.context import Dependencies
+from tests.harness.fakes.memory_kube import deep_copy
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+GRANT = "GrantPrivilegesToAccountRole"
+Spec = dict[str, Any]
+
+
+class _ClaimCache(Reflector):
+    """Shows each write as soon as it is read, unless the rig has stopped the watch."""
+
+    def __init__(self, rig: _Rig, dependencies: Dependencies) -> None:
+        super().__init__(rig.kube, CLAIM.path, on_change=dependencies.claim_index.on_change)
+        self._rig = rig
+        self._objects = {("", each.name): Object(deep_copy(each.raw)) for each in rig.cached_claims or rig.claims}
+        self.synced.set()
+
+    @property
+    def store(self) -> Mapping[tuple[str, str], Object]:
+        rig = self._rig
+        if rig.watches(rig):
+            for key in self._objects.keys() - {("", each.name) for each in rig.claims}:
+                self._remove(key)
+            for each in rig.claims:
+                self._put(each)
+        return self._objects
+
+
+class _Rig(ReconcilerRig):
+    """Counts the API requests. A list of claims counts once for each claim that the API server scans."""
+
+    def __init__(self, size: int) -> None:
+        objects = (each for index in range(size) for each in (f"SCHEMA D.S{index}", f"TABLE D.S{index}.T (N INT)"))
+        super().__init__(
+            [
+                *(f"CREATE {each}" for each in ("ROLE R", "ROLE READER", "DATABASE D", *objects)),
+                "GRANT MANAGE GRANTS, CREATE WAREHOUSE ON ACCOUNT TO ROLE R",
+            ]
+        )
+        self.counts = Counter[str]()
+        self.watches: Callable[[_Rig], bool] = lambda _: True
+        self.kube.before_request = self._count
+
+    def _count(self, verb: str, plural: str, _name: str) -> None:
+        self.counts["requests"] += 1
+        self.counts["scanned"] += len(self.claims) if (verb, plural) == ("list", CLAIM.path.plural) else 0
+
+    def adjust(self, dependencies: Dependencies) -> Dependencies:
+        reflectors = {**dependencies.reflectors, CLAIM.kind: _ClaimCache(self, dependencies)}
+        return replace(dependencies, reflectors=reflectors)
+
+    async def measure(self, keys: list[Key]) -> Counter[str]:
+        self.counts, self.queries = Counter(), []
+        written = await self.reconcile(*keys)
+        return self.counts + Counter(statements=len(written) + len(self.queries))
+
+
+def _grant(on: Spec, *privileges: str) -> Spec:
+    return {"accountRole": "READER", "privileges": list(privileges or ["SELECT"]), "onSchemaObject": on}
+
+
+def _on_table(index: int, *privileges: str) -> Spec:
+    return _grant({"objectType": "TABLE", "objectName": f"D.S{index}.T"}, *privileges)
+
+
+_SPECS: dict[str, tuple[str, Callable[[int], Spec]]] = {
+    "object": ("Warehouse", lambda index: {"name": f"W{index}"}),
+    "retained object": ("Warehouse", lambda index: {"name": f"W{index}", "deletionPolicy": "Orphan"}),
+}
+
+
+@pytest.mark.parametrize("case", _SPECS)
+async def test_four_times_the_resources_cost_four_times_as_much(case: str) -> None:
+    async def count(size: int) -> Counter[str]:
+        rig, (kind, spec) = _Rig(size), _SPECS[case]
+        keys = [rig.apply(kind, f"r{index}", spec(index)) for index in range(size)]
+        counts = await rig.measure(keys) + await rig.measure(keys)
+        assert not any(map(rig.sync_error, keys))
+        counts += await rig.measure([rig.delete(each) for each in keys])
+        assert not any(FINALIZER in rig.stored(each).get("metadata", {}).get("finalizers", ()) for each in keys)
+        return counts
+
+    small, large = await count(2), await count(8)
+    assert {name: (small[name], each) for name, each in large.items() if each > 4.4 * small[name]} == {}
+
+
+@pytest.mark.parametrize("catches_up", [True, False])
+async def test_claim_that_the_cache_lacks_is_revoked(monkeypatch: pytest.MonkeyPatch, catches_up: bool) -> None:
+    monkeypatch.setattr(current_claims, "MAX_WAIT_SECONDS", 0)
+    rig = _Rig(1)
+    await rig.reconcile(key := rig.apply(GRANT, "g", _on_table(0, "SELECT", "INSERT")))
+    rig.cached_claims = rig.claims[:1]
+    rig.watches = lambda _: catches_up and len(rig.claims) < 2
+    assert len(await rig.reconcile(rig.delete(key))) == 2
+    assert not rig.claims
+    assert not rig.sql("SHOW GRANTS TO ROLE READER")

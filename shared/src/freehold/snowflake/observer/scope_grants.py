@@ -103,10 +103,10 @@ async def list_objects(observer: Observer, scope: BulkGrant, not_before: float =
 
 
 async def list_grants(
-    observer: Observer, scope: BulkGrant, objects: Mapping[Name, Row], not_before: float = math.inf
+    observer: Observer, scope: BulkGrant, objects: Mapping[Name, Row], not_before: float = math.inf, max_age: float = 0
 ) -> ScopeState | None:
     """Read the grants from the grantee's listing. Return None if it is cut or has a row that is not recognized."""
-    rows = await observer.list_rows(show_grants_to(scope.grantee), not_before)
+    rows = await observer.list_rows(show_grants_to(scope.grantee), not_before, max_age)
     if len(rows) == SHOW_ROW_LIMIT:
         return None
     types = {scope.type.keyword, scope.type.show_name}

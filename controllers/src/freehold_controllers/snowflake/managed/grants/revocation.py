@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 
 from freehold.api.reasons import Blocked, Reason
@@ -37,6 +37,9 @@ _POLL_INTERVAL = timedelta(seconds=1)
 
 _LARGE_SCOPE = 1000
 """Number of objects above which a listing costs more than another reconcile."""
+
+_REPORT_MAX_AGE_SECONDS = 30.0
+"""Age up to which a listing of grants is used for an Event. No statement depends on it."""
 
 Unbind = Callable[[], Awaitable[Release | Blocked]]
 """Observes and removes one binding, regardless of other claims."""
@@ -224,16 +227,28 @@ class Revocation:
 
     async def _report_remaining(self, future: BulkGrant) -> None:
         """Record an Event with the number of objects that keep what a revoked future grant gave them, if any."""
-        proof, state = self.handle.spec.ownership, None
+        proof, remaining = self.handle.spec.ownership, None
         with suppress(SnowflakeError, InvalidName):
-            state = await reads.list_grants(self.client, future, await reads.list_objects(self.client, future))
-        count = "an unknown number of objects"
-        if state and proof:
-            if not (remaining := sum(state.created_on(each) >= proof.created_on for each in state.held(future))):
-                return
-            count = pluralize(remaining, "object")
+            remaining = await self._count_remaining(future, proof.created_on) if proof else None
+        if remaining == 0:
+            return
+        count = "an unknown number of objects" if remaining is None else pluralize(remaining, "object")
         message = (
             f"{self.inputs} was revoked, but the privilege stays on {count} created since it was granted. To revoke it "
             "there, apply and delete a grant on all objects with managementPolicies.adoptionPolicy: adopt."
         )
         self.deps.record_event(self.managed.object, Reason.RELEASED, message)
+
+    async def _count_remaining(self, future: BulkGrant, since: datetime) -> int | None:
+        """Count the objects created since a time on which the grantee has the privilege. Return None if unknown."""
+        listed = ScopeState(await reads.list_objects(self.client, future))
+        new = {
+            name for name, row in listed.objects.items() if future.applies_to(row) and listed.created_on(name) >= since
+        }
+        if not new:
+            return 0
+        # The future grants of a grantee share its listing, unless it lacks one of the objects.
+        state = await reads.list_grants(self.client, future, listed.objects, max_age=_REPORT_MAX_AGE_SECONDS)
+        if state and not new <= state.held(future).keys():
+            state = await reads.list_grants(self.client, future, listed.objects)
+        return len(new & state.held(future).keys()) if state else None

@@ -317,8 +317,8 @@ async def drop(
             raise await explain_drop_error(client, error) from error
         return current
     deps.in_flight.finish(handle.uid, "DROP")
-    after = await client.observe_ignoring_parent(handle.spec.ownership)
-    if isinstance(after, Observation) and client.is_same_instance(after, observed):
+    after = await client.observe_after_drop(handle.spec.ownership)
+    if after is not None and client.is_same_instance(after, observed):
         # REVOKE succeeds without effect on privileges that another role granted.
         await _cancel_drop(deps, managed, handle, reserved_at, after)
         raise ReconcileError.of(blocked_revoke_ineffective(client.target, client.role, after))
@@ -333,7 +333,7 @@ async def drop(
     if managed.force_destroy:
         await delete_released_claims(deps, handle.spec.identity.identity)
     # The successful DROP proves that this object instance is gone.
-    return Absence.PROVED if isinstance(after, Absence) else after
+    return Absence.PROVED if after is None else after
 
 
 async def plan_drop(managed: ManagedResource, client: ExternalClient, observed: Observation) -> list[Sql]:

@@ -138,7 +138,7 @@ class Observer:
     async def observe_ignoring_parent(self, proof: OwnershipProof | None = None) -> Observation | Absence:
         """Like `observe_or_absence`, but tolerate an absent or invisible container."""
         try:
-            return await self.observe_or_absence("deep" if self.kind.drop.veto else "shallow", proof)
+            return await self.observe_or_absence(self._drop_depth, proof)
         except SnowflakeError as error:
             # TAG_REFERENCES fails for a column that does not exist.
             if error.caused_by_others and await self.lacks_column():
@@ -146,6 +146,20 @@ class Observer:
             if error.error_class is not ErrorClass.MISSING:
                 raise
         return await self.classify_absence(proof)
+
+    async def observe_after_drop(self, proof: OwnershipProof | None) -> Observation | None:
+        """Observe after a successful DROP. It proves the absence, so the grants of the role are not listed."""
+        try:
+            return await self.observe(self._drop_depth)
+        except SnowflakeError as error:
+            if not (error.caused_by_others or error.error_class is ErrorClass.MISSING):
+                raise
+        state = await self.observe_ignoring_parent(proof)
+        return state if isinstance(state, Observation) else None
+
+    @property
+    def _drop_depth(self) -> Depth:
+        return "deep" if self.kind.drop.veto else "shallow"
 
     async def now(self) -> datetime:
         """Return Snowflake's current time, with the same clock and precision as `created_on`."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -13,6 +13,7 @@ from freehold.api.annotations import FINALIZER
 from freehold.claims.model import CLAIM
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import Key, Object
+from freehold.snowflake.model.observation import Row
 from freehold_controllers.snowflake import current_claims
 from freehold_controllers.snowflake.managed.context import Dependencies
 from tests.harness.fakes.memory_kube import deep_copy
@@ -43,7 +44,7 @@ class _ClaimCache(Reflector):
 
 
 class _Rig(ReconcilerRig):
-    """Counts the API requests. A list of claims counts once for each claim that the API server scans."""
+    """Counts API requests and rows. A list of claims counts once for each claim that the API server scans."""
 
     def __init__(self, size: int) -> None:
         objects = (each for index in range(size) for each in (f"SCHEMA D.S{index}", f"TABLE D.S{index}.T (N INT)"))
@@ -56,6 +57,11 @@ class _Rig(ReconcilerRig):
         self.counts = Counter[str]()
         self.watches: Callable[[_Rig], bool] = lambda _: True
         self.kube.before_request = self._count
+        self.rewrite_rows = self._count_rows
+
+    def _count_rows(self, _query: str, rows: Sequence[Row]) -> Sequence[Row]:
+        self.counts["rows"] += len(rows)
+        return rows
 
     def _count(self, verb: str, plural: str, _name: str) -> None:
         self.counts["requests"] += 1
@@ -98,6 +104,36 @@ async def test_four_times_the_resources_cost_four_times_as_much(case: str) -> No
 
     small, large = await count(2), await count(8)
     assert {name: (small[name], each) for name, each in large.items() if each > 4.4 * small[name]} == {}
+
+
+async def test_four_times_the_future_grants_of_a_role_cost_four_times_as_much() -> None:
+    async def count(size: int) -> Counter[str]:
+        rig, schemas = _Rig(size), [f"D.S{index}" for index in range(size)]
+        specs = [_grant({"future": {"objectTypePlural": "TABLES", "inSchema": each}}) for each in schemas]
+        keys = [rig.apply(GRANT, f"r{index}", each) for index, each in enumerate(specs)]
+        counts = await rig.measure(keys) + await rig.measure(keys)
+        for each in schemas:
+            rig.sql(f"CREATE TABLE {each}.NEW (N INT)")
+        counts += await rig.measure([rig.delete(each) for each in keys])
+        assert sum("stays on 1 object " in message for _, message in rig.events) == size
+        return counts
+
+    small, large = await count(2), await count(8)
+    # The removal of a grant still lists the claims of its grantee, because a stale result could revoke too much.
+    assert [each for each in ("statements", "rows", "requests") if large[each] > 4.4 * small[each]] == []
+
+
+async def test_table_that_a_shared_listing_lacks_is_reported() -> None:
+    rig = _Rig(2)
+    specs = [_grant({"future": {"objectTypePlural": "TABLES", "inSchema": f"D.S{index}"}}) for index in range(2)]
+    await rig.reconcile(*(keys := [rig.apply(GRANT, f"r{index}", each) for index, each in enumerate(specs)]))
+
+    def create_table(statement: str) -> None:
+        rig.sql(f"CREATE TABLE D.{'S0' if 'S0' in statement else 'S1'}.NEW (N INT)")
+
+    rig.before_write = create_table
+    await rig.reconcile(*map(rig.delete, keys))
+    assert sum("stays on 1 object " in message for _, message in rig.events) == 2
 
 
 @pytest.mark.parametrize("catches_up", [True, False])

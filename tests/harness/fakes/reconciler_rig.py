@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
+from unittest.mock import patch
 
 from freehold.base import sql
 from freehold.base.sql import Sql
@@ -21,6 +22,7 @@ from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_moves import PointerFollower
 from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake import current_claims
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
@@ -153,8 +155,10 @@ class ReconcilerRig:
                 with suppress(RetryableError):
                     await reconcile(key, not_before)
 
-            for batch in [keys] if concurrently else zip(keys):
-                await asyncio.gather(*map(reconcile_once, batch))
+            # A frozen cache never shows a write, so a deletion need not wait for it.
+            with patch.object(current_claims, "MAX_WAIT_SECONDS", 0):
+                for batch in [keys] if concurrently else zip(keys):
+                    await asyncio.gather(*map(reconcile_once, batch))
         return self._written
 
     def adjust(self, dependencies: Dependencies) -> Dependencies:

@@ -91,6 +91,18 @@ spec:
                 x-kubernetes-list-map-keys: [type]
                 x-kubernetes-list-type: map
               fullyQualifiedName: {type: string}
+              inputs:
+                properties:
+                  dependencies:
+                    items: {type: string}
+                    type: array
+                  hash: {type: string}
+                  listings:
+                    additionalProperties: {type: string}
+                    type: object
+                    x-kubernetes-map-type: atomic
+                required: [hash, dependencies]
+                type: object
               lastAppliedSpecHash: {type: string}
               lastHandledReconcileNow: {type: string}
               observedGeneration: {format: int64, type: integer}

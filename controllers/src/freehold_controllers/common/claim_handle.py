@@ -51,6 +51,11 @@ class ClaimHandle:
         return self._claim.uid
 
     @property
+    def claim(self) -> Claim:
+        """The claim as last read or written."""
+        return self._claim
+
+    @property
     def reference(self) -> dict[str, str]:
         """Owner reference to the claim."""
         return self._claim.reference

@@ -42,7 +42,7 @@ class _Dependency:
 class DependencyTracker:
     """Maps resources to the objects they depend on.
 
-    The state is not persisted, because a replica reconciles all keys of a shard when it acquires the shard.
+    The state is not persisted, because a replica that acquires a shard reconciles or compares all of its keys.
     """
 
     def __init__(self) -> None:
@@ -107,7 +107,7 @@ class DependencyTracker:
         if changed is None or changed.key not in self._by_dependency:
             return ()
         dependents: Collection[Key] = self._by_dependency[changed.key].dependents
-        if before is not None and after is not None and _relevant_state(before) == _relevant_state(after):
+        if before is not None and after is not None and relevant_state(before) == relevant_state(after):
             dependents = self._status_watchers.intersection(dependents) if before.status != after.status else ()
         creator = _holder_key(after) if before is None and after is not None and after.kind == CLAIM.kind else None
         return tuple((key, Priority.RETRY) for key in dependents if key != creator)
@@ -119,7 +119,7 @@ def _holder_key(claim: Object) -> Key:
     return Key(holder["kind"], holder["namespace"], holder["name"])
 
 
-def _relevant_state(dependency: Object | None) -> object:
+def relevant_state(dependency: Object | None) -> object:
     """Return the parts of an object whose change affects its dependents."""
     if dependency is None:
         return None

@@ -223,7 +223,7 @@ def merge_conditions(
 def is_unchanged(resource: Object, status: Status) -> bool:
     """Return True if the resource already has this status."""
     try:
-        return _serialize(status.model_validate(resource.status)) == _serialize(status)
+        return serialize(status.model_validate(resource.status)) == serialize(status)
     except ValueError:
         return False
 
@@ -249,12 +249,13 @@ async def write(kube: KubeClient, path: ResourceType, resource: Object, status: 
             "namespace": resource.namespace,
             "resourceVersion": resource.resource_version,
         },
-        "status": _serialize(status),
+        "status": serialize(status),
     }
     return await kube.apply(
         path, resource.name, resource.namespace, manifest, field_manager=manager, subresource="status"
     )
 
 
-def _serialize(status: Status) -> dict[str, object]:
+def serialize(status: Status) -> dict[str, object]:
+    """Return a status as the API server stores it."""
     return status.model_dump(mode="json", by_alias=True, exclude_none=True)

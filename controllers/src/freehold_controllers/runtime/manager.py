@@ -115,6 +115,10 @@ class Manager:
         """Enqueue the keys that belong to this replica's shards."""
         self._dispatcher.enqueue(requests)
 
+    def enqueue_paced(self, requests: Iterable[ReconcileRequest]) -> None:
+        """Like `enqueue`, but spread the resyncs among them over time."""
+        self._dispatcher.enqueue_paced(requests)
+
     def resume_group(self, group: str) -> None:
         """Resume the parked keys of a group whose external system has recovered."""
         self._queue.resume_group(group)

@@ -118,13 +118,21 @@ def change_priority(before: Object | None, after: Object, eager_kinds: Collectio
     """
     if before is None or before.uid != after.uid:
         return initial_priority(after, eager_kinds)
-    if _user_inputs(before) == _user_inputs(after):
+    if user_inputs(before) == user_inputs(after):
         return None
     return Priority.DELETION if after.deleting else Priority.CHANGE
 
 
 def initial_priority(resource: Object, eager_kinds: Collection[str] = ()) -> Priority:
     """Return the priority of an object that is new to this process, based on its status. See `KeyHooks`."""
+    if (pending := pending_priority(resource)) is not None:
+        return pending
+    # A new password must not wait for the paced initial sync.
+    return Priority.RETRY if resource.kind in eager_kinds or _references_secret(resource.spec) else Priority.RESYNC
+
+
+def pending_priority(resource: Object) -> Priority | None:
+    """Return the priority of the work that an object's status shows to be pending, or None if it shows none."""
     if resource.deleting:
         return Priority.DELETION
     observed = resource.status.get("observedGeneration", UNOBSERVED_GENERATION)
@@ -134,9 +142,7 @@ def initial_priority(resource: Object, eager_kinds: Collection[str] = ()) -> Pri
     conditions = resource.status.get("conditions") or ()
     waiting = any(each["type"] in ("Ready", "Synced") and each["status"] != "True" for each in conditions)
     requested = resource.annotations.get(RECONCILE_NOW) not in (None, resource.status.get("lastHandledReconcileNow"))
-    # The same applies to objects that propagate values. A new password must not wait for the paced initial sync.
-    propagates_values = resource.kind in eager_kinds or _references_secret(resource.spec)
-    return Priority.RETRY if waiting or requested or propagates_values else Priority.RESYNC
+    return Priority.RETRY if waiting or requested else None
 
 
 def _references_secret(part: object) -> bool:
@@ -146,5 +152,6 @@ def _references_secret(part: object) -> bool:
     return isinstance(part, list) and any(map(_references_secret, part))
 
 
-def _user_inputs(resource: Object) -> object:
+def user_inputs(resource: Object) -> object:
+    """Return what a user can change about a resource to make it need a reconcile."""
     return resource.generation, resource.deleting, {**freehold_entries(resource.annotations), SHARD_ANNOTATION: ""}

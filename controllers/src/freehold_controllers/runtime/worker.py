@@ -55,10 +55,12 @@ class Result:
     Attributes:
         interval: Overrides the resync interval of the process.
         requeue_after: Minimum delay until the next resync, for rare resyncs. Jitter may double it.
+        resync: False if the controller itself enqueues the key when a resync is needed.
     """
 
     interval: timedelta | None = None
     requeue_after: timedelta | None = None
+    resync: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,6 +145,8 @@ async def _process_item(item: WorkItem, queue: WorkQueue, reconcile: Reconcile, 
         span.set_attribute("freehold.result", outcome)
     _RECONCILES.labels(key.kind, outcome).inc()
     match result:
+        case Result(resync=False):
+            queue.done(key)
         case Result():
             interval = result.interval or resync
             queue.done(
@@ -192,12 +196,14 @@ class KeyHooks:
         shard: Returns the shard of a watched resource. It must not change once the reconciler acts on the resource.
         unwatched: Returns all keys of kinds that the manager does not watch. They are sharded by `default_shard`.
         forget: Drops the in-memory state of a key that has moved to another replica.
+        restore: Receives each resource that is new to this replica. Returns True if it need not be enqueued.
         eager_kinds: Kinds that propagate values. After a start, they do not wait for the paced initial sync.
     """
 
     shard: Callable[[Object], int] = lambda resource: default_shard(resource.key)
     unwatched: Callable[[], Iterable[Key]] = tuple
     forget: Callable[[Key], None] = lambda _: None
+    restore: Callable[[Object], bool] = lambda _: False
     eager_kinds: frozenset[str] = frozenset()
 
 
@@ -232,7 +238,8 @@ class Dispatcher:
             if moved and not self._owns(after.key):
                 self._key_hooks.forget(after.key)
             priority = Priority.CHANGE if moved else change_priority(before, after, self._key_hooks.eager_kinds)
-            if priority is not None and self._owns(after.key):
+            is_new = not moved and (before is None or before.uid != after.uid)
+            if priority is not None and self._owns(after.key) and not (is_new and self._key_hooks.restore(after)):
                 # The event may be part of a large list, so resyncs are paced.
                 self._queue.add_paced([(after.key, priority)], self._settings.resync)
         elif before is not None and self._owns(before.key):
@@ -246,6 +253,10 @@ class Dispatcher:
         for key, priority in requests:
             if self._owns(key):
                 self._queue.add(key, priority)
+
+    def enqueue_paced(self, requests: Iterable[ReconcileRequest]) -> None:
+        """Like `enqueue`, but spread the resyncs among them over time."""
+        self._queue.add_paced((each for each in requests if self._owns(each[0])), self._settings.resync)
 
     async def reconcile(self, reconcile: Reconcile, key: Key, not_before: float) -> ReconcileOutcome:
         """Reconcile a key if its shard is still open on this replica.
@@ -270,11 +281,14 @@ class Dispatcher:
             if shard in closed:
                 self._key_hooks.forget(key)
         acquired = (key for key, shard in shard_by_key.items() if shard in opened and self._owns(key))
-        self._queue.add_paced(((key, self._priority(key)) for key in acquired), self._settings.resync)
+        self._queue.add_paced(self._initial_requests(acquired), self._settings.resync)
 
-    def _priority(self, key: Key) -> Priority:
-        resource = self._get_cached(key)
-        return initial_priority(resource, self._key_hooks.eager_kinds) if resource else Priority.RETRY
+    def _initial_requests(self, keys: Iterable[Key]) -> Iterable[ReconcileRequest]:
+        for key in keys:
+            if (resource := self._get_cached(key)) is None:
+                yield key, Priority.RETRY
+            elif not self._key_hooks.restore(resource):
+                yield key, initial_priority(resource, self._key_hooks.eager_kinds)
 
     def _forget(self, key: Key) -> None:
         if not self._owns(key):

@@ -150,6 +150,9 @@ def start(
         protect_secrets: Annotated[
             bool, typer.Option(help="Protect the Secrets of ProviderConfigs with a finalizer.")
         ] = True,
+        column_listings: Annotated[
+            bool, typer.Option(help="List the columns and keys of each schema with managed tables in every resync.")
+        ] = True,
         field_exports: Annotated[
             bool,
             typer.Option("--field-exports", help="Enable FieldExports, which write ConfigMaps and Secrets."),
@@ -183,6 +186,7 @@ def start(
                         RateLimit(rate=account_rate, burst=account_burst),
                     ),
                     protect_secrets=protect_secrets,
+                    column_listings=column_listings,
                     login_policy=LoginPolicy(
                         allowed_hosts=tuple(allowed_hosts.split(",")),
                         workload_identity_namespaces=frozenset(workload_identity_namespaces.split(",")),
@@ -214,6 +218,7 @@ async def serve(
     disabled: frozenset[str],
     rate_limits: RateLimits,
     protect_secrets: bool,
+    column_listings: bool,
     login_policy: LoginPolicy,
     allowed_privileged_roles: frozenset[str],
     conflict_detail: OwnerDetail,
@@ -234,6 +239,9 @@ async def serve(
 
     def forget(key: Key) -> None:
         reconciler.forget(key)
+
+    def restore(resource: Object) -> bool:
+        return reconciler.resync.restore(resource)
 
     def limits_passwords(namespace: str, user: str) -> bool:
         return namespace not in platform and is_user_of_other_namespace(configs.values(), namespace, user)
@@ -269,7 +277,7 @@ async def serve(
             kube,
             settings,
             watches,
-            key_hooks=KeyHooks(shard_key, forget=forget, eager_kinds=EAGER_KINDS),
+            key_hooks=KeyHooks(shard_key, forget=forget, restore=restore, eager_kinds=EAGER_KINDS),
             lease_annotations=rate_sharing.lease_annotations,
             on_lost=reset_unacknowledged_connections,
         )
@@ -301,6 +309,7 @@ async def serve(
             read_only=read_only,
             disabled=disabled,
             protect_secrets=protect_secrets,
+            column_listings=column_listings,
             field_exports=field_exports,
             sql_policy=sql_policy,
             locks=locks,
@@ -332,6 +341,7 @@ async def serve(
             partial(_dispatch, by_kind),
             partial(rate_sharing.run_early_renewals, manager.replica.trigger_rebalance),
             secrets.run_eviction,
+            partial(reconciler.resync.run, manager.enqueue_paced, settings.resync),
             *(partial(manager.run_singleton, each) for each in singletons),
         )
 

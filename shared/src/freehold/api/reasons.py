@@ -70,6 +70,10 @@ class Reason(StrEnum):
     FUTURE_GRANT_OVERRIDDEN = "FutureGrantOverridden"
     """Some schemas have their own future grants on this object type, which override the database's. Remedy: Add the
     same future grant to the schemas named in the message."""
+    LISTING_INCOMPLETE = "ListingIncomplete"
+    """SHOW COLUMNS or a listing of keys failed for a schema or reached 10,000 rows, so each resync reads its tables one
+    by one. Remedy: Split the schema, or increase resyncInterval.
+    """
     DANGLING_REFERENCE = "DanglingReference"
     """A dropped sequence is still the default of Table columns, so inserts that use the default fail. Remedy: Set
     another sequence on those columns.

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Self
@@ -158,6 +160,24 @@ def provider_name(resource: Object) -> str:
     return "/".join(provider_ref(resource))
 
 
+_reads: ContextVar[dict[Key, Object | None]] = ContextVar("freehold_reads")
+
+
+@contextmanager
+def recording_reads(reads: dict[Key, Object | None]) -> Iterator[None]:
+    """Add the dependencies that the current task reads to `reads`. The first, and thus oldest, version is kept."""
+    token = _reads.set(reads)
+    try:
+        yield
+    finally:
+        _reads.reset(token)
+
+
+def record_read(key: Key, found: Object | None) -> None:
+    """Record the read of a dependency for `recording_reads`. None means that it does not exist."""
+    _reads.get({}).setdefault(key, found)
+
+
 @dataclass(frozen=True, slots=True)
 class Dependencies(CommonDependencies):
     """Clients, caches and settings shared by all reconcilers of a controller.
@@ -172,6 +192,7 @@ class Dependencies(CommonDependencies):
         read_only: If True, only statuses are written. Statements, claims and finalizers are not.
         disabled: Names of the disabled kinds.
         protect_secrets: If True, finalizers protect the credentials of ProviderConfigs.
+        column_listings: If True, each resync lists the columns and keys of the schemas with managed tables.
         field_exports: If True, FieldExports are enabled.
         sql_policy: Restrictions on SQLStatements.
         create_or_alter_unsupported: Pairs of account key and object type for which this process found that CREATE OR
@@ -195,6 +216,7 @@ class Dependencies(CommonDependencies):
     read_only: bool = False
     disabled: frozenset[str] = frozenset()
     protect_secrets: bool = True
+    column_listings: bool = True
     field_exports: bool = False
     sql_policy: ScriptPolicy = field(default_factory=ScriptPolicy)
     create_or_alter_unsupported: set[tuple[str, str]] = field(default_factory=set)
@@ -225,6 +247,7 @@ class Dependencies(CommonDependencies):
         async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
             if (key := Key(path.kind, namespace, name)) not in answers:
                 answers[key] = await (read_claim(name) if path == CLAIM.path else read(path, namespace, name))
+                record_read(key, answers[key])
             return answers[key]
 
         async def read_claim(name: str) -> Object | None:

@@ -5,7 +5,9 @@ Losing this state costs only a few extra statements.
 
 from __future__ import annotations
 
+import math
 import time
+from collections.abc import Iterable
 from datetime import timedelta
 
 from freehold.api.reasons import WAITING, Blocked, Reason
@@ -36,15 +38,26 @@ class ReconcileHistory:
 
     def choose_depth(self, resource: Object) -> Depth:
         """Return the observation depth for an unchanged spec. It is deep if unhealthy, requested or due."""
-        offset = hash(resource.key) % 1000 / 1000
-        deep = (self._connector.intervals(*provider_ref(resource)).deep or DEEP_RESYNC_INTERVAL).total_seconds()
-        # Assume a past deep observation after a restart. The per-key offset and jitter spread the load.
-        last_deep = self._last_deep_observation.setdefault(resource.key, time.monotonic() - offset * deep)
-        due = last_deep + deep * (0.9 + offset / 5)
         status = parse_status(SnowflakeStatus, resource)
         # Only a deep observation shows the previous key.
         requested = reconcile_request(resource) != status.last_handled_reconcile_now or status.previous_key_expires_at
-        return "shallow" if is_healthy(resource) and not requested and time.monotonic() < due else "deep"
+        due = self.due_for_deep([resource.key], provider_ref(resource))
+        return "shallow" if is_healthy(resource) and not requested and not due else "deep"
+
+    def due_for_deep(self, keys: Iterable[Key], provider: tuple[str, str]) -> set[Key]:
+        """Return the resources of a ProviderConfig whose next deep observation is due."""
+        deep = (self._connector.intervals(*provider).deep or DEEP_RESYNC_INTERVAL).total_seconds()
+        now, due = time.monotonic(), set()
+        for key in keys:
+            offset = hash(key) % 1000 / 1000
+            # Assume a past deep observation after a restart. The per-key offset and jitter spread the load.
+            if now >= self._last_deep_observation.setdefault(key, now - offset * deep) + deep * (0.9 + offset / 5):
+                due.add(key)
+        return due
+
+    def request_deep(self, key: Key) -> None:
+        """Make the deep observation of a resource due now."""
+        self._last_deep_observation[key] = -math.inf
 
     def non_converging_hash(self, key: Key) -> str | None:
         """Return the hash of the spec that earlier updates failed to converge to, or None."""
@@ -56,10 +69,19 @@ class ReconcileHistory:
 
     def record_start(self, resource: Object) -> None:
         """Record that a reconcile has started."""
-        intervals = self._connector.intervals(*provider_ref(resource))
+        self._success_metrics.track(resource.key, self._deep_interval(provider_ref(resource)))
+
+    def record_unchanged(self, keys: Iterable[Key], provider: tuple[str, str]) -> None:
+        """Record that a resync has found nothing to do for resources of a ProviderConfig."""
+        interval = self._deep_interval(provider)
+        for key in keys:
+            self._success_metrics.track(key, interval)
+            self._success_metrics.record_success(key, deep=False)
+
+    def _deep_interval(self, provider: tuple[str, str]) -> float:
+        intervals = self._connector.intervals(*provider)
         # A deep observation happens only on a resync, so the longer interval applies.
-        interval = max(intervals.deep or DEEP_RESYNC_INTERVAL, intervals.resync or STALLED_RESYNC_INTERVAL)
-        self._success_metrics.track(resource.key, interval.total_seconds())
+        return max(intervals.deep or DEEP_RESYNC_INTERVAL, intervals.resync or STALLED_RESYNC_INTERVAL).total_seconds()
 
     def record_success(self, resource: Object, *, deep: bool) -> Result:
         """Record a successful reconcile and return its result. `deep` is True if it made a deep observation."""

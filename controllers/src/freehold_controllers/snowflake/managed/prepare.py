@@ -23,7 +23,7 @@ from freehold.catalog.resolve import Resolved, Unresolved, resolve_provider
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.credentials import SecretValues
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
@@ -43,7 +43,7 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, ConditionUpdate, ConditionUpdates
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
-from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, record_read
 
 
 async def resolve_dependencies(
@@ -86,6 +86,7 @@ class _DependencyReader:
         namespace = self.managed.object.namespace
         try:
             secret = await self.secrets.read(self.managed.key, namespace, reference.name)
+            record_read(Key(SECRETS.kind, namespace, reference.name), secret.partial)
             text = SecretValues(namespace, secret.data).text(reference)
         except ConfigurationError as error:
             raise unresolved_error(str(error)) from None

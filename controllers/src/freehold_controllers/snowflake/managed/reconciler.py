@@ -5,6 +5,7 @@ Snowflake. This module orders the steps, and the pure functions in `freehold.sno
 
 - Crash during CREATE: `create.py` records the attempt in the claim, and `planner/decide.py` recognizes its result.
 - Renames: `rename.py`.
+- Resources that a resync skips: `resync/`.
 - Other clusters: `ExternalClient.execute` asks `registry/guard.py` before every write.
 - Permission to DROP: `delete.py` asks `planner/decide_deletion.py`, and `drop.py` makes the last checks.
 - Reading the resource, reporting errors and requeuing: `common/reconciler.py`.
@@ -13,7 +14,7 @@ Snowflake. This module orders the steps, and the pure functions in `freehold.sno
 from __future__ import annotations
 
 import math
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
@@ -103,6 +104,7 @@ from freehold_controllers.snowflake.managed.context import (
     ManagedResource,
     StaleCache,
     reconcile_request,
+    recording_reads,
 )
 from freehold_controllers.snowflake.managed.create import (
     create,
@@ -122,6 +124,15 @@ from freehold_controllers.snowflake.managed.grants import changes, removed, scop
 from freehold_controllers.snowflake.managed.grants.scope import HeldScope, ScopeReconciler
 from freehold_controllers.snowflake.managed.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.read_only import reconcile_read_only
+from freehold_controllers.snowflake.managed.resync.inputs import (
+    Inputs,
+    Settled,
+    claim_version,
+    dependency_version,
+    format_dependency,
+    installation_hash,
+)
+from freehold_controllers.snowflake.managed.resync.scheduler import ResyncScheduler
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
 from freehold_controllers.snowflake.managed.update import graph_lock, resuming, update
 from freehold_controllers.snowflake.registry.takeover import check_resource
@@ -150,6 +161,8 @@ class ReconcileContext:
         removal_attempted: True once the reconcile has reached the step that revokes removed privileges.
         until_next_period: Time until a field of `AlterOptions.periods` must be sent again, or None.
         reserved: The result of acquiring the reservations.
+        reads: The dependencies that the reconcile has read.
+        may_settle: False if the result depends on something that a resync by scope does not compare.
     """
 
     deps: Dependencies
@@ -162,6 +175,8 @@ class ReconcileContext:
     removal_attempted: bool = False
     until_next_period: timedelta | None = None
     reserved: Reserved = field(default_factory=Reserved)
+    reads: dict[Key, Object | None] = field(default_factory=dict)
+    may_settle: bool = True
 
 
 class ManagedReconciler(Reconciler[ReconcileContext]):
@@ -171,6 +186,7 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         super().__init__(deps, read_only=deps.read_only)
         self._deps = deps
         self._history = ReconcileHistory(deps.connector)
+        self.resync = ResyncScheduler(deps, self._history)
 
     async def __call__(self, key: Key, not_before: float = math.inf) -> ReconcileOutcome:
         # Most resyncs find nothing to do, so they start from the cache instead of the API server.
@@ -194,7 +210,7 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         if timers:
             remaining = max(min(timers), timedelta(seconds=1))
             return Result(interval=min(remaining, result.interval or _MAX_TIMER_INTERVAL))
-        return result
+        return replace(result, resync=ctx.writer.resync.record is None)
 
     async def finalize(self, ctx: ReconcileContext) -> Result:
         resource = ctx.writer.resource
@@ -227,6 +243,7 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
 
     async def after_failure(self, ctx: ReconcileContext, blocked: Blocked) -> Blocked:
         deps, resource = self._deps, ctx.writer.resource
+        ctx.writer.settled = ctx.writer.resync.record = None
         await release_if_denied(deps, ctx.cached, resource, blocked)
         if not resource.deleting:
             await record_access(deps, ctx.cached, resource, await outdated_access(deps, resource))
@@ -243,7 +260,11 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         return removed.with_retry(blocked, cause) if remaining else blocked
 
     async def _run(self, resource: Object, ctx: ReconcileContext) -> ReconcileOutcome:
-        with self._deps.work.slice(resource.key):
+        with (
+            self._deps.work.slice(resource.key),
+            self.resync.reconciling(resource, ctx.writer.resync, lambda: ctx.writer.resource),
+            recording_reads(ctx.reads),
+        ):
             return await super()._run(resource, ctx)
 
     def requeue_stalled(self, ctx: ReconcileContext, blocked: Blocked) -> Result:
@@ -254,6 +275,7 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
     def forget(self, key: Key) -> None:
         super().forget(key)
         self._history.forget(key)
+        self.resync.forget(key)
         self._deps.work.forget(key)
 
 
@@ -364,9 +386,64 @@ async def reconcile(ctx: ReconcileContext) -> None:
         writer.report_overriding_schemas(
             await overriding_schemas(client_for(resolved.names[0]), ctx.not_before, max_age)
         )
-    await writer.report_success(managed.spec, login, [each for each in results if each is not None])
+    reported = [each for each in results if each is not None]
+    has_timer = ctx.until_next_period or writer.stored.previous_key_expires_at
+    if ctx.may_settle and not (deps.read_only or has_timer or relies_on_claims or writer.skipped or held.stale):
+        reserved = wanted.declared.keys() if wanted else ()
+        writer.settled = await _settled(ctx, managed, login, held, reported, prepared.detail_queries, reserved)
+    await writer.report_success(managed.spec, login, reported)
     # The status no longer tracks the removed fields, so they have been reset.
     await release_reservations(deps, managed, wanted, ctx.cached)
+
+
+async def _settled(
+    ctx: ReconcileContext,
+    managed: ManagedResource,
+    login: VerifiedLogin,
+    held: HeldClaims,
+    results: Sequence[ObjectResult],
+    queries: Collection[str],
+    reservations: Collection[str],
+) -> Settled | None:
+    """Return what a resync must compare to skip the resource, or None if it must be reconciled every time."""
+    deps, kind, state = ctx.deps, managed.kind, ctx.writer.resync
+    claims = [each.claim for each in held.handles]
+    identities = [each.spec.identity.identity for each in claims]
+    rows = [
+        each.scope_hash if bulk_grants.parse_scope(each.target.binding) else hashes.row_hash(kind, each.observed.row)
+        for each in results
+    ]
+    if not (rows and all(rows) and all(each.spec.settled for each in claims)) or any(
+        bulk_grants.is_bulk_transfer(each.name) for each in identities
+    ):
+        return None
+    declared = deps.registry.find(login.account.key)
+    registry = await deps.registry.listing(declared) if declared else None
+    if registry and any(map(registry.refusal, identities)):
+        return None
+    details, listings = results[0].observed.details or {}, {}
+    for query in kind.queries:
+        if query.listing and query.name in queries:
+            listings[query.name] = state.previous.get(query.name, "")
+            if query.name in details:
+                # The listing may print a column differently. It was read before this observation, so it is as good.
+                listed = None if ctx.writer.updated else state.listed.get(query.name)
+                listings[query.name] = listed or hashes.listing_hash(query.listing, details[query.name])
+    own = {managed.key, *(Key(CLAIM.kind, "", each.name) for each in claims)}
+    current = Inputs(
+        installation_hash(deps, login.acting_as(managed.spec.use_role)),
+        [claim_version(each.name, each.uid, each.resource_version, registry) for each in claims],
+        reservations,
+        {format_dependency(key): dependency_version(key, each) for key, each in ctx.reads.items() if key not in own},
+        list(filter(None, rows)),
+    )
+    namespaces = {managed.key.namespace, managed.provider[0], *_named_namespaces(managed.object.spec)}
+    return Settled(current, listings, namespaces, identities[0].parts[:-1])
+
+
+def _named_namespaces(spec: Mapping[str, object]) -> Iterable[str]:
+    """Yield the namespaces in the top-level references of a spec."""
+    return (each["namespace"] for each in spec.values() if isinstance(each, dict) and "namespace" in each)
 
 
 def _held_scopes(
@@ -552,6 +629,8 @@ async def _converge(
     for _ in range(_MAX_DECISIONS):
         inputs = replace(inputs, claim=handle.spec)
         inputs = await with_overlaps(deps.store, client, inputs, state)
+        # Other claims keep the grant option.
+        ctx.may_settle &= inputs.spec is managed.spec
         writer.drift[client.target] = await _find_drift(inputs, state)
         state = await with_ownership_details(client, handle.spec, state)
         inputs = await _record_redefined(ctx, handle, inputs, state)
@@ -647,6 +726,8 @@ async def _record_if_applied(writer: ManagedStatusWriter, inputs: ReconcileInput
 def _watch_sources(ctx: ReconcileContext, identity: Identity, sources: Iterable[tuple[str, ...]]) -> None:
     """Enqueue the resource when the resource of an object changes that can break its own."""
     for parts in sources:
+        # Only the probe shows whether the object is broken.
+        ctx.may_settle = False
         if claim := ctx.deps.reflectors[CLAIM.kind].store.get(("", replace(identity, name=Name(parts)).hash)):
             holder = claim.spec["holder"]
             ctx.deps.tracker.track(ctx.writer.resource.key, Key(holder["kind"], holder["namespace"], holder["name"]))

@@ -432,6 +432,20 @@ async def follow_renames(deps: Dependencies, resource: Object) -> None:
             await follow_pointers(deps.store, deps.claim_index, claim)
 
 
+def may_be_affected(deps: Dependencies, resource: Object, identities: Sequence[Identity]) -> bool:
+    """Return True if the cache shows a rename that `follow_renames` or `check_names` would act on."""
+    if not deps.claim_index.renames:
+        return False
+    kind = KINDS[resource.kind]
+    try:
+        used = used_objects(kind.spec.model_validate(resource.spec), identities[0].account)
+    except ValueError:
+        return True
+    named = [each for identity in identities for each in (identity, *identity.named_objects)]
+    moves = deps.claim_index.to_move(Holder.of(kind.resource.path, resource))
+    return bool(moves or deps.claim_index.renamed_among((*named, *used)))
+
+
 async def check_names(deps: Dependencies, managed: ManagedResource, identities: Sequence[Identity]) -> None:
     """Stop a resource whose spec names an object that is being renamed, or names it by its old name.
 

@@ -54,6 +54,7 @@ from freehold_controllers.snowflake.managed.context import (
     ManagedResource,
     reconcile_request,
 )
+from freehold_controllers.snowflake.managed.resync.inputs import ResyncState, Settled
 
 MAX_TRACKED_KIB = 768
 """Size limit of the tracked fields: half of the size of an object that etcd stores by default."""
@@ -65,11 +66,15 @@ _DRIFT_CORRECTIONS = Counter(
 
 @dataclass(frozen=True, slots=True)
 class ObjectResult:
-    """Final decision and last observation of one object or binding after a reconcile."""
+    """Final decision and last observation of one object or binding after a reconcile.
+
+    `scope_hash` is the `ScopeState.hash` of a grant on all objects, unless the decision also depends on other reads.
+    """
 
     target: Target
     decision: InSync | ReportDrift
     observed: Observation
+    scope_hash: str | None = None
 
 
 class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
@@ -82,6 +87,8 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         skipped: Grants that the account does not support.
         applied: Hash of each field that the spec sets.
         applied_hash: Hash of `applied`. Empty until the references are resolved.
+        updated: True once an update was sent.
+        settled: Set before `report_success` if the reconcile leaves nothing to do. The write then sets `resync.record`.
     """
 
     normal_reasons = (Reason.RECONCILE_PAUSED,)
@@ -99,6 +106,9 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         self._skipped: ConditionUpdates = {PRIVILEGES_SKIPPED: None}
         self.applied: Mapping[str, str] = {}
         self.applied_hash = ""
+        self.updated = False
+        self.settled: Settled | None = None
+        self.resync = ResyncState()
         self._overridden: ConditionUpdates = {OVERRIDDEN: None}
         self._access_ignored: ConditionUpdates = {ACCESS_IGNORED: None}
         self._revoke_pending: ConditionUpdates = {}
@@ -290,6 +300,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
 
     def report_update(self, update: Update) -> None:
         """Record Events for corrected drift and for applied spec changes."""
+        self.updated = True
         if update.drift:
             self.record_event(Reason.DRIFT_CORRECTED, "; ".join(each.restored_message for each in update.drift))
         if spec_changes := [each for each in update.diffs if each not in update.drift]:
@@ -314,7 +325,17 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             for each in diffs
         )
 
+    def _with_inputs(self, new: SnowflakeStatus, settled: Settled) -> SnowflakeStatus:
+        """Add the inputs to a status. They change more often than the rest, so they alone are rarely worth a write."""
+        self.resync.record = record = settled.record(self.resource, status.serialize(new))
+        self.resync.container = tuple(settled.container)
+        if not self.resync.refreshes_status and status.is_unchanged(self.resource, new):
+            return new
+        return new.model_copy(update={"inputs": record if settled.fits_status else None})
+
     async def _apply(self, new: SnowflakeStatus) -> None:
+        settled, self.settled = self.settled, None
+        new = self._with_inputs(new, settled) if settled else new
         if self._cached.confirmed or not status.is_unchanged(self.resource, new):
             await self._cached.confirm()
             await super()._apply(new)

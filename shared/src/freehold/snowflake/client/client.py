@@ -7,15 +7,18 @@ control privileges" in the Snowflake documentation.
 
 from __future__ import annotations
 
+import asyncio
 import time
-from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Sequence
-from contextlib import aclosing, suppress
+from collections import Counter
+from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import aclosing, contextmanager, suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Self
 
 from freehold.base import context, sql
+from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.client import metrics, show_cache
@@ -25,6 +28,7 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
     NOT_VISIBLE_NUMBERS,
     CredentialsRefused,
+    LoginFailed,
     SnowflakeError,
     TruncatedResult,
     unrecognized_row_error,
@@ -41,7 +45,7 @@ from freehold.snowflake.client.session import (
 )
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.client.show_cache import ShowCache
-from freehold.snowflake.model.capabilities import CreationTime
+from freehold.snowflake.model.capabilities import CreationTime, ListQuery
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN, Depth, Observation, Parameter, Row, UnrecognizedRow
 from freehold.snowflake.model.property import Target
@@ -75,6 +79,17 @@ def inherited_roles(grants: Iterable[Row]) -> frozenset[str]:
     )
 
 
+@contextmanager
+def _unless_rejected() -> Iterator[None]:
+    """Suppress the error of a query that Snowflake has answered. An outage is still raised."""
+    try:
+        yield
+    except SnowflakeError as error:
+        if isinstance(error, LoginFailed) or not error.outcome_known:
+            raise
+
+
+_ROWS_PER_YIELD = 100
 _POOL_CAPACITY = 64
 _SESSION_IDLE_SECONDS = 600.0
 
@@ -220,6 +235,60 @@ class SnowflakeClient:
                 raise
             # RESOLVE ALL reveals that an object exists, but none of its details.
             return replace(observation, unreadable=f"Snowflake error {error}")
+
+    async def observe_all(
+        self,
+        settings: ConnectionSettings,
+        kind: Kind,
+        targets: Sequence[Target],
+        tag: QueryTag,
+        receive: Callable[[Target, Row], None],
+    ) -> None:
+        """Pass the current SHOW row of each target to `receive`, with as few statements as possible.
+
+        The targets of a listing that is rejected or cut are read one by one. A target is omitted if it is not listed
+        or not readable. That proves nothing, so the caller must `observe` it.
+
+        Raises:
+            LoginFailed, OutcomeUnknown: Snowflake is unavailable.
+        """
+        started, queries = self._clock(), [kind.list_query(each) for each in targets]
+        sides = [(each, each.alternative) if each.complete and each.alternative else (each,) for each in queries]
+        served = Counter(each.query.text for side in sides for each in side)
+        groups: dict[str, list[tuple[Target, ListQuery]]] = {}
+        for target, side in zip(targets, sides, strict=True):
+            listing = max(side, key=lambda each: served[each.query.text])
+            groups.setdefault(listing.query.text, []).append((target, listing))
+
+        async def finish(target: Target, row: Row | None) -> None:
+            if row is not None and not kind.unreadable_reason(row):
+                if source := kind.show.created_on:
+                    row = (await self._with_created_on(settings, source, target, Observation(row), tag)).row
+                receive(target, row)
+
+        async def read_one(target: Target) -> None:
+            with _unless_rejected():
+                await finish(target, await self._show_row(settings, kind, target, tag))
+
+        async def read_group(group: Sequence[tuple[Target, ListQuery]]) -> None:
+            first, listing = group[0]
+            is_usual = listing.query == kind.list_query(first).query
+            wider = show_cache.ShowScope(listing.query, listing.column, paginated=False)
+            scope, result = show_cache.enclosing_scope(kind, first) if is_usual else wider, None
+            with _unless_rejected():
+                if len(group) > 1 or not scope.filterable:
+                    result = await self._show_cache.get(settings, scope, started)
+            if result is None or (result.size == show_cache.SHOW_ROW_LIMIT and not scope.paginated):
+                await run_concurrently([partial(read_one, target) for target, _ in group])
+                return
+            for count, (target, each) in enumerate(group, 1):
+                rows = [row for name in each.names for row in result.rows_named(name) if each.row_filter(row)]
+                with suppress(UnrecognizedRow), _unless_rejected():
+                    await finish(target, await self._find_row(settings, kind, target, rows))
+                if count % _ROWS_PER_YIELD == 0:
+                    await asyncio.sleep(0)
+
+        await run_concurrently([partial(read_group, each) for each in groups.values()])
 
     async def _cached_row(
         self, settings: ConnectionSettings, kind: Kind, target: Target, not_before: float

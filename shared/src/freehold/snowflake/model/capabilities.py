@@ -14,6 +14,7 @@ from datetime import datetime, timedelta
 from typing import Any, Generic, TypeVar
 
 from freehold.api.reasons import Reason
+from freehold.base import sql
 from freehold.base.identifiers import qualified
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
@@ -35,6 +36,26 @@ S_contra = TypeVar("S_contra", bound=SnowflakeSpec, contravariant=True)
 
 
 @dataclass(frozen=True, slots=True)
+class DetailListing:
+    """A SHOW that lists a detail of all objects in a schema. A resync uses it to find the objects to observe deeply.
+
+    Attributes:
+        keywords: The words between SHOW and IN SCHEMA.
+        column: The column with the name of the object.
+        compared: Returns the part of a row that is hashed. It should be the same for the row of the listing and the
+            row of the detail query. Otherwise each change of the object costs one more deep observation.
+    """
+
+    keywords: str
+    column: str
+    compared: Callable[[Row], object] = lambda row: row
+
+    def build(self, schema: Sequence[str]) -> Sql:
+        """Build the statement for a schema, given as its exact name parts."""
+        return sql.sql("SHOW {what} IN SCHEMA {name}", what=sql.keywords(self.keywords), name=sql.identifier(*schema))
+
+
+@dataclass(frozen=True, slots=True)
 class Query:
     """A detail query, which a deep observation runs in addition to SHOW and SHOW PARAMETERS.
 
@@ -43,6 +64,7 @@ class Query:
 
     name: str
     build: Callable[[Target], Sql]
+    listing: DetailListing | None = None
 
     def rows(self, observation: Observation) -> tuple[Row, ...]:
         """Return the result, which is empty if the query was not run."""
@@ -278,6 +300,7 @@ class StatusOptions(Part):
 
     Attributes:
         volatile: SHOW columns that change by themselves. They are omitted from the status.
+        compared: The volatile columns that a reconcile reads. A change to any other does not cause a reconcile.
         sensitive: SHOW columns and spec fields whose values a FieldExport must not copy to a ConfigMap.
         outputs: Readers for values that Snowflake generates and users need, by their key in `status.outputs`. They can
             read the SHOW row and the queries that fields require.
@@ -285,6 +308,7 @@ class StatusOptions(Part):
     """
 
     volatile: AbstractSet[str] = frozenset()
+    compared: AbstractSet[str] = frozenset()
     sensitive: AbstractSet[str] = frozenset()
     outputs: Mapping[str, FieldReader] = field(default_factory=dict)
     secret_outputs: Mapping[str, SecretOutput] = field(default_factory=dict)

@@ -318,6 +318,11 @@ class Kind(ABC):
         """Return the value of each `Property.digest` column in the SHOW columns of a status, by field name."""
         return {each.name: columns[each.property.digest] for each in self.fields if each.property.digest in columns}
 
+    @cached_property
+    def ignored_columns(self) -> frozenset[str]:
+        """The SHOW columns that affect neither a decision nor the status."""
+        return SESSION_COLUMNS.union(self.status.volatile).difference(self.status.compared)
+
     def status_columns(self, row: Row) -> dict[str, str]:
         """Return the non-volatile SHOW columns as strings, for the resource status."""
         return {

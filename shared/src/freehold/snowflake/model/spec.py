@@ -76,6 +76,17 @@ class RenamableSpec(SnowflakeSpec):
     """
 
 
+class ReconcileInputs(Model):
+    """Inputs of a successful reconcile. A controller that starts skips the resource if they are unchanged."""
+
+    hash: str
+    """Hash of the resource, its claims, its dependencies, its row in the SHOW output and the Freehold release."""
+    dependencies: list[str]
+    """Kubernetes objects that the reconcile read, as kind/namespace/name or kind/name."""
+    listings: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
+    """Hashes of a table's columns and keys. A change to one of them triggers a full observation."""
+
+
 class SnowflakeStatus(Status):
     """Most recently observed state of the object."""
 
@@ -108,6 +119,8 @@ class SnowflakeStatus(Status):
     """
     last_handled_reconcile_now: str | None = None
     """Last handled value of the freehold.dev/reconcile-now annotation."""
+    inputs: ReconcileInputs | None = None
+    """Inputs of a successful reconcile. They are updated with other status fields, or once after a restart."""
 
 
 def own_schema(spec: Any) -> tuple[str | None, ...]:

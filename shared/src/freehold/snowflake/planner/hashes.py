@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
+from hashlib import blake2b
 
 import orjson
 
 from freehold.api.model import Model
 from freehold.base.identifiers import qualified
 from freehold.base.identity import digest
+from freehold.snowflake.model.capabilities import DetailListing
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import Property, SpecField, tracked_values
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -125,6 +127,26 @@ def applied_hash(values: Mapping[str, str]) -> str:
 def changed_fields(before: Mapping[str, str], after: Mapping[str, str]) -> frozenset[str]:
     """Return the names that were changed, added or removed between two results of `field_hashes`."""
     return frozenset(name for name in before.keys() | after.keys() if before.get(name) != after.get(name))
+
+
+def state_hash(value: object) -> str:
+    """Return a 128-bit hash of plain values and timestamps. It is only compared within one release."""
+    return blake2b(_dump(value), digest_size=16).hexdigest()
+
+
+def row_hash(kind: Kind, row: Row) -> str:
+    """Return the hash of the columns of a SHOW row that a reconcile depends on."""
+    ignored = kind.ignored_columns
+    return state_hash({name: value for name, value in row.items() if name not in ignored})
+
+
+def listing_hash(listing: DetailListing, rows: Iterable[Row]) -> str:
+    """Return the hash of one object's rows of a detail query or of its listing, in any order."""
+    return state_hash(sorted(_dump(listing.compared(each)).decode() for each in rows))
+
+
+def _dump(value: object) -> bytes:
+    return orjson.dumps(value, default=str, option=orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATETIME)
 
 
 def _hash(value: object) -> str:

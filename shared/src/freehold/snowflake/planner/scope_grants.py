@@ -31,6 +31,7 @@ from freehold.snowflake.model.bulk_grants import BulkGrant, parse_bulk_grant, pa
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Row, has_grant_option
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner.hashes import state_hash
 from freehold.snowflake.planner.state import ReconcileInput, ineffective_grant
 from freehold.snowflake.sql import bindings, privileges
 
@@ -67,6 +68,15 @@ class ScopeState:
             if options and (name not in self.objects or scope.applies_to(self.objects[name])):
                 held[name] = any(options)
         return held
+
+    def hash(self, scopes: Sequence[BulkGrant]) -> str:
+        """Return the hash of everything that decides about these privileges on the same objects."""
+        objects = sorted((str(name), str(self.created_on(name))) for name in self.objects)
+        privileges = {
+            each.privilege: (sorted(map(str, self.members(each))), {str(k): v for k, v in self.held(each).items()})
+            for each in scopes
+        }
+        return state_hash([objects, privileges])
 
     def created_on(self, name: Name) -> datetime:
         """Return the creation time of an object, or NO_TIMESTAMP if it is unknown."""

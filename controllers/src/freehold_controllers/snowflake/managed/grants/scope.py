@@ -75,7 +75,14 @@ class ScopeReconciler:
             raise_if_blocked(rules.check_drift(each.inputs(self.managed), each.scope, state))
         privileges = ", ".join(each.scope.privilege for each in self.held)
         row = {"privilege": privileges, "granted_on": first.scope.type.keyword}
-        return ObjectResult(first.client.target, InSync(), Observation(row))
+        # Visibility and the claims that keep a grant option are not part of the hash.
+        depends_on_others = any(
+            rules.unlisted_baseline(each.scope, state, each.handle.spec)
+            or rules.excess_grant_options(each.scope, state, each.handle.spec, self.managed.spec)
+            for each in self.held
+        )
+        scope_hash = None if depends_on_others else state.hash([each.scope for each in self.held])
+        return ObjectResult(first.client.target, InSync(), Observation(row), scope_hash)
 
     async def _observe(self) -> ScopeState:
         return await changes.observe(self._work, self.held[0].client, self.held[0].scope)

@@ -164,7 +164,8 @@ COMPUTE_POOL = ObjectKind(
         volatile={
             *("state", "num_services", "num_jobs", "resumed_on", "updated_on"),
             *("active_nodes", "idle_nodes", "target_nodes", "desired_nodes"),
-        }
+        },
+        compared={"state"},
     ),
     # A backup family must be removed before it becomes the instance family.
     alter=AlterOptions(separator=" ", discriminator="instanceFamily"),

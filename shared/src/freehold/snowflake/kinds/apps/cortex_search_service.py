@@ -207,6 +207,7 @@ CORTEX_SEARCH_SERVICE = ObjectKind(
     queries=(DESCRIBE,),
     status=StatusOptions(
         volatile={"definition", "data_timestamp", "source_data_num_rows", "indexing_state", "serving_state"},
+        compared={"definition"},
         outputs={"serviceQueryURL": describe_column("service_query_url")},
     ),
     alter=AlterOptions(separator=" "),

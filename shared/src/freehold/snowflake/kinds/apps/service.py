@@ -277,6 +277,7 @@ SERVICE = ObjectKind(
             *("status", "current_instances", "target_instances", "is_upgrading"),
             *("updated_on", "resumed_on", "suspended_on"),
         },
+        compared={"status", "is_upgrading"},
         outputs={
             "dnsName": column("dns_name"),
             "ingressURL": lambda observation: next(iter(_endpoint_urls(observation).values()), None),

@@ -371,14 +371,21 @@ ICEBERG_TABLE = ObjectKind(
     holds_data=True,
     privileges={"MODIFY LOG EVENT LEVEL": "logEventLevel"},
     queries=(
-        Query(table_columns.DETAIL, lambda target: sql.sql("{describe} TYPE = COLUMNS", describe=target.describe())),
+        Query(
+            table_columns.DETAIL,
+            lambda target: sql.sql("{describe} TYPE = COLUMNS", describe=target.describe()),
+            table_columns.LISTING,
+        ),
         # POLICY_REFERENCES has the domain TABLE for all types of tables.
         Query(column_policies.DETAIL, lambda target: column_policies.QUERY.build(replace(target, object_type="TABLE"))),
         *(each for each in TABLE.queries if each.name not in (table_columns.DETAIL, column_policies.DETAIL)),
         TABLE_ROW,
     ),
     show=ShowOptions(parameters="TABLE"),
-    status=StatusOptions(volatile={"auto_refresh_status"}),
+    status=StatusOptions(
+        volatile={"auto_refresh_status"},
+        compared={"auto_refresh_status"},
+    ),
     create=TABLE.create,
     alter=replace(TABLE.alter, separator=" "),
     drop=TABLE.drop,

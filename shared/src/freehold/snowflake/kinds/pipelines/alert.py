@@ -125,7 +125,10 @@ ALERT = ObjectKind(
     type=ObjectType("ALERT", Scope.SCHEMA),
     holds_data=False,
     privileges={"EXECUTE ALERT": IF_STARTED, "EXECUTE MANAGED ALERT": IF_STARTED_SERVERLESS},
-    status=StatusOptions(volatile={"state"}),
+    status=StatusOptions(
+        volatile={"state"},
+        compared={"state"},
+    ),
     create=CreateOptions(initial_row={"state": "suspended"}),
     suspension=Suspension(
         is_running=_is_started,

@@ -279,7 +279,8 @@ TASK = ObjectKind(
     queries=(GRAPH_QUERY,),
     show=ShowOptions(parameters=True),
     status=StatusOptions(
-        volatile={"last_committed_on", "last_suspended_on", "last_suspended_reason", "state", "budget"}
+        volatile={"last_committed_on", "last_suspended_on", "last_suspended_reason", "state", "budget"},
+        compared={"state", "last_suspended_reason"},
     ),
     create=CreateOptions(initial_row={"state": "suspended"}),
     alter=AlterOptions(rewrite=order_steps),

@@ -25,7 +25,7 @@ from freehold.base.identifiers import duplicate_names, repeated, split_exact, sp
 from freehold.base.identity import Binding, digest
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables.table_columns import expression_hash
-from freehold.snowflake.model.capabilities import Reservation
+from freehold.snowflake.model.capabilities import DetailListing, Reservation
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import checked, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
@@ -44,6 +44,11 @@ _TRACKED = "constraints."
 
 KEY_QUERIES = {"primary_keys": "PRIMARY KEYS", "unique_keys": "UNIQUE KEYS", "imported_keys": "IMPORTED KEYS"}
 """The SHOW object type of each detail query, by query key."""
+
+
+def list_keys(key_type: str) -> DetailListing:
+    """Return the listing of one type of keys in a schema. Its rows are those of `show_keys`."""
+    return DetailListing(key_type, "fk_table_name" if key_type == "IMPORTED KEYS" else "table_name")
 
 
 def show_keys(key_type: str, target: Target) -> Sql:

@@ -295,7 +295,10 @@ DYNAMIC_TABLE = ObjectKind(
     queries=(Query(table_columns.DETAIL, Target.describe), column_policies.QUERY, special_tables.TABLE_ROW),
     # The statement is hidden from a role without MONITOR.
     show=ShowOptions(parameters="TABLE", required_columns={"text"}),
-    status=StatusOptions(volatile={"rows", "bytes", "text", "automatic_clustering", "data_timestamp"}),
+    status=StatusOptions(
+        volatile={"rows", "bytes", "text", "automatic_clustering", "data_timestamp"},
+        compared={"text"},
+    ),
     create=CreateOptions(initial_row={"scheduling_state": "ACTIVE"}),
     alter=AlterOptions(
         create_or_alter=True,

@@ -394,7 +394,7 @@ EXTERNAL_TABLE = ObjectKind(
     recreation_cost="its files are listed again, and its user-specified partitions and the offsets of its "
     "streams are lost",
     statement_timeout=timedelta(minutes=5),
-    queries=(Query(table_columns.DETAIL, Target.describe), column_policies.QUERY),
+    queries=(Query(table_columns.DETAIL, Target.describe, table_columns.LISTING), column_policies.QUERY),
     write_only={
         # SHOW does not separate the path from the URL of the stage.
         "location": (_path, ""),

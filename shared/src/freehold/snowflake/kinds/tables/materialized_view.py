@@ -123,7 +123,10 @@ MATERIALIZED_VIEW = ObjectKind(
     statement_timeout=timedelta(minutes=5),
     queries=(Query(table_columns.DETAIL, Target.describe), column_policies.QUERY),
     show=ShowOptions(paginated=False),
-    status=StatusOptions(volatile={"rows", "bytes", "text", "refreshed_on", "compacted_on", "behind_by"}),
+    status=StatusOptions(
+        volatile={"rows", "bytes", "text", "refreshed_on", "compacted_on", "behind_by"},
+        compared={"text"},
+    ),
     create=CreateOptions(initial_row={"invalid": "false"}),
     alter=AlterOptions(inapplicable=lambda spec: () if spec.cluster_by else ("automaticClustering",)),
     health=Health(check=_check_health),

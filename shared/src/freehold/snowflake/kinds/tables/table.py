@@ -254,10 +254,13 @@ TABLE = ObjectKind(
     holds_data=True,
     short_names=("tbl",),
     queries=(
-        Query(table_columns.DETAIL, table_columns.columns_query),
+        Query(table_columns.DETAIL, table_columns.columns_query, table_columns.LISTING),
         column_policies.QUERY,
         Query(_search_optimization.DETAIL, _search_optimization.describe),
-        *(Query(name, partial(_constraints.show_keys, tokens)) for name, tokens in _constraints.KEY_QUERIES.items()),
+        *(
+            Query(name, partial(_constraints.show_keys, words), _constraints.list_keys(words))
+            for name, words in _constraints.KEY_QUERIES.items()
+        ),
     ),
     show=ShowOptions(history=True, parameters=True),
     status=StatusOptions(

@@ -9,10 +9,13 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import lru_cache
 from typing import Annotated, ClassVar
 
+import orjson
 from pydantic import ConfigDict
 
 from freehold.api.common import PartName, Reference
@@ -30,9 +33,10 @@ from freehold.snowflake.kinds.common.column_policies import (
     MaskingPolicyUse,
     ProjectionPolicyUse,
 )
+from freehold.snowflake.model.capabilities import DetailListing
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import attribute, checked, ref
-from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row, Unknown
+from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, RequiredCells, Row, Unknown
 from freehold.snowflake.model.property import KEEP, Change, Target
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
@@ -41,6 +45,41 @@ DETAIL = "columns"
 """Key of the column query among a kind's detail queries."""
 
 MASKING, PROJECTION = "MASKING POLICY", "PROJECTION POLICY"
+
+
+_LISTED_TYPES = {
+    "FIXED": "NUMBER({precision},{scale})",
+    "TEXT": "VARCHAR({length})",
+    "BINARY": "BINARY({length})",
+    "REAL": "FLOAT",
+    **{each: f"{each}({{scale}})" for each in ("TIME", "TIMESTAMP_LTZ", "TIMESTAMP_NTZ", "TIMESTAMP_TZ")},
+}
+"""The form in DESCRIBE of each type that has another name or arguments in the `data_type` of SHOW COLUMNS."""
+
+
+@lru_cache(maxsize=256)
+def _listed_type(text: str) -> tuple[str, bool | None]:
+    """Return the type and nullability in a `data_type` of SHOW COLUMNS. Unrecognized JSON is returned as the type."""
+    with suppress(*PARSE_ERRORS):
+        fields = orjson.loads(text)
+        if fields["type"] in _LISTED_TYPES or fields.keys() == {"type", "nullable"}:
+            return _LISTED_TYPES.get(fields["type"], "{type}").format_map(fields), fields["nullable"]
+    return text, None
+
+
+def _compared_column(row: Row) -> object:
+    """Return what both SHOW COLUMNS and DESCRIBE TABLE show of a column."""
+    if "data_type" in row:
+        name, (data_type, nullable) = row.get("column_name"), _listed_type(str(row["data_type"]))
+    else:
+        name, nullable = row.get("name"), row.get("null?") != "N"
+        data_type = str(datatypes.parse_observed(str(row.get("type"))))
+    texts = (row.get("default") or row.get("autoincrement"), row.get("expression"), row.get("comment"))
+    return name, data_type, nullable, [each or "" for each in texts]
+
+
+LISTING = DetailListing("COLUMNS", "table_name", _compared_column)
+"""SHOW COLUMNS, from the Snowflake SQL reference. It shows neither policies nor the order of the columns."""
 
 
 def columns_query(target: Target) -> Sql:

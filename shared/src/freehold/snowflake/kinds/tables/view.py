@@ -165,7 +165,8 @@ VIEW = ObjectKind(
     ),
     status=StatusOptions(
         # The spec already contains the query.
-        volatile={"text"}
+        volatile={"text"},
+        compared={"text"},
     ),
     alter=AlterOptions(create_or_alter=True, before_create_or_alter=_view_columns.move_policies),
     adoption=Adoption(check=_adoption_blocker),

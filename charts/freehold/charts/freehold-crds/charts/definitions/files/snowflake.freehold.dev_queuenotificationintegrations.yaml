@@ -438,6 +438,29 @@ spec:
               lastHandledReconcileNow:
                 type: string
                 description: Last handled value of the freehold.dev/reconcile-now annotation.
+              inputs:
+                description: Inputs of a successful reconcile. They are updated with other status fields, or once after a
+                  restart.
+                properties:
+                  hash:
+                    description: Hash of the resource, its claims, its dependencies, its row in the SHOW output and the Freehold
+                      release.
+                    type: string
+                  dependencies:
+                    description: Kubernetes objects that the reconcile read, as kind/namespace/name or kind/name.
+                    items:
+                      type: string
+                    type: array
+                  listings:
+                    type: object
+                    description: Hashes of a table's columns and keys. A change to one of them triggers a full observation.
+                    x-kubernetes-map-type: atomic
+                    additionalProperties:
+                      type: string
+                required:
+                - hash
+                - dependencies
+                type: object
             type: object
             default:
               observedGeneration: -1

@@ -1,0 +1,147 @@
+"""The hash of everything that a successful reconcile depends on.
+
+A reconcile computes it from what it has read, and a resync from the caches and a new listing. If both are equal,
+another reconcile would do nothing. Any difference, including one that is due to a stale cache, only causes a reconcile.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cache
+from importlib.metadata import version
+from typing import Any
+
+from freehold.api.annotations import FINALIZER
+from freehold.claims.model import CLAIM
+from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
+from freehold.snowflake.model.spec import ReconcileInputs
+from freehold.snowflake.planner.hashes import state_hash
+from freehold.snowflake.registry.markers import RegistryState
+from freehold_controllers.common.dependencies import relevant_state
+from freehold_controllers.common.status import is_healthy
+from freehold_controllers.runtime.watches import user_inputs
+from freehold_controllers.snowflake.managed.connector import VerifiedLogin
+from freehold_controllers.snowflake.managed.context import Dependencies
+
+STATUS_FIELD = "inputs"
+
+_MAX_STORED_DEPENDENCIES = 32
+"""A longer list would bloat the status. Such a resource is reconciled once after a restart."""
+
+
+@cache
+def release() -> str:
+    """Return the version of Freehold. Another release may read the same spec or row differently."""
+    return version("freehold")
+
+
+def installation_hash(deps: Dependencies, login: VerifiedLogin) -> str:
+    """Return the hash of the release, the settings that admission checks enforce, the registries and a login."""
+    settings = [sorted(each) for each in (deps.allowed_privileged_roles, deps.platform_namespaces, deps.disabled)]
+    registries = [(each.provider, each.account, each.config.spec["registry"]) for each in deps.registry.declarations]
+    return state_hash([release(), settings, registries, login.account.key, login.role, login.user])
+
+
+def dependency_version(key: Key, found: Object | None) -> str:
+    """Return a string that changes whenever a dependency changes in a way that may affect a reconcile."""
+    if found is None:
+        return ""
+    if key.kind in (CLAIM.kind, SECRETS.kind):
+        return f"{found.uid}/{found.resource_version}"
+    return state_hash([found.uid, relevant_state(found)])
+
+
+def claim_version(name: str, uid: str, resource_version: str, registry: RegistryState | None) -> str:
+    """Return a string that changes with one of a resource's own claims, or with its marker in the registry."""
+    marker = f"{registry.standing(name).name}/{registry.comments.get(name)}" if registry else ""
+    return f"{name}/{uid}/{resource_version}/{marker}"
+
+
+def format_dependency(key: Key) -> str:
+    """Return an item of `status.inputs.dependencies`."""
+    return "/".join(filter(None, (key.kind, key.namespace, key.name)))
+
+
+def parse_dependency(text: str) -> Key:
+    """Reverse `format_dependency`."""
+    kind, _, rest = text.partition("/")
+    namespace, _, name = rest.rpartition("/")
+    return Key(kind, namespace, name)
+
+
+@dataclass(frozen=True, slots=True)
+class Inputs:
+    """The inputs of a reconcile, other than the resource itself.
+
+    Attributes:
+        installation: The result of `installation_hash`.
+        claims: The `claim_version` of each claim that the resource holds.
+        reservations: Names of its reservations.
+        dependencies: The `dependency_version` of each object that was read, by `format_dependency`.
+        rows: Hash of what SHOW returned for each object or binding.
+    """
+
+    installation: str
+    claims: Iterable[str]
+    reservations: Iterable[str]
+    dependencies: Mapping[str, str]
+    rows: Iterable[str]
+
+    def hash(self, resource: Object, status: Mapping[str, Any]) -> str:
+        """Return the hash of the inputs and the resource. It includes the status, so any later failure voids it."""
+        own = [resource.uid, user_inputs(resource), FINALIZER in resource.finalizers, {**status, STATUS_FIELD: None}]
+        lists = [sorted(each) for each in (self.claims, self.reservations, self.rows)]
+        return state_hash([own, self.installation, self.dependencies, lists])
+
+
+@dataclass(frozen=True, slots=True)
+class Settled:
+    """The outcome of a reconcile that has left nothing to do.
+
+    Attributes:
+        listings: Hash of the object's rows in each `DetailListing` that the spec needs, by query name.
+        namespaces: The namespaces that the spec names, and the resource's own.
+        container: Name of the database or schema that the object is in. Empty for a binding.
+    """
+
+    inputs: Inputs
+    listings: Mapping[str, str]
+    namespaces: Collection[str]
+    container: Sequence[str]
+
+    def record(self, resource: Object, status: Mapping[str, Any]) -> ReconcileInputs | None:
+        """Return the record for a new status, or None if that status reports a problem."""
+        if not is_healthy(Object({"status": status})):
+            return None
+        return ReconcileInputs(
+            hash=self.inputs.hash(resource, status),
+            dependencies=sorted(self.inputs.dependencies),
+            listings=dict(self.listings) or None,
+        )
+
+    @property
+    def fits_status(self) -> bool:
+        """False if the record is too long, or would reveal a namespace or resource that the spec does not lead to."""
+        keys = [parse_dependency(each) for each in self.inputs.dependencies]
+        namespaces = {each.name if each.kind == NAMESPACES.kind else each.namespace for each in keys}
+        return len(keys) <= _MAX_STORED_DEPENDENCIES and namespaces <= {"", *self.namespaces}
+
+
+@dataclass(slots=True)
+class ResyncState:
+    """What one reconcile takes from earlier ones, and leaves for the next resync.
+
+    Attributes:
+        previous: The hashes of the detail listings, as last recorded.
+        listed: The hashes that a resync has just read, if they differ from `previous`.
+        refreshes_status: The status is written even if only its inputs have changed. This happens once after a start,
+            so that the next start can skip the resource.
+        record, container: Set by a reconcile that leaves the resource settled.
+    """
+
+    previous: Mapping[str, str] = field(default_factory=dict)
+    listed: Mapping[str, str] = field(default_factory=dict)
+    refreshes_status: bool = False
+    record: ReconcileInputs | None = None
+    container: tuple[str, ...] = ()

@@ -1,0 +1,244 @@
+"""The settled resources of a process, with one timer for each scope.
+
+A settled resource has no timer in the work queue. It is enqueued by an event as usual, or when the timer of its scope
+finds that its inputs have changed, cannot be read, or are due for a deep observation.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import random
+import time
+from collections import defaultdict
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from datetime import timedelta
+
+from prometheus_client import Counter
+from pydantic import ValidationError
+
+from freehold.api.reasons import Reason
+from freehold.base import context
+from freehold.base.concurrency import MAX_CONCURRENT_REQUESTS
+from freehold.kube.errors import ApiError
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.spec import ReconcileInputs
+from freehold.telemetry.metrics import REGISTRY
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.runtime.fair_queue import Priority
+from freehold_controllers.runtime.sharding.owned_shards import NotActive
+from freehold_controllers.runtime.watches import ReconcileRequest, initial_priority, pending_priority
+from freehold_controllers.runtime.worker import RECONCILE_TIMEOUT
+from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
+from freehold_controllers.snowflake.managed.history import ReconcileHistory
+from freehold_controllers.snowflake.managed.resync.check import ResyncScope, ScopeCheck, held_identities
+from freehold_controllers.snowflake.managed.resync.inputs import STATUS_FIELD, ResyncState
+
+_CHECKS = Counter(
+    "freehold_resync_checks",
+    "Settled resources that a resync compared with their recorded inputs, by kind and result (unchanged, changed). "
+    "Only changed ones are reconciled.",
+    ["kind", "result"],
+    registry=REGISTRY,
+)
+
+_RESOURCES_PER_YIELD = 100
+
+_log = logging.getLogger(__name__)
+
+Enqueue = Callable[[Iterable[ReconcileRequest]], None]
+
+
+class ResyncScheduler:
+    """Keeps the settled resources by scope. Their records are in the cached status, or here if that is outdated."""
+
+    def __init__(self, deps: Dependencies, history: ReconcileHistory) -> None:
+        self._deps = deps
+        self._history = history
+        self._members: dict[ResyncScope, set[Key]] = {}
+        self._members_of: dict[Key, set[Key]] = {}
+        self._new_scopes: list[ResyncScope] = []
+        self._restored: dict[Key, tuple[tuple[str, str], str | None]] = {}
+        self._unconfirmed: set[Key] = set()
+        self._unwritten: dict[Key, ReconcileInputs] = {}
+        self._listed: dict[Key, Mapping[str, str]] = {}
+        self._running: set[Key] = set()
+        self._reported: dict[ResyncScope, Mapping[str, str]] = {}
+        self._changed = asyncio.Event()
+
+    def restore(self, resource: Object) -> bool:
+        """Accept a resource that is new to this process. Return True if it is compared instead of reconciled."""
+        if resource.kind not in KINDS or self._deps.read_only or pending_priority(resource) is not None:
+            return False
+        key = resource.key
+        self.forget(key)
+        self._unconfirmed.add(key)
+        if STATUS_FIELD not in resource.status:
+            return False
+        self._restored[key] = provider_ref(resource), resource.spec.get("useRole")
+        self._changed.set()
+        return True
+
+    def forget(self, key: Key) -> None:
+        """Discard the state of a resource."""
+        self._members_of.pop(key, set()).discard(key)
+        self._unconfirmed.discard(key)
+        for each in (self._restored, self._unwritten, self._listed):
+            each.pop(key, None)
+
+    @contextmanager
+    def reconciling(self, resource: Object, state: ResyncState, latest: Callable[[], Object]) -> Iterator[None]:
+        """Fill in `state` for a reconcile, and keep the resource if that sets a record. `latest` is as last written."""
+        key, record = resource.key, self._record(resource)
+        state.previous, state.listed = (record and record.listings) or {}, self._listed.pop(key, {})
+        state.refreshes_status = key in self._unconfirmed
+        self._running.add(key)
+        try:
+            yield
+        except BaseException:
+            state.record = None
+            raise
+        finally:
+            self._running.discard(key)
+            self.forget(key)
+            if state.record:
+                self._add(key, provider_ref(resource), resource.spec.get("useRole"), state.container)
+                if state.record != self._record(latest()):
+                    self._unwritten[key] = state.record
+            elif state.refreshes_status and not resource.deleting:
+                self._unconfirmed.add(key)
+
+    async def run(self, enqueue: Enqueue, interval: timedelta) -> None:
+        """Run the timers until canceled. `interval` applies to ProviderConfigs that set none."""
+        for each in self._deps.reflectors.values():
+            await each.attempted.wait()
+        limits = defaultdict[tuple[str, str], asyncio.Semaphore](lambda: asyncio.Semaphore(MAX_CONCURRENT_REQUESTS))
+
+        async def check(scope: ResyncScope) -> None:
+            async with limits[scope.provider]:
+                enqueue(await self._check(scope))
+
+        async with asyncio.TaskGroup() as tasks:
+            while True:
+                self._changed.clear()
+                for scope in await self._place_restored():
+                    tasks.create_task(check(scope))
+                while self._new_scopes:
+                    scope = self._new_scopes.pop()
+                    tasks.create_task(self._run_timer(scope, (scope.interval or interval).total_seconds(), check))
+                await self._changed.wait()
+
+    async def check_all(self) -> list[ReconcileRequest]:
+        """Compare every scope once, and return the resources to reconcile."""
+        await self._place_restored()
+        return [each for scope in list(self._members) for each in await self._check(scope)]
+
+    async def _run_timer(
+        self, scope: ResyncScope, seconds: float, check: Callable[[ResyncScope], Awaitable[None]]
+    ) -> None:
+        started = time.monotonic()
+        while self._members[scope]:
+            # The jitter only shortens the interval, so that drift is found within it.
+            await asyncio.sleep(started + seconds * random.uniform(0.9, 1) - time.monotonic())  # noqa: S311 - jitter
+            started = time.monotonic()
+            await check(scope)
+        del self._members[scope]
+        self._reported.pop(scope, None)
+
+    async def _place_restored(self) -> set[ResyncScope]:
+        """Add the restored resources to their scopes, which needs the cached claims. Return those scopes."""
+        scopes = set()
+        while self._restored:
+            key, (provider, role) = self._restored.popitem()
+            container = next((each.parts[:-1] for each in held_identities(self._deps, key)), ())
+            scopes.add(self._add(key, provider, role, container))
+            if len(self._restored) % _RESOURCES_PER_YIELD == 0:
+                await asyncio.sleep(0)
+        return scopes
+
+    def _add(self, key: Key, provider: tuple[str, str], role: str | None, container: tuple[str, ...]) -> ResyncScope:
+        scope = ResyncScope(key.kind, provider, role, container, self._deps.connector.intervals(*provider).resync)
+        if scope not in self._members:
+            self._members[scope] = set()
+            self._new_scopes.append(scope)
+            self._changed.set()
+        self._members[scope].add(key)
+        self._members_of[key] = self._members[scope]
+        return scope
+
+    def _record(self, resource: Object) -> ReconcileInputs | None:
+        with suppress(ValidationError):
+            return self._unwritten.get(resource.key) or ReconcileInputs.model_validate(
+                resource.status.get(STATUS_FIELD)
+            )
+        return None
+
+    def _cached(self, key: Key) -> Object | None:
+        return self._deps.reflectors[key.kind].store.get((key.namespace, key.name))
+
+    async def _check(self, scope: ResyncScope) -> list[ReconcileRequest]:
+        """Compare the members of a scope, and return those to reconcile. After a failure, these are all of them."""
+        members = self._members.get(scope, set())
+        if not (keys := sorted(members - self._running)):
+            return []
+        unchanged = set[Key]()
+        try:
+            with context.use_priority(Priority.RESYNC, keys[0].namespace):
+                async with asyncio.timeout(RECONCILE_TIMEOUT.total_seconds()):
+                    unchanged = await self._find_unchanged(scope, keys)
+        except (SnowflakeError, ConfigurationError, ReconcileError, ApiError, NotActive, TimeoutError) as error:
+            # The reconciles report it in the status of each resource.
+            _log.debug("cannot compare the %s resources of a scope: %s", scope.kind, error)
+        except Exception:
+            _log.exception("failed to compare the %s resources of a scope", scope.kind)
+        # The result is outdated for a resource that is being reconciled, or has left the scope.
+        keys = [each for each in keys if each in members and each not in self._running]
+        changed = [each for each in keys if each not in unchanged]
+        self._unconfirmed -= unchanged
+        self._history.record_unchanged(unchanged.intersection(keys), scope.provider)
+        _CHECKS.labels(scope.kind, "unchanged").inc(len(keys) - len(changed))
+        _CHECKS.labels(scope.kind, "changed").inc(len(changed))
+        return [(each, self._priority(each)) for each in changed]
+
+    def _priority(self, key: Key) -> Priority:
+        resource = self._cached(key) if key in self._unconfirmed else None
+        return initial_priority(resource) if resource else Priority.RESYNC
+
+    async def _find_unchanged(self, scope: ResyncScope, keys: Sequence[Key]) -> set[Key]:
+        deps, members = self._deps, self._members[scope]
+        login = await deps.connector.login(keys[0], *scope.provider, deleting=False)
+        due, records = self._history.due_for_deep(keys, scope.provider), {}
+        for count, key in enumerate(keys, 1):
+            if key not in due and (resource := self._cached(key)) and (record := self._record(resource)):
+                records[key] = record
+            if count % _RESOURCES_PER_YIELD == 0:
+                await asyncio.sleep(0)
+        check = ScopeCheck(deps, scope, login.acting_as(scope.role))
+        unchanged = await check.find_unchanged(records, members)
+        detailed = {key: each for key, each in records.items() if each.listings and deps.column_listings}
+        listed = await check.read_listings(detailed) if detailed else {}
+        for key, record in detailed.items():
+            if key in members and listed.get(key) != record.listings:
+                unchanged.discard(key)
+                self._history.request_deep(key)
+                if key not in self._running:
+                    self._listed[key] = listed.get(key, {})
+        if detailed and self._reported.get(scope, {}).keys() != check.unusable.keys():
+            self._reported[scope] = check.unusable
+            self._report_unusable(check.unusable, detailed)
+        return unchanged
+
+    def _report_unusable(self, unusable: Mapping[str, str], keys: Iterable[Key]) -> None:
+        """Log the listings that cannot show drift, and record one Event for each in every affected namespace."""
+        for query, problem in unusable.items():
+            message = (
+                f"{query} {problem}. Until that changes, each resync reads the tables of this schema one by one. "
+                "To send fewer statements, split the schema, or increase resyncInterval in the ProviderConfig."
+            )
+            _log.warning("%s", message)
+            for key in {each.namespace: each for each in keys}.values():
+                if resource := self._cached(key):
+                    self._deps.record_event(resource, Reason.LISTING_INCOMPLETE, message, type_="Warning")

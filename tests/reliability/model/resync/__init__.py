@@ -1,0 +1,1 @@
+"""Model test of the resync by scope."""

@@ -1,0 +1,95 @@
+"""A controller process with current caches, which can be restarted."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Iterator, Mapping
+from contextlib import asynccontextmanager, suppress
+from dataclasses import replace
+from typing import Any
+
+from freehold.api.resource import ResourceType
+from freehold.base import context
+from freehold.kube.informer import Reflector
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold_controllers.runtime.fair_queue import Priority
+from freehold_controllers.runtime.worker import Result, RetryableError
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from tests.harness.fakes.memory_kube import MemoryKube, deep_copy
+from tests.harness.fakes.reconciler import build_dependencies
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+
+class _CurrentStore(Mapping[tuple[str, str], Object]):
+    def __init__(self, kube: MemoryKube, path: ResourceType) -> None:
+        self._kube, self._plural = kube, path.plural
+
+    def __getitem__(self, key: tuple[str, str]) -> Object:
+        return Object(deep_copy(self._kube.objects[self._plural, *key]))
+
+    def __iter__(self) -> Iterator[tuple[str, str]]:
+        return ((namespace, name) for plural, namespace, name in self._kube.objects if plural == self._plural)
+
+    def __len__(self) -> int:
+        return sum(1 for _ in self)
+
+
+class _CurrentReflector(Reflector):
+    def __init__(self, kube: MemoryKube, path: ResourceType) -> None:
+        super().__init__(kube, path)
+        self._current = _CurrentStore(kube, path)
+        self.synced.set()
+
+    @property
+    def store(self) -> Mapping[tuple[str, str], Object]:
+        return self._current
+
+
+class Controller:
+    """A process that gets no watch events, so only its resync can notice a change."""
+
+    def __init__(self, rig: ReconcilerRig, client: SnowflakeClient, **settings: Any) -> None:
+        deps = build_dependencies(rig.kube, client, lambda: 0.0, rig.events, secrets=rig.secrets)
+        reflectors = {kind: _CurrentReflector(rig.kube, each.path) for kind, each in deps.reflectors.items()}
+        self.deps = replace(deps, reflectors=reflectors, **settings)
+        self._rig, self._reconciler = rig, ManagedReconciler(self.deps)
+        self._indexed: dict[str, Object] = {}
+
+    async def reconcile(self, *keys: Key, priority: Priority = Priority.RESYNC) -> set[Key]:
+        """Reconcile resources, and return those that are left to the resync by scope."""
+        settled = set()
+        for key in keys:
+            self._index_claims()
+            with context.use_priority(priority), suppress(RetryableError):
+                outcome = await self._reconciler(key)
+                if isinstance(outcome, Result) and not outcome.resync:
+                    settled.add(key)
+        return settled
+
+    def restore(self, *keys: Key) -> set[Key]:
+        """Offer resources as after a start, and return those that are enqueued at once."""
+        return {each for each in keys if not self._reconciler.resync.restore(Object(self._rig.stored(each)))}
+
+    async def resync(self) -> set[Key]:
+        """Compare every scope, and return the resources that are enqueued."""
+        self._index_claims()
+        # The registry is listed once per interval.
+        self.deps.registry._listings.clear()
+        return {key for key, _ in await self._reconciler.resync.check_all()}
+
+    def _index_claims(self) -> None:
+        current = {each.name: each for each in self._rig.claims}
+        for name in self._indexed.keys() | current.keys():
+            before, after = self._indexed.get(name), current.get(name)
+            if before != after:
+                self.deps.claim_index.on_change(before, after)
+                self._indexed.pop(name, None)
+                if after:
+                    self._indexed[name] = Object(deep_copy(after.raw))
+
+
+@asynccontextmanager
+async def started(rig: ReconcilerRig, **settings: Any) -> AsyncIterator[Controller]:
+    """Start a controller. `settings` replace attributes of its dependencies."""
+    async with rig.client() as client:
+        yield Controller(rig, client, **settings)

@@ -28,11 +28,13 @@ Phases
         350 ms, the time of a Go manager is extrapolated from its first statements.
     resync: The cost of one default interval of five minutes at 0 ms. That is the work of one resync, plus the idle CPU
         time of five minutes, which is extrapolated. Memory is the median during the resync. Freehold's deep resync,
-        which reads each object once in six hours, is excluded; the `observation` benchmark counts it.
+        which reads each object once in six hours, is excluded; the `observation` benchmark counts it. The chart shows
+        the resync with the column listings, which are on by default.
     burst: New resources of the same mix, from the first apply until all are Ready, at 350 ms and at 0. The grants are
         on tables that exist already. API writes include the webhook's claim and Events, but not the apply and Leases.
 
-A ratio is Freehold's figure divided by that of the reference, or of the floor if its name ends in `_floor`.
+A ratio is Freehold's figure divided by that of the reference, or of the floor if its name ends in `_floor`. The other
+figures end in the name of their operator; those with a goal are also given for Freehold without that suffix.
 """
 
 from __future__ import annotations
@@ -61,6 +63,7 @@ from freehold_devstack.base import progress
 
 STATEMENT_SECONDS = 0.35
 DEFAULT_RESYNC_SECONDS = 300
+NO_COLUMN_LISTINGS = "--column-listings=false"
 SAMPLED_STATEMENTS = 1_000
 """Statements from which the first pass of a Go manager at 350 ms is extrapolated."""
 
@@ -228,21 +231,20 @@ def _measure_freehold_sync(freehold: Freehold, interval: int, result: Measuremen
         return phase
 
     result.add_first_pass(first)
-    result.add_resyncs(idle, with_columns=resync(), without_columns=resync(*NO_COLUMNS))
-
-
-NO_COLUMNS = ()
+    with_columns = resync()
+    result.add_resyncs(
+        idle, resync(NO_COLUMN_LISTINGS) if freehold.has_option("column-listings") else with_columns, with_columns
+    )
 
 
 def _measure_go_sync(manager: GoManager, interval: int, result: Measurements) -> None:
+    with phases.statement_latency(manager, STATEMENT_SECONDS):
+        startup, per_statement = phases.sample_first_pass(manager, min(SAMPLED_STATEMENTS, manager.size))
+    manager.stop()
     first = phases.first_pass(manager)
     idle = phases.idle(manager, interval)
     resync = phases.resync(manager, passes=1, poll_seconds=2, start=manager.start_resync)
-    manager.stop()
-    with phases.statement_latency(manager, STATEMENT_SECONDS):
-        seconds = phases.extrapolate_first_pass(manager, first.statements.total(), SAMPLED_STATEMENTS)
-    manager.stop()
-    result.figures["seconds_to_synced_350ms"] = seconds
+    result.figures["seconds_to_synced_350ms"] = startup + per_statement * first.statements.total()
     result.add_first_pass(first)
     result.add_resyncs(idle, resync, resync)
 
@@ -283,6 +285,7 @@ def _measure(side: Side, settings: Settings) -> Measurements:
             settle, measure_sync = None, partial(_measure_go_sync, operator)
             result.statements = operator.statements
         dataset.seed(settings.resources, math.ceil(max(settings.resources, settings.creates) / RESOURCES_PER_SCHEMA))
+        stack.callback(operator.stop)
         if settle:
             with progress.task(f"{side}: statuses of the seeded resources"):
                 phases.first_pass(operator, settle)
@@ -292,9 +295,9 @@ def _measure(side: Side, settings: Settings) -> Measurements:
                 measure_sync(settings.interval, result)
         if Part.BURST in settings.parts:
             with progress.task(f"{side}: bursts"):
-                phases.first_pass(operator)
+                if not operator.running:
+                    phases.first_pass(operator)
                 _measure_bursts(operator, settings.creates, result)
-                operator.stop()
     return result
 
 

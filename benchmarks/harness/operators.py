@@ -32,6 +32,9 @@ from tests.harness.tenants.seed import PASSWORD
 
 GoMode = Literal["reference", "floor"]
 
+_TOLERATED_ERRORS = 25
+"""Failed reconciles of a Go manager. A lagging cache can cause a conflict, which is retried."""
+
 
 class Operator(ABC):
     """The processes of an operator. They are stopped at first."""
@@ -45,13 +48,18 @@ class Operator(ABC):
         """Number of resources in one pass."""
         return self.dataset.size
 
+    @property
+    @abstractmethod
+    def running(self) -> bool:
+        """Whether the processes are started."""
+
     @abstractmethod
     def start(self) -> None:
         """Start the processes without waiting."""
 
     @abstractmethod
     def stop(self) -> None:
-        """Stop the processes."""
+        """Stop the processes if they are running."""
 
     @abstractmethod
     def progress(self) -> tuple[float, bool]:
@@ -82,20 +90,31 @@ class Freehold(Operator):
         register_webhook(control_plane, self._webhook.url, site.authority.pair.certificate)
         asyncio.run(eventually(self._webhook.ready, "the webhook to be ready"))
 
+    @property
+    def running(self) -> bool:
+        return bool(self._controllers)
+
+    def has_option(self, name: str) -> bool:
+        """Return whether the controllers have a command-line option."""
+        command = (*self.installation.account.program, "--help")
+        return name in subprocess.check_output(command, text=True, env={"COLUMNS": "400"})
+
     def start(self, *options: str) -> None:
         self._controllers = {
             each: self.installation.start_replica(*options, domain=each) for each in ("account", "schema")
         }
 
     def stop(self) -> None:
-        for each in self._controllers.values():
-            each.stop()
+        while self._controllers:
+            self._controllers.popitem()[1].stop()
 
     def progress(self) -> tuple[float, bool]:
         done, idle = 0.0, True
         for each in self._controllers.values():
             metrics = cache(each.metrics)
-            done += in_sync_count(metrics)
+            if not (count := in_sync_count(metrics)):
+                each.unready_reason()  # raises if the process has ended
+            done += count
             done -= metric_sum(metrics, "freehold_reconciles_total", kind="ProviderConfig", result="success")
             idle &= not metric_sum(metrics, "freehold_workqueue_depth")
         return done, idle
@@ -169,6 +188,10 @@ class GoManager(Operator):
             ]
         self.stop()
 
+    @property
+    def running(self) -> bool:
+        return self._process.poll() is None
+
     def start(self) -> None:
         emulator, control_plane = self.installation.emulator, self.installation.control_plane
         login = {"ACCOUNT_NAME": "FREEHOLD-DEVSTACK", "LOGIN_NAME": USER, "PASSWORD": PASSWORD}
@@ -195,10 +218,11 @@ class GoManager(Operator):
         """Return the progress.
 
         Raises:
-            RuntimeError: The process ended, or a reconcile failed, so the measurement is invalid.
+            RuntimeError: The process ended, or many reconciles failed, so the measurement is invalid.
         """
         metrics = cache(self._metrics)
-        if self._process.poll() is not None or metric_sum(metrics, "controller_runtime_reconcile_errors_total"):
+        errors = metric_sum(metrics, "controller_runtime_reconcile_errors_total")
+        if not self.running or errors > _TOLERATED_ERRORS:
             raise RuntimeError(f"the Go manager failed:\n{self._log.read_text()[-2000:]}")
         return metric_sum(metrics, "benchmark_synced_total"), not metric_sum(metrics, "workqueue_depth")
 

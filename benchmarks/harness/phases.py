@@ -48,7 +48,7 @@ class Phase:
 
 
 class _Meter:
-    """Measures from its creation, or from `zero`, to `finish`."""
+    """Measures a phase from its own creation, or from `zero`, until `finish`."""
 
     def __init__(self, operator: Operator) -> None:
         self._operator, self._emulator = operator, operator.installation.emulator
@@ -119,17 +119,14 @@ def first_pass(operator: Operator, start: Callable[[], None] | None = None) -> P
     return meter.finish()
 
 
-def extrapolate_first_pass(operator: Operator, statements: int, sample: int) -> float:
-    """Start an operator whose speed is limited by its statements, and return the seconds for a pass of that many.
-
-    Only the first `sample` statements are awaited. The rest is assumed to follow at the same rate.
-    """
+def sample_first_pass(operator: Operator, statements: int) -> tuple[float, float]:
+    """Start the operator and wait for some statements. Return the seconds to the first, and from one to the next."""
     emulator = operator.installation.emulator
     sequence, started = emulator.sequence, time.time()
     operator.start()
-    poll_until(lambda: len(emulator.statements(since=sequence)) >= min(sample, statements), "statements", interval=2)
+    poll_until(lambda: emulator.sequence - sequence >= statements, "the first statements")
     first, *_, last = sent = emulator.statements(since=sequence)
-    return first.time / 1000 - started + (last.time - first.time) / 1000 * statements / len(sent)
+    return first.time / 1000 - started, (last.time - first.time) / 1000 / len(sent)
 
 
 def idle(operator: Operator, seconds: float) -> Phase:

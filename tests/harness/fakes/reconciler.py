@@ -273,6 +273,7 @@ class MemorySnowflake(SnowflakeClient):
         *,
         details: Collection[str] = (),  # noqa: ARG002  # overridden signature
         not_before: float | None = None,
+        **_: Any,
     ) -> Observation | None:
         self.crash_point.before()
         if not_before is not None and (row := self.cached_rows.get(target.parts[-1])):
@@ -280,6 +281,11 @@ class MemorySnowflake(SnowflakeClient):
         self.observations += 1
         row = self.rows.get(target.parts[-1])
         return Observation(dict(row), dict(self.parameters), {}, kind.unreadable_reason(row)) if row else None
+
+    async def add_details(
+        self, _settings: ConnectionSettings, _kind: Kind, _target: Target, observation: Observation, *_: Any
+    ) -> Observation:
+        return observation
 
     async def can_see_all_objects(self, *_: Any) -> bool:
         self.crash_point.before()

@@ -71,6 +71,7 @@ class StageGrantsAccount(MemorySnowflake):
         *,
         details: Collection[str] = (),  # noqa: ARG002  # overridden signature
         not_before: float | None = None,  # noqa: ARG002  # overridden signature
+        **_: Any,
     ) -> Observation | None:
         self.crash_point.before()
         row = kind.find_row(target, self.granted.values())

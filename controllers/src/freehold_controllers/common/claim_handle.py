@@ -17,6 +17,7 @@ from freehold.claims.model import (
     Claim,
     ClaimSpec,
     CreateAttempt,
+    CreatedFields,
     Holder,
     Intent,
     OwnershipProof,
@@ -28,7 +29,7 @@ from freehold.claims.model import (
 from freehold.claims.store import ClaimStore
 from freehold.kube.objects import NAMESPACES
 
-_Record = OwnershipProof | CreateAttempt | Intent | Rename | ScriptProgress | Retention
+_Record = OwnershipProof | CreateAttempt | CreatedFields | Intent | Rename | ScriptProgress | Retention
 _FieldValue = _Record | list[AccessRule] | bool | tuple[str, ...] | datetime | None
 
 
@@ -60,13 +61,16 @@ class ClaimHandle:
         """Owner reference to the claim."""
         return self._claim.reference
 
-    async def begin_attempt(self, now: datetime, window: timedelta, value_hash: str | None = None) -> None:
+    async def begin_attempt(
+        self, now: datetime, window: timedelta, value_hash: str | None = None, fields: CreatedFields | None = None
+    ) -> None:
         """Record a create attempt before the CREATE is sent.
 
         Args:
             now: Snowflake's current time.
             window: Time from `now` during which the statement may still take effect.
             value_hash: For a binding, the `desired_value_hash` of the value being set.
+            fields: The fields that the CREATE sends, unless the status has them.
         """
         previous = self.spec.create_attempt
         attempt, since = (previous.attempt, previous.pending_since) if previous else (0, None)
@@ -80,7 +84,8 @@ class ClaimHandle:
                 value_hashes=_add_hash(pending_hashes, value_hash),
                 ineffective=previous.ineffective if previous else None,
                 running_until=previous.running_until if previous else None,
-            )
+            ),
+            created_fields=fields or self.spec.created_fields,
         )
 
     async def record_failed_attempt(self, previous: CreateAttempt | None) -> None:
@@ -210,7 +215,9 @@ class ClaimHandle:
         """Move the claim to phase Released, because its holder is being deleted. See `succession.release`."""
         namespace = await self._store.get(NAMESPACES, "", self.spec.holder.namespace)
         released = succession.release(self.spec, namespace, holder_uid, self._store.now(), transfer_to)
-        await self.replace(released.model_copy(update={"applied": applied or self.spec.applied}))
+        await self.replace(
+            released.model_copy(update={"applied": applied or self.spec.applied or self.spec.created_by(holder_uid)})
+        )
 
     async def replace(self, spec: ClaimSpec) -> None:
         """Replace the spec of the claim. Nothing is written if it is unchanged."""

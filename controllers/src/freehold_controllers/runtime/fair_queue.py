@@ -7,6 +7,9 @@ there.
 Within a group, each namespace has one queue per priority. The highest priority is served first, unless another has been
 skipped too often. Within a priority, the namespace with the fewest workers is served first, oldest key first. A
 user-initiated key may use one of a few spare workers if no other key of its queue is running.
+
+A new resource that waits for a shared read gives up its worker and finishes without one. More creates then run at once
+and share more reads, while the workers stay available for other keys.
 """
 
 from __future__ import annotations
@@ -61,6 +64,11 @@ class WorkerLimits:
     def spare(self) -> int:
         """Extra workers per group, beyond all other limits, for user-initiated keys."""
         return self.max_per_group // 8
+
+    @property
+    def detached(self) -> int:
+        """Limit for the keys of all groups that run without a worker."""
+        return 7 * self.max_per_group
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,6 +129,7 @@ class FairQueue:
         self._groups: defaultdict[str, _Group] = defaultdict(_Group)
         self._entries: dict[Key, QueueEntry] = {}
         self._running: dict[Key, QueueEntry] = {}
+        self._detached: set[Key] = set()
 
     def length(self, priority: Priority) -> int:
         """Return the number of ready keys with the given priority."""
@@ -179,12 +188,29 @@ class FairQueue:
         entry = self._running.pop(key)
         group = self._groups[entry.group]
         group.running -= Counter([(entry.priority, key.namespace)])
+        if key in self._detached:
+            self._detached.remove(key)
+        else:
+            self._free_worker(group, key)
+        self._prune_group(entry.group)
+
+    def detach(self, key: Key) -> bool:
+        """Free the worker of a new resource that keeps running until `release`. Return False if it keeps the worker."""
+        entry = self._running.get(key)
+        if entry is None or entry.priority is not Priority.CREATION:
+            return False
+        if key in self._detached or len(self._detached) >= self._limits.detached:
+            return False
+        self._detached.add(key)
+        self._free_worker(self._groups[entry.group], key)
+        return True
+
+    def _free_worker(self, group: _Group, key: Key) -> None:
         if key in group.on_spare:
             group.on_spare.remove(key)
         else:
             group.regular -= 1
             self._pool_free += group.regular >= self._limits.reserved
-        self._prune_group(entry.group)
 
     def _next_key(self, group: _Group) -> Key | None:
         if self._has_capacity(group):

@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Hashable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 
 from prometheus_client import Counter, Histogram
 
@@ -137,6 +138,7 @@ async def _process_item(item: WorkItem, queue: WorkQueue, reconcile: Reconcile, 
     with (
         logs.with_fields(kind=key.kind, namespace=key.namespace, resource=key.name),
         context.use_priority(item.priority, key.namespace),
+        context.use_worker(partial(queue.release_worker, key)),
         tracing.span("reconcile", _span_attributes(key)) as span,
         _DURATION.labels(key.kind).time(),
     ):

@@ -223,6 +223,11 @@ class WorkQueue:
                     await self._changed.wait()
         raise QueueClosed
 
+    def release_worker(self, key: Key) -> None:
+        """Let another key use the worker of a running key, if `FairQueue.detach` allows it."""
+        if self._ready.detach(key):
+            self._changed.set()
+
     def done(self, key: Key, *, requeue_after: float | None = None, priority: Priority = Priority.RESYNC) -> None:
         """Finish a key after a successful reconcile. Resync it in `requeue_after` seconds, or never if that is None."""
         self._failures.pop(key, None)

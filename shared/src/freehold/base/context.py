@@ -1,4 +1,4 @@
-"""Context variables of the current task: its fencing token and its priority.
+"""Context variables of the current task: its fencing token, its priority and its worker.
 
 The fencing token names the shard and epoch under which a reconcile may act. The priority lets user-initiated work go
 ahead of periodic resyncs wherever both wait. Shared work has the highest priority of the tasks that wait for it.
@@ -7,7 +7,7 @@ ahead of periodic resyncs wherever both wait. Shared work has the highest priori
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import Context, ContextVar
 from dataclasses import dataclass
@@ -30,7 +30,7 @@ def current_fencing_token() -> FencingToken | None:
 
 
 @contextmanager
-def use_fencing_token(fencing_token: FencingToken) -> Iterator[None]:
+def use_fencing_token(fencing_token: FencingToken | None) -> Iterator[None]:
     """Set the fencing token of the current task for the duration of the context."""
     token = _fencing_token.set(fencing_token)
     try:
@@ -69,6 +69,24 @@ def use_priority(rank: float, tenant: str = "") -> Iterator[None]:
         yield
     finally:
         _priority.reset(token)
+
+
+_release_worker: ContextVar[Callable[[], None]] = ContextVar("freehold_release_worker", default=lambda: None)
+
+
+def release_worker() -> None:
+    """Offer the worker of the current task to other work, because the task waits for a read that another started."""
+    _release_worker.get()()
+
+
+@contextmanager
+def use_worker(release: Callable[[], None]) -> Iterator[None]:
+    """Set the function that `release_worker` calls for the duration of the context."""
+    token = _release_worker.set(release)
+    try:
+        yield
+    finally:
+        _release_worker.reset(token)
 
 
 def new_shared_priority() -> tuple[PriorityContext, Context]:

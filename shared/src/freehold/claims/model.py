@@ -197,6 +197,17 @@ class CreateAttempt(Model):
     """
 
 
+class CreatedFields(Model):
+    """The fields that the first CREATE sent. They count only while the holder has no status.trackedParameters."""
+
+    names: list[str]
+    """Names of the fields, as in status.trackedParameters."""
+    holder_uid: str
+    """UID of the resource that sent them. A resource that was restored from a backup has another one."""
+    applied_hash: str
+    """Hash of their values, as in status.lastAppliedSpecHash."""
+
+
 class Intent(Model):
     """A destructive statement that is about to be sent."""
 
@@ -310,6 +321,8 @@ class ClaimSpec(Model):
     """The status.trackedParameters of the previous holder, until the next one has copied them. The next holder then
     sends only changed fields, and resets those that it omits.
     """
+    created_fields: CreatedFields | None = None
+    """Written with the first create attempt, so that a field that is removed from the spec after a crash is reset."""
     rename: Rename | None = None
     """A rename that is in progress, from or to the claimed name."""
     renamed_to: str | None = None
@@ -318,6 +331,15 @@ class ClaimSpec(Model):
     """
     previous_name: str | None = None
     """Name of the object before its last rename. If the holder returns to that name, the object is renamed back."""
+
+    def created_by(self, holder_uid: str, current_hash: str = "") -> Mapping[str, str] | None:
+        """Return the tracked fields of a holder whose status has none, or None if its CREATE recorded none.
+
+        Also return None if the spec still has the `current_hash`, because nothing is then left to apply or reset.
+        """
+        fields = self.created_fields
+        is_valid = fields is not None and fields.holder_uid == holder_uid and fields.applied_hash != current_hash
+        return dict.fromkeys(fields.names, "") if fields and is_valid else None
 
     def with_applied(self, tracked: Mapping[str, str] | None) -> Mapping[str, str] | None:
         """Return the holder's status.trackedParameters together with those of the previous holder."""

@@ -16,27 +16,29 @@ observes the object first, and `planner/decide.py` decides:
 from __future__ import annotations
 
 import logging
-from collections.abc import Awaitable, Callable, Hashable
+from collections.abc import Awaitable, Callable, Collection, Hashable
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Literal, TypeVar
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import context, sql
-from freehold.base.identity import Identity, containers_of
+from freehold.base.identity import Identity, Name, containers_of
 from freehold.base.large_inputs import without_blocking
-from freehold.claims.model import CLAIM, ClaimSpec, CreateAttempt, IneffectiveGrant
+from freehold.catalog import reservations
+from freehold.claims.model import CLAIM, ClaimSpec, CreateAttempt, CreatedFields, IneffectiveGrant
 from freehold.kube.objects import Key
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUMBERS, SnowflakeError
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
 from freehold.snowflake.observer.preflight import find_create_blocker
-from freehold.snowflake.planner import hashes
+from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.state import Absence, NameTaken, ObservedState, has_pending_create, ineffective_grant
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -56,6 +58,12 @@ UNLISTED_ATTEMPTS = 2
 _UNSUPPORTED_RETRY_INTERVAL = timedelta(hours=6)
 """Time after which a skipped privilege is tried again, because the account may have been upgraded."""
 
+_MAX_FIELDS_IN_CLAIM = 200
+"""Limit for `CreatedFields`, because every controller caches all claims."""
+
+_CLOCK_TOLERANCE = timedelta(seconds=10)
+"""Assumed limit for the difference between Snowflake's clocks, so that a new grant never looks older than its GRANT."""
+
 
 class _NotListed(ReconcileError):
     """Snowflake accepted the statement, but SHOW does not list the binding."""
@@ -67,8 +75,17 @@ async def create(
     client: ExternalClient,
     handle: ClaimHandle,
     writer: ManagedStatusWriter,
+    changed: Collection[str],
 ) -> ObservedState:
-    """Create the object unless another process may be creating it. Returns and raises as `_attempt_create` does."""
+    """Create the object unless another process may be creating it. Returns and raises as `_attempt_create` does.
+
+    `changed` has the fields that changed since the spec was last applied.
+    """
+    # Track fields before sending them, so that a field removed from the spec after a crash is still reset.
+    if fields := _fields_for_claim(managed, handle.spec, writer):
+        writer.defer_tracking()
+    else:
+        await writer.track_fields(changed)
     before, timeout = handle.spec, managed.kind.statement_timeout
     if not deps.in_flight.may_create(handle.uid, before.create_attempt, timeout):
         message = f"waiting for a CREATE of {client.target} that another replica may still be running"
@@ -80,7 +97,9 @@ async def create(
         raise _unlisted_error(client, unlisted)
     try:
         async with client.reviewed(managed.spec):
-            state = await _attempt_create(client, handle, managed.spec, window=window, force_new=managed.force_new)
+            state = await _attempt_create(
+                client, handle, managed.spec, window=window, force_new=managed.force_new, fields=fields
+            )
     except _NotListed:
         if not managed.kind.is_grant or managed.kind.transfer:
             raise
@@ -94,9 +113,26 @@ async def create(
     if handle.spec.ownership != before.ownership:
         if before.ownership and not before.intent:
             writer.record_event(Reason.DRIFT_CORRECTED, f"{client.target} was missing and was recreated")
-        else:
+        elif before.ownership or not (client.target.binding or managed.kind.scope is Scope.SCHEMA):
+            # Bindings and schema objects come in thousands, and their Ready condition says the same.
             writer.record_event(Reason.CREATED, f"{client.target} was created")
     return state
+
+
+def _fields_for_claim(managed: ManagedResource, claim: ClaimSpec, writer: ManagedStatusWriter) -> CreatedFields | None:
+    """Return the fields to record with the first create attempt, which saves a status write.
+
+    Return None if they must be in the status, because something other than the resource's own reconcile reads them, or
+    because the CREATE does not apply all of them.
+    """
+    kind, names, identity = managed.kind, writer.applied, claim.identity.identity
+    is_first = writer.tracked is None and claim.create_attempt is None and claim.ownership is None
+    if not is_first or not isinstance(identity.name, Name) or not 0 < len(names) <= _MAX_FIELDS_IN_CLAIM:
+        return None
+    detached = kind.drop.detach is not None and kind.drop.detach.field in names
+    if detached or reservations.tracked_by(kind, names, identity) or diff.fields_not_in_create(kind, managed.spec):
+        return None
+    return CreatedFields(names=sorted(names), holder_uid=managed.object.uid, applied_hash=writer.applied_hash)
 
 
 def _check_containers_stay(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:
@@ -110,22 +146,30 @@ def _check_containers_stay(deps: Dependencies, managed: ManagedResource, identit
 
 
 async def _attempt_create(
-    client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec, *, window: timedelta, force_new: str | None = None
+    client: ExternalClient,
+    handle: ClaimHandle,
+    spec: SnowflakeSpec,
+    *,
+    window: timedelta,
+    force_new: str | None = None,
+    fields: CreatedFields | None = None,
 ) -> ObservedState:
     """Try to create the object and return the observed state.
 
     The claim then has proof of ownership if the CREATE succeeded, but not if the name was taken. Any other failure
     raises. If the outcome is unknown, the attempt stays pending in the claim and may take effect within `window`.
+    `fields` are recorded with the attempt.
     """
-    previous_attempt = handle.spec.create_attempt
+    before, previous_attempt = handle.spec, handle.spec.create_attempt
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
     statement = await without_blocking(partial(client.kind.build_create, client.target, spec), spec)
     if handle.spec.ownership is None:
-        raise_if_blocked(await find_create_blocker(client, spec))
+        raise_if_blocked(await find_create_blocker(client, spec, first_attempt=previous_attempt is None))
     # Without a recorded attempt, an object created just before a crash would look foreign.
-    desired_hash = hashes.desired_value_hash(client.kind, spec)
-    await handle.begin_attempt(await client.now(), window, desired_hash)
-    if client.target.binding is not None and (observed := await client.observe("shallow")) is not None:
+    started = await client.now()
+    await handle.begin_attempt(started, window, hashes.desired_value_hash(client.kind, spec), fields)
+    observe = client.observe_before_grant if is_first_grant(client, before) else partial(client.observe, "shallow")
+    if client.target.binding is not None and (observed := await observe()) is not None:
         # Another user has set the binding since it was observed. GRANT would succeed anyway, so do not send it.
         await handle.record_failed_attempt(previous_attempt)
         return observed
@@ -151,6 +195,22 @@ async def _attempt_create(
             raise
         _log.info("%s: %s", client.target, error)
         return await client.observe("deep") or NameTaken()
+    return await _record_created(client, handle, spec, before, started, force_new)
+
+
+async def _record_created(
+    client: ExternalClient,
+    handle: ClaimHandle,
+    spec: SnowflakeSpec,
+    before: ClaimSpec,
+    started: datetime,
+    force_new: str | None,
+) -> ObservedState:
+    """Record proof of ownership after a successful CREATE, and return the observed state.
+
+    `before` is the claim before the attempt, and `started` is the time of the attempt.
+    """
+    previous_attempt, first_grant = before.create_attempt, is_first_grant(client, before)
     # Observe immediately, because created_on and the owner prove ownership. After a crash, they are compared with the
     # recorded attempt.
     observed = await client.observe("shallow")
@@ -158,16 +218,41 @@ async def _attempt_create(
         raise _NotListed(reason, f"{client.target} is not listed by SHOW, although Snowflake accepted the CREATE")
     if observed is None or not observed.has_created_on:
         raise ReconcileError.of(_owned_by_future_grant(client, None))
-    observed = await observer.with_inherited_owner(client, observed, created=True)
+    if first_grant and observed.created_on < started - _CLOCK_TOLERANCE:
+        # The grant existed, but the listing of its grantee did not show it.
+        await handle.record_failed_attempt(previous_attempt)
+        return await client.add_details(observed)
+    listed, observed = observed, await observer.with_inherited_owner(client, observed, created=True)
     if client.target.binding is None and observed.owner != client.role and not observed.owner_inherited:
         raise ReconcileError.of(_owned_by_future_grant(client, observed))
     # For a binding, record the value that was sent. Another user may have changed it before the observation.
     answered = previous_attempt is None or previous_attempt.pending_since is None
+    # The time of a container's proof must follow the creation of its built-in objects, so it is read from the clock.
+    is_dated = first_grant or (client.target.binding is None and client.kind.scope is Scope.SCHEMA)
+    now = max(started, observed.created_on) if is_dated else None
     await record_ownership(
-        client, handle, "created", observed, force_new=force_new, value_hash=desired_hash, answered=answered, sent=True
+        client,
+        handle,
+        "created",
+        observed,
+        force_new=force_new,
+        value_hash=hashes.desired_value_hash(client.kind, spec),
+        answered=answered,
+        sent=True,
+        now=now,
     )
-    await _run_post_create_steps(client, handle, spec)
-    return await client.observe_or_absence("deep", handle.spec.ownership)
+    if await _run_post_create_steps(client, handle, spec) or client.kind.health:
+        # A step may have changed the row, and an object with a health check changes by itself.
+        return await client.observe_or_absence("deep", handle.spec.ownership)
+    return await client.add_details(listed)
+
+
+def is_first_grant(client: ExternalClient, claim: ClaimSpec) -> bool:
+    """Return True for a privilege that its claim has never tried to grant, and that is also listed by grantee."""
+    if claim.create_attempt or claim.ownership or not client.kind.is_grant or client.kind.transfer:
+        return False
+    listing = client.kind.list_query(client.target)
+    return listing.complete and listing.alternative is not None
 
 
 def _unlisted_error(client: ExternalClient, record: IneffectiveGrant) -> ReconcileError:
@@ -277,18 +362,20 @@ async def record_ownership(
     value_hash: str | None = None,
     answered: bool = False,
     sent: bool = False,
+    now: datetime | None = None,
 ) -> None:
     """Record proof of ownership with the client's role and provider.
 
     `value_hash` defaults to the observed value. `answered` means that Snowflake has answered every pending attempt.
-    `sent` means that the CREATE has just succeeded.
+    `sent` means that the CREATE has just succeeded. `now` is a time at which the object existed, on Snowflake's
+    clock, which is read by default.
     """
     if not sent:
         # Another installation with the same role may have created the object, or may be adopting it too.
         await client.authorize()
     may_run = client.kind.is_grant and has_pending_create(handle.spec) and not answered
     value_hash = value_hash or hashes.observed_value_hash(client.kind, observed)
-    now, provider = await client.now(), client.settings.provider
+    now, provider = now or await client.now(), client.settings.provider
     # Any role can adopt an object that it sees. A shared ProviderConfig has allowed that, and a team's own has not.
     own_login = provider.partition("/")[0] == handle.spec.holder.namespace
     doubtful = origin == "adopted" and own_login and client.target.binding is None
@@ -329,17 +416,19 @@ async def with_ownership_details(client: ExternalClient, claim: ClaimSpec, state
     return await observer.with_inherited_owner(client, detailed or state, created=False)
 
 
-async def _run_post_create_steps(client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec) -> None:
-    """Run the kind's post-create steps.
+async def _run_post_create_steps(client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec) -> bool:
+    """Run the kind's post-create steps, and return True if there are any.
 
     They are not retried after a crash, because later they could affect objects that others have created.
     """
-    for step in client.kind.create.post_create(client.target, spec) if client.kind.create.post_create else ():
+    steps = tuple(client.kind.create.post_create(client.target, spec)) if client.kind.create.post_create else ()
+    for step in steps:
         try:
             if await client.should_run(step):
                 await _run_step_with_claim(client, handle, step)
         except SnowflakeError as error:
             _log.warning("skipped %s after CREATE: %s", step.statement, error)
+    return bool(steps)
 
 
 async def _run_step_with_claim(client: ExternalClient, handle: ClaimHandle, step: Step) -> None:

@@ -60,10 +60,11 @@ from freehold.snowflake.planner.decide import (
     promotion_field,
 )
 from freehold.snowflake.planner.decide_deletion import check_option_revoked
-from freehold.snowflake.planner.diff import with_spec_changes
+from freehold.snowflake.planner.diff import is_row_edit, with_spec_changes
 from freehold.snowflake.planner.overlap import overlap_state
 from freehold.snowflake.planner.state import (
     MAX_UPDATE_ATTEMPTS,
+    Absence,
     ClearIntent,
     Create,
     InSync,
@@ -108,6 +109,7 @@ from freehold_controllers.snowflake.managed.context import (
 )
 from freehold_controllers.snowflake.managed.create import (
     create,
+    is_first_grant,
     is_skipped,
     take_ownership,
     unless_unsupported,
@@ -529,13 +531,16 @@ async def _claim(
 
 
 async def _inherit_tracked_fields(ctx: ReconcileContext, handles: Sequence[ClaimHandle]) -> Mapping[str, str] | None:
-    """Move the fields that previous holders had applied from the claims to the status, except in ReadOnly mode.
+    """Move the fields that only the claims record to the status, except in ReadOnly mode.
 
     Return all tracked fields, or None if none was inherited.
     """
-    if not (inherited := [each for each in handles if each.spec.applied]):
+    tracked, inherited = ctx.writer.tracked, [each for each in handles if each.spec.applied]
+    if tracked is None and handles:
+        # A crash may have come between the first CREATE and the first status write.
+        tracked = handles[0].spec.created_by(ctx.writer.resource.uid, ctx.writer.applied_hash)
+    if not inherited and tracked == ctx.writer.tracked:
         return None
-    tracked = ctx.writer.tracked
     for handle in inherited:
         tracked = handle.spec.with_applied(tracked)
     if not ctx.deps.read_only:
@@ -643,9 +648,7 @@ async def _converge(
             case Observe(), _:
                 state = with_taken_name(deps, managed, client, handle, await _observe(ctx, client, inputs))
             case Create(), _:
-                # Track fields before sending them, so that a field removed from the spec after a crash is still reset.
-                await writer.track_fields(inputs.changed)
-                state = await create(deps, managed, client, handle, writer)
+                state = await create(deps, managed, client, handle, writer, inputs.changed)
                 inputs = replace(inputs, digests={})
                 inputs = replace(
                     inputs, changed=all_fields, edited=frozenset(), unsent=diff.fields_not_in_create(kind, managed.spec)
@@ -663,7 +666,8 @@ async def _converge(
                 # The update has enabled a user that the deletion of its previous resource had disabled.
                 await handle.update(disabled=None)
                 # Verify the update with a new observation instead of assuming that it worked.
-                state = await client.observe_or_absence("deep", handle.spec.ownership)
+                is_shallow = observed.details is None and not change.drift and is_row_edit(inputs, observed)
+                state = await client.observe_or_absence("shallow" if is_shallow else "deep", handle.spec.ownership)
                 raise_if_blocked(check_option_revoked(inputs, change.diffs, state))
                 writer.report_update(change)
                 tracked = {*writer.applied, *statements.tracked_after_create_or_alter(change.diffs, inputs.tracked)}
@@ -770,13 +774,18 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     # A shallow observation would hide a problem that only the health check's queries show.
     health = client.kind.health
     unconfirmed = bool(health and health.queries) and not is_current(ctx.writer.resource, "Ready")
-    ctx.observed_deep = bool(inputs.changed) or ctx.depth == "deep" or unconfirmed
+    ctx.observed_deep = (bool(inputs.changed) and not is_row_edit(inputs)) or ctx.depth == "deep" or unconfirmed
     depth: Depth = "deep" if ctx.observed_deep else "shallow"
     proof = inputs.claim.ownership if inputs.claim else None
+    if inputs.claim and is_first_grant(client, inputs.claim):
+        ctx.observed_deep, found = True, await client.observe_before_grant()
+        return await client.add_details(found) if found else Absence.PROVED
     state = await client.observe_or_absence(depth, proof, not_before=ctx.not_before)
-    if isinstance(state, Observation) and depth == "shallow" and await _probe_fails(ctx, client, inputs):
-        ctx.observed_deep = True
-        return await client.observe_or_absence("deep", proof)
+    if isinstance(state, Observation) and depth == "shallow":
+        lacks_field = bool(inputs.changed) and not is_row_edit(inputs, state)
+        if lacks_field or await _probe_fails(ctx, client, inputs):
+            ctx.observed_deep = True
+            return await client.observe_or_absence("deep", proof)
     if not isinstance(state, Observation) or isinstance(await _decide(inputs, state), InSync):
         return state
     if (client.kind.needs_deep_observation or client.kind.needs_create_or_alter) and depth == "shallow":

@@ -112,6 +112,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         self._overridden: ConditionUpdates = {OVERRIDDEN: None}
         self._access_ignored: ConditionUpdates = {ACCESS_IGNORED: None}
         self._revoke_pending: ConditionUpdates = {}
+        self._deferred = False
 
     def __str__(self) -> str:
         return f"{self._kind.object_type.lower()} {self.name}".strip()
@@ -141,6 +142,10 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
                 tracked_parameters=tracked,
                 show_output=self._kind.status_columns(row),
             )
+
+    def defer_tracking(self) -> None:
+        """Leave the names of the fields about to be sent to the next status write, because the claim records them."""
+        self._deferred = True
 
     async def track_fields(self, changed: Collection[str], records: Mapping[str, str] | None = None) -> None:
         """Record the names of the fields about to be sent.
@@ -217,6 +222,8 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
 
     async def report_blocked(self, blocked: Blocked, drift: str = "", **fields: object) -> None:
         """Also report the drift found so far, and clear an outdated plan."""
+        if self._deferred and self.tracked is None:
+            fields["tracked_parameters"] = dict.fromkeys(self.applied, "")
         await super().report_blocked(blocked, drift or self._format_drift(), plan=None, **fields)
 
     async def report_success(self, spec: SnowflakeSpec, login: VerifiedLogin, results: Sequence[ObjectResult]) -> None:

@@ -8,6 +8,7 @@ control privileges" in the Snowflake documentation.
 from __future__ import annotations
 
 import asyncio
+import re
 import time
 from collections import Counter
 from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Iterator, Sequence
@@ -34,6 +35,7 @@ from freehold.snowflake.client.errors import (
     unrecognized_row_error,
 )
 from freehold.snowflake.client.executor import Executor, NoopLimiter, StatementLimiter
+from freehold.snowflake.client.live_reads import LiveReads
 from freehold.snowflake.client.login_guard import LoginGuard
 from freehold.snowflake.client.session import (
     SESSION_INFO_QUERY,
@@ -89,7 +91,25 @@ def _unless_rejected() -> Iterator[None]:
             raise
 
 
+def _as_unreadable(observation: Observation, error: SnowflakeError) -> Observation:
+    """Mark an observation as unreadable, or raise the error if it has another cause."""
+    if error.number not in NOT_VISIBLE_NUMBERS:
+        raise error
+    # RESOLVE ALL reveals that an object exists, but none of its details.
+    return replace(observation, unreadable=f"Snowflake error {error}")
+
+
+def _may_list(rows: Sequence[Row], listing: ListQuery) -> bool:
+    """Return False only if the rows are not cut and none names the object of the grant, in any form or container."""
+    words = _WORD.findall(listing.names[0].upper())
+    if not words or len(rows) == show_cache.SHOW_ROW_LIMIT:
+        return True
+    names = (row.get(listing.column) for row in rows)
+    return any(not (isinstance(name, str) and name) or words[-1] in _WORD.findall(name.upper()) for name in names)
+
+
 _ROWS_PER_YIELD = 100
+_WORD = re.compile(r"[\w$]+")
 _POOL_CAPACITY = 64
 _SESSION_IDLE_SECONDS = 600.0
 
@@ -130,6 +150,7 @@ class SnowflakeClient:
             self._pool, installation, breakers=self.breakers, rate_limiter=self._rate_limiter, fence=fence, clock=clock
         )
         self._show_cache = ShowCache(partial(self._executor.read, tag=None), clock)
+        self._live_reads = LiveReads(self._executor)
         self._large_roles: set[str] = set()
         self._storage_hosts: dict[str, set[str]] = {}
         metrics.SESSIONS.set_callback(self._pool.session_counts)
@@ -147,6 +168,7 @@ class SnowflakeClient:
         """Close the sessions and discard all state of a deleted ProviderConfig, given as `<namespace>/<name>`."""
         self.breakers.forget(provider)
         self._show_cache.forget(provider)
+        self._live_reads.forget(provider)
         self._storage_hosts.pop(provider, None)
         self._pool.evict_provider(provider)
 
@@ -199,6 +221,8 @@ class SnowflakeClient:
         *,
         details: Collection[str] = (),
         not_before: float | None = None,
+        max_age: float = 0,
+        before_grant: bool = False,
     ) -> Observation | None:
         """Read the state of one object, as of the start of this call or later.
 
@@ -206,6 +230,9 @@ class SnowflakeClient:
             depth: "shallow" runs one SHOW. "deep" also reads the parameters and `details`.
             details: Names of the detail queries to run.
             not_before: Monotonic time. If set, a cached SHOW row that was read after this time is acceptable.
+            max_age: Seconds. Replaces `not_before` with the time that long ago.
+            before_grant: A grant also counts as absent if the listing of its grantee lacks it. That listing omits the
+                objects that the role cannot see, so the caller must check the creation time after its GRANT.
 
         Returns:
             The observation, with only the SHOW row if the role can read nothing else. None if SHOW has no matching row,
@@ -216,9 +243,11 @@ class SnowflakeClient:
             TruncatedResult: SHOW reached its row limit, so a missing row proves nothing.
             SnowflakeError: Of class MISSING if the containing object is absent or invisible.
         """
+        if max_age:
+            not_before = self._clock() - max_age
         cached = None if not_before is None else await self._cached_row(settings, kind, target, not_before)
         # A cache miss does not prove absence, so query the object directly.
-        row = cached or await self._show_row(settings, kind, target, tag)
+        row = cached or await self._show_row(settings, kind, target, tag, before_grant=before_grant)
         if row is None:
             return None
         observation = Observation(row, cached=cached is not None)
@@ -227,14 +256,28 @@ class SnowflakeClient:
         try:
             if source := kind.show.created_on:
                 observation = await self._with_created_on(settings, source, target, observation, tag)
-            if depth == "shallow":
-                return observation
+        except SnowflakeError as error:
+            return _as_unreadable(observation, error)
+        if depth == "shallow":
+            return observation
+        return await self.add_details(settings, kind, target, observation, tag, details)
+
+    async def add_details(
+        self,
+        settings: ConnectionSettings,
+        kind: Kind,
+        target: Target,
+        observation: Observation,
+        tag: QueryTag,
+        details: Collection[str],
+    ) -> Observation:
+        """Return a shallow observation as a deep one, without reading its row again. See `observe`."""
+        if observation.unreadable:
+            return observation
+        try:
             return await self._observe_details(settings, kind, target, observation, tag, details)
         except SnowflakeError as error:
-            if error.number not in NOT_VISIBLE_NUMBERS:
-                raise
-            # RESOLVE ALL reveals that an object exists, but none of its details.
-            return replace(observation, unreadable=f"Snowflake error {error}")
+            return _as_unreadable(observation, error)
 
     async def observe_all(
         self,
@@ -313,8 +356,27 @@ class SnowflakeClient:
             return await self._find_row(settings, kind, target, rows)
         return None
 
-    async def _show_row(self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag) -> Row | None:
-        rows = await self._executor.read(settings, kind.build_show(target), tag)
+    async def _show_row(
+        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, *, before_grant: bool = False
+    ) -> Row | None:
+        listing, query, scope = kind.list_query(target), kind.build_show(target), None
+        if by_grantee := listing.alternative if listing.complete else None:
+            listing, scope = by_grantee, show_cache.ShowScope(by_grantee.query, by_grantee.column, paginated=False)
+        elif listing.query != query:
+            scope = show_cache.enclosing_scope(kind, target)
+        live = await self._live_reads.read(settings, query, tag, scope)
+        rows = live.rows
+        if live.listed:
+            named = (row for row in rows if row.get(listing.column) in listing.names and listing.row_filter(row))
+            with suppress(UnrecognizedRow):
+                # Other rows of the same object may follow a result that is cut.
+                whole = len(rows) != show_cache.SHOW_ROW_LIMIT
+                if whole and (found := await self._find_row(settings, kind, target, list(named))):
+                    return found
+            if before_grant and by_grantee and not _may_list(rows, by_grantee):
+                return None
+            # A listing does not prove absence.
+            rows = (await self._live_reads.read(settings, query, tag)).rows
         # SHOW GRANTS has no documented limit, so only a result of exactly this size may be cut.
         cut = len(rows) == show_cache.SHOW_ROW_LIMIT
         if cut and (other := kind.list_query(target).alternative):
@@ -453,7 +515,7 @@ class SnowflakeClient:
 
     async def current_time(self, settings: ConnectionSettings, tag: QueryTag) -> datetime:
         """Return Snowflake's current time, truncated to milliseconds like created_on."""
-        (row,) = await self._executor.read(settings, sql.keywords("SELECT CURRENT_TIMESTAMP() AS NOW"), tag)
+        (row,) = (await self._live_reads.read(settings, sql.keywords("SELECT CURRENT_TIMESTAMP() AS NOW"), tag)).rows
         now = row["now"]
         if not isinstance(now, datetime):
             raise TypeError(f"CURRENT_TIMESTAMP() returned {now!r}, expected a timestamp")

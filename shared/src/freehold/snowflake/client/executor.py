@@ -36,6 +36,9 @@ READ_BACKOFF = Backoff(initial=0.4, maximum=2.0)
 READ_RETRY_WINDOW_SECONDS = 5.0
 """A read that fails after more than this time is not retried, because the caller has waited long enough."""
 
+Statement = tuple[Sql, QueryTag | None]
+"""A statement with its tag."""
+
 
 class StatementLimiter(Protocol):
     """Limits the rate of statements."""
@@ -77,13 +80,15 @@ class Executor:
     async def send(
         self,
         settings: ConnectionSettings,
-        statement: Sql,
+        statement: Sql | Callable[[], Statement],
         tag: QueryTag | None,
         *,
         timeout: timedelta | None = None,
         precondition: Callable[[], None] = lambda: None,
     ) -> StatementResult:
         """Send a statement exactly once. See `SnowflakeClient.execute`. A `tag` of None uses the session's tag.
+
+        If `statement` is a function, it is called immediately before sending and also supplies the tag.
 
         Raises:
             CircuitOpen: Neither a login nor the statement was attempted.
@@ -100,11 +105,15 @@ class Executor:
             async with self._pool.session(settings) as session:
                 self._fence()
                 precondition()
+                if callable(statement):
+                    statement, tag = statement()
                 tag_text = tag.render(self._installation, settings.query_tag) if tag else None
                 with metrics.track_statement(statement, tag):
                     return await session.connection.execute(statement, tag_text, timeout)
 
-    async def read(self, settings: ConnectionSettings, query: Sql, tag: QueryTag | None) -> tuple[Row, ...]:
+    async def read(
+        self, settings: ConnectionSettings, query: Sql | Callable[[], Statement], tag: QueryTag | None
+    ) -> tuple[Row, ...]:
         """Like `send`, but return the rows of a read-only statement and retry short-lived failures."""
         started, failures = self._clock(), 0
         while True:

@@ -14,6 +14,7 @@ from collections import OrderedDict, deque
 from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence, Sized
 from dataclasses import dataclass, field
 from functools import partial
+from typing import Generic, TypeVar
 
 from freehold.base import sql
 from freehold.base.context import current_priority, new_shared_priority
@@ -92,7 +93,7 @@ MAX_SCOPE_ROWS = 50_000
 """Pagination stops once a scope has this many rows."""
 _MAX_CACHED_ROWS = 100_000
 """Maximum number of cached rows across all scopes."""
-_MAX_SCOPES = 4_096
+MAX_SCOPES = 4_096
 """Maximum number of tracked scopes across all logins."""
 _MAX_TRACKED_REQUESTS = 128
 """Recent requests tracked per scope. This is enough to justify caching the largest scope."""
@@ -102,6 +103,8 @@ _MAX_AGE_SECONDS = 900.0
 _log = logging.getLogger(__name__)
 
 _RowValues = tuple[object, ...]
+
+T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -167,12 +170,11 @@ class _ResultBuilder:
         return self._strings.setdefault(value, value) if isinstance(value, str) else value
 
 
-class _InFlightRead:
+class SharedTask(Generic[T]):
     """A shared read of a scope, which is canceled and marked `abandoned` when its last waiter leaves."""
 
-    def __init__(self, started_at: float, read: Coroutine[None, None, ShowResult], on_done: Callable[[], None]) -> None:
+    def __init__(self, read: Coroutine[None, None, T], on_done: Callable[[], None]) -> None:
         """Start the read. `on_done` is called when it ends for any reason, before the waiters resume."""
-        self.started_at = started_at
         self.abandoned = False
         self._waiters = 0
         self._on_done = on_done
@@ -181,7 +183,7 @@ class _InFlightRead:
         self._task = asyncio.create_task(read, context=context)
         self._task.add_done_callback(self._handle_done)
 
-    async def join(self) -> ShowResult:
+    async def join(self) -> T:
         self._waiters += 1
         self._priority.raise_to(current_priority())
         try:
@@ -192,15 +194,23 @@ class _InFlightRead:
                 self.abandoned = True
                 self._task.cancel()
 
-    async def wait_done(self) -> None:
-        """Wait for the read to end, ignoring its outcome."""
-        await asyncio.wait([self._task])
+    async def wait_done(self, seconds: float | None = None) -> None:
+        """Wait for the read to end, ignoring its outcome, but for no longer than `seconds`."""
+        await asyncio.wait([self._task], timeout=seconds)
 
-    def _handle_done(self, task: asyncio.Task[ShowResult]) -> None:
+    def _handle_done(self, task: asyncio.Task[T]) -> None:
         self._on_done()
         if not task.cancelled():
             # Retrieve the exception, or asyncio would log it when there are no waiters.
             task.exception()
+
+
+class _InFlightRead(SharedTask[ShowResult]):
+    """A read for the cache, with the monotonic time at which it started."""
+
+    def __init__(self, started_at: float, read: Coroutine[None, None, ShowResult], on_done: Callable[[], None]) -> None:
+        super().__init__(read, on_done)
+        self.started_at = started_at
 
 
 @dataclass(slots=True, eq=False)
@@ -332,7 +342,7 @@ class ShowCache:
         key = settings, scope
         entry = self._entries.setdefault(key, _CacheEntry())
         self._entries.move_to_end(key)
-        if len(self._entries) > _MAX_SCOPES:
+        if len(self._entries) > MAX_SCOPES:
             self._entries.popitem(last=False)
         return entry
 

@@ -7,7 +7,7 @@ object, or SHOW ... HISTORY records the drop.
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterator, Sequence
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
@@ -115,14 +115,46 @@ class Observer:
 
     async def observe(self, depth: Depth, not_before: float | None = None) -> Observation | None:
         """Observe the object, accepting cached rows read after `not_before`. Return None if it is not visible."""
-        try:
+        with self._explaining_errors():
             observed = await self.snowflake.observe(
                 self.settings, self.kind, self.target, depth, self.tag, details=self.details, not_before=not_before
             )
+        return observed and self._redacted(observed)
+
+    async def observe_before_grant(self) -> Observation | None:
+        """Observe a binding before its first create attempt. See `before_grant` in `SnowflakeClient.observe`."""
+        with self._explaining_errors():
+            observed = await self.snowflake.observe(
+                self.settings, self.kind, self.target, "shallow", self.tag, before_grant=True
+            )
+        return observed and self._redacted(observed)
+
+    async def was_listed(self, max_age: float) -> bool:
+        """Return True if SHOW lists the object, or did so in the last `max_age` seconds."""
+        found = await self.snowflake.observe(
+            self.settings, self.kind, self.target, "shallow", self.tag, max_age=max_age
+        )
+        return found is not None
+
+    async def add_details(self, observed: Observation) -> Observation:
+        """Return a shallow observation as a deep one, without reading its row again."""
+        with self._explaining_errors():
+            return self._redacted(
+                await self.snowflake.add_details(
+                    self.settings, self.kind, self.target, observed, self.tag, self.details
+                )
+            )
+
+    @contextmanager
+    def _explaining_errors(self) -> Iterator[None]:
+        try:
+            yield
         except SnowflakeError as error:
             error.redact_message(self._redact)
             raise
-        if observed is None or not (observed.unreadable or observed.broken):
+
+    def _redacted(self, observed: Observation) -> Observation:
+        if not (observed.unreadable or observed.broken):
             return observed
         return replace(observed, unreadable=self._redact(observed.unreadable), broken=self._redact(observed.broken))
 

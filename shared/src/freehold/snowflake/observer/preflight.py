@@ -27,6 +27,7 @@ from freehold.snowflake.planner.decide_deletion import (
 from freehold.snowflake.planner.state import Absence, ReconcileInput
 
 _CONTAINER_KINDS = ("Database", "Schema")
+_PARENT_MAX_AGE_SECONDS = 60.0
 
 _FEATURE_ABSENT_NUMBERS = frozenset({2, 3078, 391404})
 """Errors for a feature that is unsupported, not enabled, or unavailable in a trial account."""
@@ -49,28 +50,46 @@ def parents_given_by_name(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
 
 
 async def find_create_blocker(
-    observer: Observer, spec: SnowflakeSpec, *, parent_planned: bool = False
+    observer: Observer, spec: SnowflakeSpec, *, parent_planned: bool = False, first_attempt: bool = False
 ) -> Blocked | None:
     """Return the reason the first CREATE of an object must not be sent, or None.
 
-    `parent_planned` means that a dry run has planned to create the object's container first.
+    `parent_planned` means that a dry run has planned to create the object's container first. On the
+    `first_attempt`, a container that was listed recently counts as present. If it was dropped since, the CREATE fails.
     """
-    if not parent_planned and (blocked := await check_parents(observer, spec)):
-        return blocked
+    if not parent_planned:
+        check = _check_prerequisite if first_attempt and await _was_parent_listed(observer, spec) else check_parents
+        if blocked := await check(observer, spec):
+            return blocked
     # `freehold plan` may query with a read-only role, whose privileges are not those of the owner.
     return await missing_show_privilege(observer) if observer.settings.role in (None, observer.role) else None
+
+
+async def _was_parent_listed(observer: Observer, spec: SnowflakeSpec) -> bool:
+    """Return True if the innermost container is given by name and was listed recently, which implies the outer one."""
+    for kind in parents_given_by_name(observer.kind, spec)[-1:]:
+        try:
+            return await _parent_observer(observer, kind).was_listed(_PARENT_MAX_AGE_SECONDS)
+        except SnowflakeError as error:
+            if error.error_class not in (ErrorClass.MISSING, ErrorClass.PERMISSION):
+                raise
+    return False
+
+
+def _parent_observer(observer: Observer, kind: Kind) -> Observer:
+    target = kind.target(observer.target.parts[: kind.scope.value])
+    return Observer(observer.snowflake, observer.settings, observer.role, kind, target, observer.tag)
 
 
 async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | None:
     """Return a blocker if a container given by name is proved absent or the prerequisite is unsuitable, or None."""
     for kind in parents_given_by_name(observer.kind, spec):
-        target = kind.target(observer.target.parts[: kind.scope.value])
-        parent_observer = Observer(observer.snowflake, observer.settings, observer.role, kind, target, observer.tag)
-        if await _observe_if_permitted(parent_observer) is Absence.PROVED:
+        parent = _parent_observer(observer, kind)
+        if await _observe_if_permitted(parent) is Absence.PROVED:
             field = f"spec.{kind.name.lower()}"
             return Blocked(
                 Reason.DEPENDENCY_NOT_READY,
-                f"Cannot create {observer.target}: {target} not found. Create it, correct {field}Name, or use "
+                f"Cannot create {observer.target}: {parent.target} not found. Create it, correct {field}Name, or use "
                 f"{field}Ref.",
                 caused_by_others=True,
             )

@@ -130,6 +130,26 @@ def required_detail_queries(kind: Kind, spec: SnowflakeSpec, tracked: Collection
     return queries | kind.update_queries | query_names(kind.adoption.queries if adopt else ())
 
 
+def is_row_edit(subject: ReconcileInput, observation: Observation | None = None) -> bool:
+    """Return True if the SHOW row is enough to plan and verify the spec changes.
+
+    With an observation, its row must also have a recognized value for each changed field.
+    """
+    kind = subject.kind
+    if kind.needs_deep_observation or kind.needs_create_or_alter or kind.status.outputs or kind.failover:
+        return False
+    if subject.spec.management_policies.create_or_alter or not subject.changed or subject.edited != subject.changed:
+        return False
+    properties = [each.property for each in kind.fields if each.name in subject.changed]
+    return len(properties) == len(subject.changed) and all(
+        each.source.startswith("show.")
+        and each.change is Change.ALTER
+        and not (each.details or each.diff or each.digest or each.cost)
+        and (observation is None or not isinstance(each.read(observation), Unknown))
+        for each in properties
+    )
+
+
 def _field_detail_queries(field: SpecField, in_use: Collection[str]) -> Iterator[str]:
     yield from field.property.details
     for attribute in item_attributes(field):

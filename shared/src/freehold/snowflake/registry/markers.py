@@ -40,7 +40,17 @@ _DIGITS, _CODE_LENGTH = "0189", 8
 _FENCE_PREFIX = "fence_"
 
 _LOCAL_FIELDS = frozenset(
-    {"create_attempt", "intent", "progress", "suspended", "released", "withdrawn_at", "applied", "rename"}
+    {
+        "create_attempt",
+        "intent",
+        "progress",
+        "suspended",
+        "released",
+        "withdrawn_at",
+        "applied",
+        "created_fields",
+        "rename",
+    }
 )
 """Fields of a claim that describe work in progress or objects of one cluster. A change to them costs no statement."""
 

@@ -58,6 +58,7 @@ class PreflightAccount(SnowflakeClient):
         *_: Any,
         details: Collection[str] = (),
         not_before: float | None = None,
+        **_options: Any,
     ) -> Observation | None:
         assert not details
         assert not_before is None

@@ -469,6 +469,27 @@ spec:
                   next holder then sends only changed fields, and resets those that it omits.
                 additionalProperties:
                   type: string
+              createdFields:
+                description: Written with the first create attempt, so that a field that is removed from the spec after a
+                  crash is reset.
+                properties:
+                  names:
+                    description: Names of the fields, as in status.trackedParameters.
+                    items:
+                      type: string
+                    type: array
+                  holderUid:
+                    description: UID of the resource that sent them. A resource that was restored from a backup has another
+                      one.
+                    type: string
+                  appliedHash:
+                    description: Hash of their values, as in status.lastAppliedSpecHash.
+                    type: string
+                required:
+                - names
+                - holderUid
+                - appliedHash
+                type: object
               rename:
                 description: A rename that is in progress, from or to the claimed name.
                 properties:

@@ -63,7 +63,7 @@ from freehold_devstack.base import progress
 
 STATEMENT_SECONDS = 0.35
 DEFAULT_RESYNC_SECONDS = 300
-NO_COLUMN_LISTINGS = "--column-listings=false"
+NO_COLUMN_LISTINGS = "--no-column-listings"
 SAMPLED_STATEMENTS = 1_000
 """Statements from which the first pass of a Go manager at 350 ms is extrapolated."""
 

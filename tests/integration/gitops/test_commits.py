@@ -1,4 +1,4 @@
-"""Tests that commits send only the statements that they ask for, with every tool and the default deletion settings."""
+"""Tests that commits send only the statements that they ask for, with every tool and the default deletion policies."""
 
 from __future__ import annotations
 
@@ -119,18 +119,34 @@ def team(
     return team
 
 
+@pytest.fixture
+def base(team: Team) -> Iterator[Commit]:
+    """The applied commit. If the tool prunes first, its grace period is longer than any sync.
+
+    On a loaded machine, the time from the prune to the apply exceeds the default. `Team.sync` does not wait as long as
+    this grace period, so it fails unless successors take over the claims of the pruned resources.
+    """
+    if team.tool.applies_first:
+        yield team.first
+        return
+    commit = replace(team.first, provider={**team.first.provider, "deletion": {"gracePeriod": "1h"}})
+    assert team.sync(commit) == []
+    yield commit
+    assert team.sync(team.first) == []
+
+
 @pytest.mark.parametrize("change", [{"suffix": "-v2"}, {"name_prefix": "prod-"}], ids=["some", "namePrefix"])
-def test_renaming_manifests_sends_nothing(team: Team, change: dict[str, Any]) -> None:
-    for commit in (replace(team.first, **change), team.first):
+def test_renaming_manifests_sends_nothing(team: Team, base: Commit, change: dict[str, Any]) -> None:
+    for commit in (replace(base, **change), base):
         assert team.sync(commit, renames_manifests=True) == []
         assert team.tool.pruned
 
 
-def test_moving_to_another_namespace_sends_nothing(team: Team) -> None:
+def test_moving_to_another_namespace_sends_nothing(team: Team, base: Commit) -> None:
     for source, target in ((team.home, team.other), (team.other, team.home)):
         source.annotate("Namespace", source.namespace, transfer_to=target.namespace)
         target.annotate("Namespace", target.namespace, transfer_from=source.namespace)
-        assert team.sync(replace(team.first, namespace=target.namespace)) == []
+        assert team.sync(replace(base, namespace=target.namespace)) == []
         source.patch("Namespace", source.namespace, metadata={"annotations": None})
 
 

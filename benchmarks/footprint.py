@@ -40,6 +40,7 @@ def run(*, resources: int = 10_000, starts: int = 5, record: RecordOption = Fals
         baseline_startup, baseline_timeline = _measure_startup(installation, dataset.size)
         account_before = ProcessUsage.read(installation.account.pid)
         dataset.seed(resources)
+        dataset.settle()
         first, timeline = _measure_startup(installation, dataset.size)
         account = ProcessUsage.read(installation.account.pid)
         startup_times = [first, *(_measure_startup(installation, 1)[0] for _ in range(starts - 1))]

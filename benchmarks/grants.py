@@ -18,7 +18,7 @@ from typing import Any
 import orjson
 import typer
 
-from benchmarks.harness.installation import ROLE, USER, Installation, metric_sum, poll_until
+from benchmarks.harness.installation import ROLE, USER, Installation, in_sync_count, poll_until
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
 from freehold.api.annotations import HOLDER_LABEL
@@ -56,7 +56,7 @@ def _claim_names(tenant: Tenant, holder: str) -> list[str]:
 
 def _statements_per_resync(installation: Installation, resources: int) -> float:
     """Let one resync pass, and return the average number of statements in the next ones."""
-    reconciles = partial(metric_sum, installation.account.metrics, "freehold_reconciles_total", kind=KIND)
+    reconciles = partial(in_sync_count, installation.account.metrics, kind=KIND)
     start = reconciles() + resources
     poll_until(lambda: reconciles() >= start, "a resync")
     sequence, start = installation.emulator.sequence, reconciles()

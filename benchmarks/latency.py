@@ -132,6 +132,7 @@ async def _measure(
         replica.stop()
 
         dataset.seed(resources)
+        dataset.settle()
         replica = installation.start_replica("--resync-interval=10")
         poll_until(lambda: replica.unready_reason() is None, "the initial lists")
         times["resync"] = await _measure_load(dataset, replica, dataset.items("resync", samples))

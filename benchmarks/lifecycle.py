@@ -19,6 +19,7 @@ import yaml
 from rich.console import Console
 from rich.table import Table
 
+from benchmarks.harness.installation import in_sync_count
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.apiserver import WRITE_VERBS, count_requests
@@ -136,10 +137,10 @@ def _run_phases(
 
 
 def _wait_for_resync(schema_controller: ControllerProcess) -> None:
-    """Wait until each schema has been reconciled once more, on average."""
-    before = schema_controller.reconciles("Schema")
+    """Wait until each schema has been checked once more, on average."""
+    before = in_sync_count(schema_controller.metrics, kind="Schema")
     wait_until(
-        lambda: schema_controller.reconciles("Schema") >= before + OBJECTS_PER_KIND,
+        lambda: in_sync_count(schema_controller.metrics, kind="Schema") >= before + OBJECTS_PER_KIND,
         10 * RESYNC_SECONDS,
         "the schemas to be observed again",
     )

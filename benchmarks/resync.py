@@ -1,8 +1,9 @@
 """Cost of resyncing 10,000 unchanged resources of mixed kinds.
 
-A resync is one reconcile per resource; the initial sync is not counted. Statements are taken from the emulator's
-journal, and requests from the API server's metrics. The default rate limit applies. Deep observations are excluded,
-because a process starts none in the first tenth of their interval. The `observation` benchmark counts them.
+A resync compares every resource with its recorded inputs; the initial sync is not counted. Statements are taken from
+the emulator's journal, and requests from the API server's metrics. The default rate limit applies. Deep observations
+are excluded, because a process starts none in the first tenth of their interval. The `observation` benchmark counts
+them.
 """
 
 from __future__ import annotations
@@ -36,6 +37,7 @@ def run(
         emulator, dataset = installation.emulator, Dataset(installation)
         dataset.tenant.apply_provider(USER, rateLimit=None, resyncInterval=f"{interval}s")
         dataset.seed(resources)
+        dataset.settle()
         replica = installation.start_replica()
         timeline = Timeline(replica.pid, partial(reconcile_count, replica), emulator)
         timeline.wait_for_reconciles(dataset.size)

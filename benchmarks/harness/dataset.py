@@ -2,7 +2,7 @@
 
 Freehold creates one template resource per kind from the kind's sample. All others are renamed copies: the template's
 CREATE is replayed, and its resource and claims are written directly to etcd, including managed fields.
-`require_no_writes` verifies that a controller accepts the copies as its own.
+After `Dataset.settle`, `require_no_writes` verifies that a controller accepts the copies as its own.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ import orjson
 import yaml
 
 from benchmarks.harness.admission_environment import LAST_APPLIED
-from benchmarks.harness.installation import ROLE, Installation, metric_sum, poll_until
+from benchmarks.harness.installation import ROLE, Installation, metric_sum, poll_until, reconcile_count
 from freehold.api.annotations import HOLDER_LABEL
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.client import KubeClient
@@ -145,6 +145,7 @@ class Dataset:
     """
 
     def __init__(self, installation: Installation) -> None:
+        self._installation = installation
         self._control_plane, self._emulator = installation.control_plane, installation.emulator
         self._etcd = EtcdClient(self._control_plane)
         replica = installation.start_replica()
@@ -171,6 +172,13 @@ class Dataset:
         with progress.task(f"{resources:,} resources in {len(self.schemas)} schemas"):
             self._store_copies([DatasetItem(SCHEMA, name, name) for name in self.schemas])
             self._store_copies(self.items("synced", resources))
+
+    def settle(self) -> None:
+        """Let a schema controller write `status.inputs` of the copies, which covers their UIDs and rows."""
+        with progress.task("statuses of the seeded resources"):
+            replica = self._installation.start_replica("--account-rate=10000", "--account-burst=10000")
+            poll_until(lambda: reconcile_count(replica) >= self.size, "the statuses of the seeded resources")
+            replica.stop()
 
     def items(self, prefix: str, count: int, kinds: Sequence[Kind] = SEEDED_KINDS) -> list[DatasetItem]:
         """Return items that are spread evenly over kinds and schemas."""

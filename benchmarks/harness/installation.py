@@ -111,10 +111,10 @@ def metric_sum(metrics: Callable[[], str], name: str, **labels: str) -> float:
     return sum(each.value for each in samples if labels.items() <= each.labels.items())
 
 
-def in_sync_count(metrics: Callable[[], str]) -> float:
+def in_sync_count(metrics: Callable[[], str], **labels: str) -> float:
     """Return the completed reconciles, plus the resources that a resync found unchanged and did not reconcile."""
-    unchanged = metric_sum(metrics, "freehold_resync_checks_total", result="unchanged")
-    return unchanged + metric_sum(metrics, "freehold_reconciles_total", result="success")
+    unchanged = metric_sum(metrics, "freehold_resync_checks_total", result="unchanged", **labels)
+    return unchanged + metric_sum(metrics, "freehold_reconciles_total", result="success", **labels)
 
 
 def reconcile_count(controller: ControllerProcess) -> float:

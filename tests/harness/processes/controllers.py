@@ -11,8 +11,6 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-from prometheus_client.parser import text_string_to_metric_families
-
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
@@ -135,13 +133,6 @@ class ControllerProcess:
         """Return the metrics in the Prometheus text format."""
         with urllib.request.urlopen(f"http://127.0.0.1:{self._port}/metrics", timeout=5) as response:
             return str(response.read().decode())
-
-    def reconciles(self, kind: str) -> float:
-        """Return the number of completed reconciles for a kind."""
-        families = text_string_to_metric_families(self.metrics())
-        (counter,) = (family for family in families if family.name == "freehold_reconciles")
-        totals = (each for each in counter.samples if each.name.endswith("_total"))
-        return sum(each.value for each in totals if each.labels["kind"] == kind)
 
     def _read_log(self) -> str:
         return self.log.read_text()

@@ -21,6 +21,7 @@ from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.registry.declaration import CLUSTER_NAMESPACE
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.snowflake.managed.resync import inputs
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
@@ -72,6 +73,7 @@ async def create_estate(*, registry: bool = False) -> ReconcilerRig:
     rig.secrets["token"] = ("first", {"value": "secret"})
     rig.kube.put(NAMESPACES, "n", metadata={"labels": {"team": "a"}})
     if registry:
+        rig.kube.put(NAMESPACES, CLUSTER_NAMESPACE, metadata={"uid": "cluster"})
         rig.apply_provider_config(registry=REGISTRY)
     config = provider(rig)
     rig.kube.put(

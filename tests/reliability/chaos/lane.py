@@ -154,8 +154,14 @@ class Lane:
                 metrics = await response.text()
         except aiohttp.ClientError:
             return False
-        waiting, started, ended = (
-            sum(map(float, re.findall(rf"^freehold_{name}{{.*}} (.+)", metrics, re.MULTILINE)))
-            for name in ("workqueue_depth", "workqueue_queue_duration_seconds_count", "reconciles_total")
+        waiting, pending, compared, started, ended = (
+            sum(map(float, re.findall(rf"^freehold_{name}(?:{{.*}})? (.+)", metrics, re.MULTILINE)))
+            for name in (
+                "workqueue_depth",
+                "resync_pending",
+                "resync_checks_total",
+                "workqueue_queue_duration_seconds_count",
+                "reconciles_total",
+            )
         )
-        return not waiting and 0 < started == ended and self.proxy.is_idle
+        return not (waiting or pending) and started == ended and compared + ended > 0 and self.proxy.is_idle

@@ -72,7 +72,7 @@ class Round:
         await self._step_all(CrashRun.interfere)
         await self._lane.start(self._domains, registry=self._operation.uses_registry)
         self._lane.proxy.armed = False
-        # The killed process may have written the status, so the new process must reconcile it too.
+        # The killed process may have written the status, so the new process must check it too.
         await self._wait_until_idle()
         await self._step_all(CrashRun.wait_for_recovery)
 

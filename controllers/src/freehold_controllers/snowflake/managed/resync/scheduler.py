@@ -15,7 +15,7 @@ from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Se
 from contextlib import contextmanager, suppress
 from datetime import timedelta
 
-from prometheus_client import Counter
+from prometheus_client import Counter, Gauge
 from pydantic import ValidationError
 
 from freehold.api.reasons import Reason
@@ -45,6 +45,12 @@ _CHECKS = Counter(
     registry=REGISTRY,
 )
 
+_PENDING = Gauge(
+    "freehold_resync_pending",
+    "Settled resources that have not been compared since the process started or gained their shard.",
+    registry=REGISTRY,
+)
+
 _RESOURCES_PER_YIELD = 100
 
 _log = logging.getLogger(__name__)
@@ -62,12 +68,14 @@ class ResyncScheduler:
         self._members_of: dict[Key, set[Key]] = {}
         self._new_scopes: list[ResyncScope] = []
         self._restored: dict[Key, tuple[tuple[str, str], str | None]] = {}
+        self._pending: set[Key] = set()
         self._unconfirmed: set[Key] = set()
         self._unwritten: dict[Key, ReconcileInputs] = {}
         self._listed: dict[Key, Mapping[str, str]] = {}
         self._running: set[Key] = set()
         self._reported: dict[ResyncScope, Mapping[str, str]] = {}
         self._changed = asyncio.Event()
+        _PENDING.set_function(self._pending.__len__)
 
     def restore(self, resource: Object) -> bool:
         """Accept a resource that is new to this process. Return True if it is compared instead of reconciled."""
@@ -79,12 +87,14 @@ class ResyncScheduler:
         if STATUS_FIELD not in resource.status:
             return False
         self._restored[key] = provider_ref(resource), resource.spec.get("useRole")
+        self._pending.add(key)
         self._changed.set()
         return True
 
     def forget(self, key: Key) -> None:
         """Discard the state of a resource."""
         self._members_of.pop(key, set()).discard(key)
+        self._pending.discard(key)
         self._unconfirmed.discard(key)
         for each in (self._restored, self._unwritten, self._listed):
             each.pop(key, None)
@@ -197,6 +207,7 @@ class ResyncScheduler:
         # The result is outdated for a resource that is being reconciled, or has left the scope.
         keys = [each for each in keys if each in members and each not in self._running]
         changed = [each for each in keys if each not in unchanged]
+        self._pending.difference_update(keys)
         self._unconfirmed -= unchanged
         self._history.record_unchanged(unchanged.intersection(keys), scope.provider)
         _CHECKS.labels(scope.kind, "unchanged").inc(len(keys) - len(changed))

@@ -143,7 +143,7 @@ async def test_terminal_error_uses_slow_resync_until_spec_changes(env: Reconcile
     assert not env.snowflake.rows
 
     env.edit(comment="corrected")
-    assert await reconciler(env.key) == Result()
+    assert await reconciler(env.key) == Result(resync=False)
     assert env.reason == "Available"
 
 
@@ -156,7 +156,7 @@ async def test_terminal_error_does_not_affect_other_resources(env: ReconcilerEnv
 
     for _ in range(20):
         await reconciler(env.key)
-    assert await reconciler(other) == Result()
+    assert await reconciler(other) == Result(resync=False)
 
     assert (env.reason, env.reason_of(other)) == ("TerminalError", "Available")
 

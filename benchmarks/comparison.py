@@ -55,7 +55,7 @@ from benchmarks.harness.dataset import RESOURCES_PER_SCHEMA
 from benchmarks.harness.image import image_programs
 from benchmarks.harness.installation import USER, Installation
 from benchmarks.harness.mix import MixedDataset
-from benchmarks.harness.operators import Freehold, GoManager, Operator
+from benchmarks.harness.operators import Freehold, GoManager, GoMode, Operator
 from benchmarks.harness.phases import Phase
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
@@ -281,7 +281,8 @@ def _measure(side: Side, settings: Settings) -> Measurements:
             settle = partial(operator.start, "--account-rate=10000", "--account-burst=10000")
             measure_sync = partial(_measure_freehold_sync, operator)
         else:
-            operator = GoManager(installation, dataset, go.build_program("comparison_go"), side.value)
+            mode: GoMode = "floor" if side is Side.FLOOR else "reference"
+            operator = GoManager(installation, dataset, go.build_program("comparison_go"), mode)
             settle, measure_sync = None, partial(_measure_go_sync, operator)
             result.statements = operator.statements
         dataset.seed(settings.resources, math.ceil(max(settings.resources, settings.creates) / RESOURCES_PER_SCHEMA))

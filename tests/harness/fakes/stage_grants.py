@@ -71,7 +71,8 @@ class StageGrantsAccount(MemorySnowflake):
         *,
         details: Collection[str] = (),  # noqa: ARG002  # overridden signature
         not_before: float | None = None,  # noqa: ARG002  # overridden signature
-        **_: Any,
+        max_age: float = 0,  # noqa: ARG002  # overridden signature
+        before_grant: bool = False,  # noqa: ARG002  # overridden signature
     ) -> Observation | None:
         self.crash_point.before()
         row = kind.find_row(target, self.granted.values())

@@ -18,6 +18,7 @@ from pathlib import Path
 from freehold.kube.objects import Object
 
 _MESSAGE_PREFIX = "Freehold replica "
+_MESSAGE = re.compile(rf"{_MESSAGE_PREFIX}([a-z0-9.-]{{1,253}}_[0-9a-f]{{1,64}})\n")
 
 _UNOBSERVED_REASONS = frozenset({"ContainerStatusUnknown", "Unknown"})
 """Reasons that the kubelet and the runtime report for a container that they lost track of."""
@@ -51,7 +52,6 @@ def terminated_replicas(pod: Object | None) -> frozenset[str]:
     """
     if pod is None:
         return frozenset()
-    pattern = re.compile(rf"{_MESSAGE_PREFIX}({re.escape(pod.name)}_[0-9a-f]+)\n")
     states = (
         container.get(field, {}).get("terminated", {})
         for container in pod.status.get("containerStatuses", ())
@@ -61,7 +61,8 @@ def terminated_replicas(pod: Object | None) -> frozenset[str]:
         replica
         for state in states
         if state.get("reason") not in _UNOBSERVED_REASONS
-        for replica in pattern.findall(state.get("message", ""))
+        for replica in _MESSAGE.findall(state.get("message", ""))
+        if replica.partition("_")[0] == pod.name
     )
 
 

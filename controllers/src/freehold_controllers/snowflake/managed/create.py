@@ -58,8 +58,8 @@ UNLISTED_ATTEMPTS = 2
 _UNSUPPORTED_RETRY_INTERVAL = timedelta(hours=6)
 """Time after which a skipped privilege is tried again, because the account may have been upgraded."""
 
-_MAX_FIELDS_IN_CLAIM = 200
-"""Limit for `CreatedFields`, because every controller caches all claims."""
+_MAX_FIELDS_LENGTH = 2048
+"""Limit for the total length of the names in `CreatedFields`, because every controller caches all claims."""
 
 _CLOCK_TOLERANCE = timedelta(seconds=10)
 """Assumed limit for the difference between Snowflake's clocks, so that a new grant never looks older than its GRANT."""
@@ -82,7 +82,7 @@ async def create(
     `changed` has the fields that changed since the spec was last applied.
     """
     # Track fields before sending them, so that a field removed from the spec after a crash is still reset.
-    if fields := _fields_for_claim(managed, handle.spec, writer):
+    if fields := await without_blocking(partial(_fields_for_claim, managed, handle.spec, writer), managed.spec):
         writer.defer_tracking()
     else:
         await writer.track_fields(changed)
@@ -127,7 +127,7 @@ def _fields_for_claim(managed: ManagedResource, claim: ClaimSpec, writer: Manage
     """
     kind, names, identity = managed.kind, writer.applied, claim.identity.identity
     is_first = writer.tracked is None and claim.create_attempt is None and claim.ownership is None
-    if not is_first or not isinstance(identity.name, Name) or not 0 < len(names) <= _MAX_FIELDS_IN_CLAIM:
+    if not is_first or not isinstance(identity.name, Name) or not 0 < sum(map(len, names)) <= _MAX_FIELDS_LENGTH:
         return None
     detached = kind.drop.detach is not None and kind.drop.detach.field in names
     if detached or reservations.tracked_by(kind, names, identity) or diff.fields_not_in_create(kind, managed.spec):

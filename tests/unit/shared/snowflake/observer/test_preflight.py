@@ -58,9 +58,11 @@ class PreflightAccount(SnowflakeClient):
         *_: Any,
         details: Collection[str] = (),
         not_before: float | None = None,
-        **_options: Any,
+        max_age: float = 0,  # noqa: ARG002  # overridden signature
+        before_grant: bool = False,
     ) -> Observation | None:
         assert not details
+        assert not before_grant
         assert not_before is None
         self.queried.append(target.parts)
         if self.error:

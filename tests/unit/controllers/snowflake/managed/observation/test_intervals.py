@@ -26,9 +26,10 @@ async def settled(intervals: ResyncIntervals) -> tuple[ReconcilerEnv, ManagedRec
     return env, reconciler
 
 
-async def test_resource_is_requeued_at_resync_interval() -> None:
+async def test_settled_resource_is_compared_at_resync_interval() -> None:
     env, reconciler = await settled(ResyncIntervals(resync=timedelta(minutes=1)))
-    assert await reconciler(env.key) == Result(interval=timedelta(minutes=1))
+    assert await reconciler(env.key) == Result(interval=timedelta(minutes=1), resync=False)
+    assert [each.interval for each in reconciler.resync._members] == [timedelta(minutes=1)]
 
 
 @pytest.mark.parametrize(

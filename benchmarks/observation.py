@@ -36,8 +36,8 @@ from benchmarks.harness.installation import Installation, in_sync_count, poll_un
 from freehold.base.sql import Sql
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.reads.show_cache import PAGE_SIZE, ShowCache, enclosing_scope
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.client.show_cache import PAGE_SIZE, ShowCache, enclosing_scope
 from freehold.snowflake.kinds.grants.grant_privileges_to_account_role import GRANT_PRIVILEGES_TO_ACCOUNT_ROLE as GRANT
 from freehold.snowflake.kinds.tables.table import TABLE
 from freehold.snowflake.model.kind import Kind

@@ -7,10 +7,11 @@ from dataclasses import replace
 
 import pytest
 
-from freehold.snowflake.client import client, show_cache
+from freehold.snowflake.client import client
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError, TruncatedResult
+from freehold.snowflake.client.reads import show_cache
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import Broken

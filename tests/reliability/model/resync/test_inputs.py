@@ -17,7 +17,7 @@ from freehold.claims.model import CLAIM
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG

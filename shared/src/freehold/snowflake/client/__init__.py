@@ -1,1 +1,1 @@
-"""Access to Snowflake: driver, sessions, circuit breaker, rate limiter and SHOW cache."""
+"""Access to Snowflake: driver, sessions, circuit breaker, rate limiter and shared reads."""

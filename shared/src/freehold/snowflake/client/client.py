@@ -22,7 +22,7 @@ from freehold.base import context, sql
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
-from freehold.snowflake.client import metrics, show_cache
+from freehold.snowflake.client import metrics
 from freehold.snowflake.client.circuit_breaker import CircuitBreakers
 from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, StatementResult
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -35,8 +35,10 @@ from freehold.snowflake.client.errors import (
     unrecognized_row_error,
 )
 from freehold.snowflake.client.executor import Executor, NoopLimiter, StatementLimiter
-from freehold.snowflake.client.live_reads import LiveReads
 from freehold.snowflake.client.login_guard import LoginGuard
+from freehold.snowflake.client.reads import show_cache
+from freehold.snowflake.client.reads.live_reads import LiveReads
+from freehold.snowflake.client.reads.show_cache import ShowCache
 from freehold.snowflake.client.session import (
     SESSION_INFO_QUERY,
     Session,
@@ -46,7 +48,6 @@ from freehold.snowflake.client.session import (
     parse_session_info,
 )
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.client.show_cache import ShowCache
 from freehold.snowflake.model.capabilities import CreationTime, ListQuery
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN, Depth, Observation, Parameter, Row, UnrecognizedRow

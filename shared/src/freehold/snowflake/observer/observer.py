@@ -19,8 +19,8 @@ from freehold.claims.model import OwnershipProof
 from freehold.snowflake.client.client import SnowflakeClient, inherited_roles
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.common.grant_rows import matches_future_type, normalize_type, show_grants_to
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import CurrentLogin

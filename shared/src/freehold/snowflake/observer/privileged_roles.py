@@ -15,7 +15,7 @@ from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.client.client import inherited_roles
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
-from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.model.observation import PARSE_ERRORS, Row
 from freehold.snowflake.provider.config import MAX_PRIVILEGED_ROLES
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES

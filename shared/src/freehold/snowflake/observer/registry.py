@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from freehold.base.sql import Sql
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, SnowflakeError
+from freehold.snowflake.client.reads.show_cache import ShowScope
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.client.show_cache import ShowScope
 from freehold.snowflake.registry import markers
 from freehold.snowflake.registry.declaration import Declaration
 from freehold.snowflake.registry.markers import Fence, Installation, Marker, RegistryState

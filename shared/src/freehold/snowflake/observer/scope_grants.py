@@ -25,7 +25,7 @@ from freehold.snowflake.client.errors import (
     TruncatedResult,
     unrecognized_row_error,
 )
-from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.common.grant_rows import (
     is_granted_to,
     is_inherited,

@@ -9,11 +9,11 @@ from typing import cast
 import pytest
 
 from freehold.base.sql import keywords
-from freehold.snowflake.client import live_reads
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.executor import Executor, Statement
-from freehold.snowflake.client.live_reads import LiveReads, LiveRows
-from freehold.snowflake.client.show_cache import ShowScope
+from freehold.snowflake.client.reads import live_reads
+from freehold.snowflake.client.reads.live_reads import LiveReads, LiveRows
+from freehold.snowflake.client.reads.show_cache import ShowScope
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.query_tag import QueryTag
 from tests.harness.fakes.snowflake_client import SETTINGS

@@ -13,11 +13,11 @@ import pytest
 
 from freehold.base import context
 from freehold.base.sql import Sql, keywords
-from freehold.snowflake.client import show_cache
 from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
+from freehold.snowflake.client.reads import show_cache
+from freehold.snowflake.client.reads.show_cache import ShowCache, ShowResult, ShowScope, enclosing_scope
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.client.show_cache import ShowCache, ShowResult, ShowScope, enclosing_scope
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
 from tests.harness.fakes.snowflake_client import SETTINGS

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.base.sql import keywords
-from freehold.snowflake.client.show_cache import PAGE_SIZE, ShowScope, enclosing_scope, should_cache
+from freehold.snowflake.client.reads.show_cache import PAGE_SIZE, ShowScope, enclosing_scope, should_cache
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.sql import bindings
 

@@ -32,7 +32,7 @@ from freehold.api.reasons import Blocked
 from freehold.base.identity import Identity, Name
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, CreateAttempt, Holder, OwnershipProof, new_claim
-from freehold.snowflake.client.show_cache import enclosing_scope
+from freehold.snowflake.client.reads.show_cache import enclosing_scope
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.bulk_grants import parse_bulk_grant
 from freehold.snowflake.model.kind import Kind

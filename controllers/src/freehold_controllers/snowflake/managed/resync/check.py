@@ -16,7 +16,7 @@ from freehold.base.identity import Identity
 from freehold.claims.model import CLAIM
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
-from freehold.snowflake.client.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.observation import Row

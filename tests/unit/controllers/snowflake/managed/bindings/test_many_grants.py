@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from freehold.snowflake.client import show_cache
+from freehold.snowflake.client.reads import show_cache
 from freehold.snowflake.observer import scope_grants
 from freehold_controllers.snowflake import slices
 from freehold_controllers.snowflake.managed.grants import revocation

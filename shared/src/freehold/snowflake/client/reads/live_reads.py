@@ -15,8 +15,8 @@ from freehold.base import context
 from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
 from freehold.snowflake.client.executor import Executor, Statement
+from freehold.snowflake.client.reads.show_cache import MAX_SCOPES, PAGE_SIZE, SharedTask, ShowScope, should_cache
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.client.show_cache import MAX_SCOPES, PAGE_SIZE, SharedTask, ShowScope, should_cache
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.query_tag import QueryTag
 

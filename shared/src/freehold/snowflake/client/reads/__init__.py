@@ -1,0 +1,1 @@
+"""Reads that several callers share: cached listings, and live reads."""

@@ -244,7 +244,7 @@ async def _record_created(
     if await _run_post_create_steps(client, handle, spec) or client.kind.health:
         # A step may have changed the row, and an object with a health check changes by itself.
         return await client.observe_or_absence("deep", handle.spec.ownership)
-    return await client.add_details(listed)
+    return await client.add_details(listed, created=spec)
 
 
 def is_first_grant(client: ExternalClient, claim: ClaimSpec) -> bool:

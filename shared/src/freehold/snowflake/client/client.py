@@ -434,7 +434,7 @@ class SnowflakeClient:
         results, broken = dict[str, tuple[Row, ...]](), ""
         for name in sorted(details):
             try:
-                results[name] = await self._executor.read(settings, kind.build_query(name, target), tag)
+                results[name] = await self._read_detail(settings, kind, target, name, tag)
             except SnowflakeError as error:
                 if not kind.health or error.number not in kind.health.error_codes:
                     raise
@@ -449,6 +449,20 @@ class SnowflakeClient:
             details=results,
             broken=broken,
         )
+
+    async def _read_detail(
+        self, settings: ConnectionSettings, kind: Kind, target: Target, name: str, tag: QueryTag
+    ) -> tuple[Row, ...]:
+        query = kind.build_query(name, target)
+        listing = next((each.listing for each in kind.queries if each.name == name), None)
+        if listing and listing.compared is None:
+            scope = show_cache.ShowScope(listing.build(target.parts[:-1]), listing.column, paginated=False)
+            live = await self._live_reads.read(settings, query, tag, scope)
+            if not live.listed:
+                return live.rows
+            if len(live.rows) < show_cache.SHOW_ROW_LIMIT and all(row.get(listing.column) for row in live.rows):
+                return tuple(row for row in live.rows if row[listing.column] == target.parts[-1])
+        return await self._executor.read(settings, query, tag)
 
     async def can_see_all_objects(self, settings: ConnectionSettings, tag: QueryTag) -> bool:
         """Return True if the session's role sees all objects, so that a missing SHOW row proves absence."""

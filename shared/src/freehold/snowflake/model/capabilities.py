@@ -43,12 +43,13 @@ class DetailListing:
         keywords: The words between SHOW and IN SCHEMA.
         column: The column with the name of the object.
         compared: Returns the part of a row that is hashed. It should be the same for the row of the listing and the
-            row of the detail query. Otherwise each change of the object costs one more deep observation.
+            row of the detail query. Otherwise each change of the object costs one more deep observation. None means
+            that both have the same rows, so concurrent deep observations share the listing.
     """
 
     keywords: str
     column: str
-    compared: Callable[[Row], object] = lambda row: row
+    compared: Callable[[Row], object] | None = None
 
     def build(self, schema: Sequence[str]) -> Sql:
         """Build the statement for a schema, given as its exact name parts."""
@@ -60,11 +61,13 @@ class Query:
     """A detail query, which a deep observation runs in addition to SHOW and SHOW PARAMETERS.
 
     `name` is the key of the result in `Observation.details`. Fields list this name in their `details`.
+    `empty_after_create` returns True for a spec whose CREATE leaves the result empty, which saves the query.
     """
 
     name: str
     build: Callable[[Target], Sql]
     listing: DetailListing | None = None
+    empty_after_create: Callable[[Any], bool] = lambda _spec: False
 
     def rows(self, observation: Observation) -> tuple[Row, ...]:
         """Return the result, which is empty if the query was not run."""

@@ -136,14 +136,18 @@ class Observer:
         )
         return found is not None
 
-    async def add_details(self, observed: Observation) -> Observation:
-        """Return a shallow observation as a deep one, without reading its row again."""
+    async def add_details(self, observed: Observation, created: SnowflakeSpec | None = None) -> Observation:
+        """Return a shallow observation as a deep one, without reading its row again.
+
+        `created` is the spec from which the object has just been created.
+        """
+        empty = {each.name for each in self.kind.queries if created and each.empty_after_create(created)}
+        needed = [each for each in self.details if each not in empty]
         with self._explaining_errors():
-            return self._redacted(
-                await self.snowflake.add_details(
-                    self.settings, self.kind, self.target, observed, self.tag, self.details
-                )
-            )
+            deep = await self.snowflake.add_details(self.settings, self.kind, self.target, observed, self.tag, needed)
+        if deep.details is not None:
+            deep = replace(deep, details={**dict.fromkeys(empty.intersection(self.details), ()), **deep.details})
+        return self._redacted(deep)
 
     @contextmanager
     def _explaining_errors(self) -> Iterator[None]:

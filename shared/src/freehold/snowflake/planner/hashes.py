@@ -142,7 +142,7 @@ def row_hash(kind: Kind, row: Row) -> str:
 
 def listing_hash(listing: DetailListing, rows: Iterable[Row]) -> str:
     """Return the hash of one object's rows of a detail query or of its listing, in any order."""
-    return state_hash(sorted(_dump(listing.compared(each)).decode() for each in rows))
+    return state_hash(sorted(_dump((listing.compared or dict)(each)).decode() for each in rows))
 
 
 def _dump(value: object) -> bytes:

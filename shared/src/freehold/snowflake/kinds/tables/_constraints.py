@@ -11,6 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import takewhile
 from typing import Annotated, Any, Literal
 
@@ -25,7 +26,7 @@ from freehold.base.identifiers import duplicate_names, repeated, split_exact, sp
 from freehold.base.identity import Binding, digest
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables.table_columns import expression_hash
-from freehold.snowflake.model.capabilities import DetailListing, Reservation
+from freehold.snowflake.model.capabilities import DetailListing, Query, Reservation
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import checked, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
@@ -42,18 +43,28 @@ _MAX_COLUMNS = 100
 _TRACKED = "constraints."
 """Prefix of the tracked name of each constraint."""
 
-KEY_QUERIES = {"primary_keys": "PRIMARY KEYS", "unique_keys": "UNIQUE KEYS", "imported_keys": "IMPORTED KEYS"}
-"""The SHOW object type of each detail query, by query key."""
-
-
-def list_keys(key_type: str) -> DetailListing:
-    """Return the listing of one type of keys in a schema. Its rows are those of `show_keys`."""
-    return DetailListing(key_type, "fk_table_name" if key_type == "IMPORTED KEYS" else "table_name")
-
 
 def show_keys(key_type: str, target: Target) -> Sql:
     """Build the query for one type of keys in a table."""
     return sql.sql("SHOW {words} IN TABLE {name}", words=sql.keywords(key_type), name=target.name)
+
+
+def _key_query(name: str, words: str, constraint_type: str, column: str = "table_name") -> Query:
+    def is_undeclared(spec: Any) -> bool:
+        return all(each.type != constraint_type for each in spec.constraints or ())
+
+    return Query(name, partial(show_keys, words), DetailListing(words, column), is_undeclared)
+
+
+KEY_QUERIES = {
+    each.name: each
+    for each in (
+        _key_query("primary_keys", "PRIMARY KEYS", "PrimaryKey"),
+        _key_query("unique_keys", "UNIQUE KEYS", "Unique"),
+        _key_query("imported_keys", "IMPORTED KEYS", "ForeignKey", "fk_table_name"),
+    )
+}
+"""The detail query of each type of key, by name."""
 
 
 def duplicate_column_errors(columns: Mapping[str, Sequence[str] | None]) -> Iterator[str]:

@@ -257,10 +257,7 @@ TABLE = ObjectKind(
         Query(table_columns.DETAIL, table_columns.columns_query, table_columns.LISTING),
         column_policies.QUERY,
         Query(_search_optimization.DETAIL, _search_optimization.describe),
-        *(
-            Query(name, partial(_constraints.show_keys, words), _constraints.list_keys(words))
-            for name, words in _constraints.KEY_QUERIES.items()
-        ),
+        *_constraints.KEY_QUERIES.values(),
     ),
     show=ShowOptions(history=True, parameters=True),
     status=StatusOptions(

@@ -8,12 +8,14 @@ from typing import Any
 
 import pytest
 
+from freehold.api.annotations import RECONCILE_NOW
 from freehold.kube.objects import Key
 from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 IN_SCHEMA = {"databaseName": "D", "schemaName": "PUBLIC"}
 TABLE = {**IN_SCHEMA, "columns": [{"name": "A", "type": "VARCHAR"}]}
+WITH_KEY = {**TABLE, "constraints": [{"type": "PrimaryKey", "columns": ["A"]}]}
 COUNT = 20
 
 
@@ -33,7 +35,9 @@ def apply_grant(rig: ReconcilerRig, table: str) -> Key:
     return rig.apply("GrantPrivilegesToAccountRole", table.lower(), spec)
 
 
-@pytest.mark.parametrize(("kind", "spec", "own_queries"), [("Sequence", IN_SCHEMA, 0), ("Table", TABLE, 2)])
+@pytest.mark.parametrize(
+    ("kind", "spec", "own_queries"), [("Sequence", IN_SCHEMA, 0), ("Table", TABLE, 2), ("Table", WITH_KEY, 2)]
+)
 async def test_concurrent_creates_share_their_reads(
     rig: ReconcilerRig, kind: str, spec: dict[str, Any], own_queries: int
 ) -> None:
@@ -41,6 +45,23 @@ async def test_concurrent_creates_share_their_reads(
     assert len(await rig.reconcile(*keys, concurrently=True)) == COUNT
     assert not any(map(rig.sync_error, keys))
     assert len(rig.queries) <= own_queries * COUNT + 8
+
+
+async def test_create_reads_only_the_declared_types_of_keys(rig: ReconcilerRig) -> None:
+    await rig.reconcile(rig.apply("Table", "t", {**WITH_KEY, "name": "T"}))
+    assert [each for each in rig.queries if " KEYS " in each] == ['SHOW PRIMARY KEYS IN TABLE "D"."PUBLIC"."T"']
+
+
+async def test_shared_listing_of_keys_gives_each_table_its_own(rig: ReconcilerRig) -> None:
+    keys = [rig.apply("Table", name.lower(), {**WITH_KEY, "name": name}) for name in "ABC"]
+    await rig.reconcile(*keys)
+    rig.sql("ALTER TABLE D.PUBLIC.B DROP PRIMARY KEY", "R")
+    for each in keys:
+        rig.stored(each)["metadata"]["annotations"] = {RECONCILE_NOW: "1"}
+    rig.queries.clear()
+    (sent,) = await rig.reconcile(*keys, concurrently=True)
+    assert sent.startswith('ALTER TABLE "D"."PUBLIC"."B" ADD')
+    assert 'SHOW PRIMARY KEYS IN SCHEMA "D"."PUBLIC"' in rig.queries
 
 
 async def test_concurrent_grants_on_distinct_objects_share_the_listing_of_their_grantee(rig: ReconcilerRig) -> None:

@@ -92,6 +92,15 @@ spec:
                     type: array
                 required: [attempt, outcome]
                 type: object
+              createdFields:
+                properties:
+                  appliedHash: {type: string}
+                  holderUid: {type: string}
+                  names:
+                    items: {type: string}
+                    type: array
+                required: [names, holderUid, appliedHash]
+                type: object
               disabled: {type: boolean}
               grantOptionBaseline:
                 items: {type: string}

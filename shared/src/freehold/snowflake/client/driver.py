@@ -387,15 +387,14 @@ def _ca_bundle_file(pem: str | None) -> Iterator[str | None]:
 
 
 def _convert_row(names: list[str], values: tuple[Any, ...]) -> Row:
-    return {name: _convert_value(value) for name, value in zip(names, values, strict=True)}
+    pairs = zip(names, values, strict=True)
+    return {name: _convert_timestamp(value) if isinstance(value, datetime) else value for name, value in pairs}
 
 
-def _convert_value(value: object) -> object:
-    """Convert timestamps to UTC and truncate them to milliseconds, so they are comparable with created_on."""
-    if isinstance(value, datetime):
-        aware = value if value.tzinfo else value.replace(tzinfo=UTC)
-        return aware.astimezone(UTC).replace(microsecond=aware.microsecond // 1000 * 1000)
-    return value
+def _convert_timestamp(value: datetime) -> datetime:
+    """Convert a timestamp to UTC and truncate it to milliseconds, so that it is comparable with created_on."""
+    aware = value if value.tzinfo else value.replace(tzinfo=UTC)
+    return aware.astimezone(UTC).replace(microsecond=aware.microsecond // 1000 * 1000)
 
 
 def _is_connection_lost(error: errors.Error) -> bool:

@@ -10,7 +10,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from datetime import timedelta
-from functools import cached_property, partial
+from functools import cached_property, lru_cache, partial
 from typing import Any, ClassVar, Generic, Literal, TypeVar
 
 from freehold.api.access import Operation
@@ -591,13 +591,7 @@ class ObjectKind(_TypedKind[S]):
         return ListQuery(self._show(target), "name", target.parts[-1:], complete=False)
 
     def _show(self, target: Target, *clauses: Sql) -> Sql:
-        types = sql.keywords(self.type.plural or plural(self.type.keyword))
-        container = () if self.scope is Scope.ACCOUNT else (sql.keywords("IN"), self._container(target))
-        return sql.join((sql.keywords("SHOW"), types, *clauses, *container))
-
-    def _container(self, target: Target) -> Sql:
-        scope = sql.keywords(self.scope.name)
-        return scope if self.scope is Scope.ACCOUNT else sql.join((scope, sql.identifier(*target.parts[:-1])))
+        return _build_show(self.type.plural or plural(self.type.keyword), clauses, self.scope, target.parts[:-1])
 
     def matches_row(self, target: Target, row: Row) -> bool:
         columns = (self.show.database_column, "schema_name")[: self.scope.value - 1]
@@ -672,7 +666,7 @@ class ObjectKind(_TypedKind[S]):
                 f"Only {self.type.creator_role} can create it. "
                 "Set spec.useRole to that role and add it to the ProviderConfig's allowedRoles."
             )
-        return f"Run GRANT {self.create_privilege} ON {self._container(target)} TO ROLE {sql.identifier(role)}."
+        return f"Run GRANT {self.create_privilege} ON {_container(self.scope, target.parts[:-1])} TO ROLE {sql.identifier(role)}."
 
 
 @dataclass(frozen=True, kw_only=True, eq=False)
@@ -793,6 +787,17 @@ def _needs(spec: SnowflakeSpec | None, fields: str | NeededIf) -> bool:
     values = spec.model_dump(by_alias=True, exclude_none=True)
     paths = (each.partition(".") for each in fields.split(", "))
     return any(name in values and (not key or key in values[name]) for name, _, key in paths)
+
+
+@lru_cache(maxsize=16)  # a resync builds the same statement for each object of a scope
+def _build_show(types: str, clauses: tuple[Sql, ...], scope: Scope, container: tuple[str, ...]) -> Sql:
+    within = () if scope is Scope.ACCOUNT else (sql.keywords("IN"), _container(scope, container))
+    return sql.join((sql.keywords("SHOW"), sql.keywords(types), *clauses, *within))
+
+
+def _container(scope: Scope, parts: tuple[str, ...]) -> Sql:
+    keyword = sql.keywords(scope.name)
+    return keyword if scope is Scope.ACCOUNT else sql.join((keyword, sql.identifier(*parts)))
 
 
 def _binding(target: Target) -> Binding:

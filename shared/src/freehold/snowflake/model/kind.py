@@ -666,7 +666,8 @@ class ObjectKind(_TypedKind[S]):
                 f"Only {self.type.creator_role} can create it. "
                 "Set spec.useRole to that role and add it to the ProviderConfig's allowedRoles."
             )
-        return f"Run GRANT {self.create_privilege} ON {_container(self.scope, target.parts[:-1])} TO ROLE {sql.identifier(role)}."
+        container = _container(self.scope, target.parts[:-1])
+        return f"Run GRANT {self.create_privilege} ON {container} TO ROLE {sql.identifier(role)}."
 
 
 @dataclass(frozen=True, kw_only=True, eq=False)

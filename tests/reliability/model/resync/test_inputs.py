@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import sys
+import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from copy import deepcopy
 from datetime import datetime, timedelta
 from functools import partial
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -23,6 +25,7 @@ from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.declaration import CLUSTER_NAMESPACE
 from freehold_controllers.runtime.fair_queue import Priority
+from freehold_controllers.snowflake.managed import history
 from freehold_controllers.snowflake.managed.resync import inputs
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample
@@ -217,6 +220,37 @@ async def test_deep_observation_is_never_skipped() -> None:
         connector: Any = controller.deps.connector
         connector.configured_intervals = type(connector.configured_intervals)(deep=timedelta.resolution)
         assert await controller.resync() == set(SPECS)
+
+
+async def test_resources_are_skipped_again_after_a_deep_resync(monkeypatch: pytest.MonkeyPatch) -> None:
+    rig = await create_estate()
+    async with started(rig) as controller:
+        await start_settled(controller)
+        later = time.monotonic() + 2 * history.DEEP_RESYNC_INTERVAL.total_seconds()
+        monkeypatch.setattr(history, "time", SimpleNamespace(monotonic=lambda: later))
+        assert await controller.reconcile(*await controller.resync()) == set(SPECS)
+        assert await controller.resync() == set()
+
+
+async def test_dropped_schema_is_not_reported_as_an_incomplete_listing() -> None:
+    rig = await create_estate()
+    async with started(rig) as controller:
+        await start_settled(controller)
+        rig.sql("DROP SCHEMA D.S", "R")
+        assert TABLE in await controller.resync()
+    assert [message for reason, message in rig.events if reason == "ListingIncomplete"] == []
+
+
+async def test_drift_that_was_undone_before_the_reconcile_is_found_when_it_returns() -> None:
+    rig, drift = await create_estate(), "ALTER TABLE D.S.T ALTER COLUMN NOTE SET NOT NULL"
+    async with started(rig) as controller:
+        await start_settled(controller)
+        rig.sql(drift, "R")
+        assert await controller.resync() == {TABLE}
+        rig.sql("ALTER TABLE D.S.T ALTER COLUMN NOTE DROP NOT NULL", "R")
+        await controller.reconcile(TABLE)
+        rig.sql(drift, "R")
+        assert await controller.resync() == {TABLE}
 
 
 async def test_resync_and_changed_inputs_write_nothing() -> None:

@@ -204,7 +204,8 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         await rename.follow_renames(self._deps, ctx.writer.resource)
         await _settle_rename(ctx)
         await reconcile(ctx)
-        result = self._history.record_success(ctx.writer.resource, deep=ctx.observed_deep)
+        # A grant on all objects has no deeper observation than its listings.
+        result = self._history.record_success(ctx.writer.resource, deep=ctx.observed_deep or ctx.depth == "deep")
         timers = [ctx.until_next_period] if ctx.until_next_period else []
         if expires_at := ctx.writer.stored.previous_key_expires_at:
             # After the time has passed, the delay doubles while the key cannot be observed.
@@ -428,7 +429,7 @@ async def _settled(
         if query.listing and query.name in queries:
             listings[query.name] = state.previous.get(query.name, "")
             if query.name in details:
-                # The listing may print a column differently. It was read before this observation, so it is as good.
+                # The listing may print a column differently. It was read before this observation confirmed the spec.
                 listed = None if ctx.writer.updated else state.listed.get(query.name)
                 listings[query.name] = listed or hashes.listing_hash(query.listing, details[query.name])
     own = {managed.key, *(Key(CLAIM.kind, "", each.name) for each in claims)}

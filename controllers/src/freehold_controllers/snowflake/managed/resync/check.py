@@ -70,12 +70,14 @@ class ScopeCheck:
     """Compares resources of one scope. Methods raise if the login, the registry or the main listing is unavailable.
 
     Attributes:
+        found: The resources whose rows `find_unchanged` has found.
         unusable: The reason that a detail listing cannot show drift, by its statement.
     """
 
     deps: Dependencies
     scope: ResyncScope
     login: VerifiedLogin
+    found: set[Key] = field(default_factory=set)
     unusable: dict[str, str] = field(default_factory=dict)
     _started: float = field(default_factory=time.monotonic)
     _shared: dict[str, tuple[Key, str | None, str]] = field(default_factory=dict)
@@ -94,6 +96,7 @@ class ScopeCheck:
             return set()
         identities = {key: held_identities(deps, key) for key in records}
         rows = await self._read_rows(identities)
+        self.found.update(rows)
         declared = deps.registry.find(account)
         registry = await deps.registry.listing(declared) if declared else None
         installation, unchanged = inputs.installation_hash(deps, self.login), set()

@@ -134,7 +134,7 @@ class ResyncState:
 
     Attributes:
         previous: The hashes of the detail listings, as last recorded.
-        listed: The hashes that a resync has just read, if they differ from `previous`.
+        listed: The hashes that a resync has just read, if they may differ from `previous` only in format.
         refreshes_status: The status is written even if only its inputs have changed. This happens once after a start,
             so that the next start can skip the resource.
         record, container: Set by a reconcile that leaves the resource settled.

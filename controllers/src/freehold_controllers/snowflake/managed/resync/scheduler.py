@@ -72,6 +72,7 @@ class ResyncScheduler:
         self._unconfirmed: set[Key] = set()
         self._unwritten: dict[Key, ReconcileInputs] = {}
         self._listed: dict[Key, Mapping[str, str]] = {}
+        self._listing_matched: set[Key] = set()
         self._running: set[Key] = set()
         self._reported: dict[ResyncScope, Mapping[str, str]] = {}
         self._changed = asyncio.Event()
@@ -94,8 +95,8 @@ class ResyncScheduler:
     def forget(self, key: Key) -> None:
         """Discard the state of a resource."""
         self._members_of.pop(key, set()).discard(key)
-        self._pending.discard(key)
-        self._unconfirmed.discard(key)
+        for keys in (self._pending, self._unconfirmed, self._listing_matched):
+            keys.discard(key)
         for each in (self._restored, self._unwritten, self._listed):
             each.pop(key, None)
 
@@ -229,14 +230,22 @@ class ResyncScheduler:
                 await asyncio.sleep(0)
         check = ScopeCheck(deps, scope, login.acting_as(scope.role))
         unchanged = await check.find_unchanged(records, members)
-        detailed = {key: each for key, each in records.items() if each.listings and deps.column_listings}
+        detailed = {
+            key: each for key, each in records.items() if each.listings and deps.column_listings and key in check.found
+        }
         listed = await check.read_listings(detailed) if detailed else {}
         for key, record in detailed.items():
-            if key in members and listed.get(key) != record.listings:
-                unchanged.discard(key)
-                self._history.request_deep(key)
-                if key not in self._running:
-                    self._listed[key] = listed.get(key, {})
+            if key not in members:
+                continue
+            if listed.get(key) == record.listings:
+                self._listing_matched.add(key)
+                continue
+            unchanged.discard(key)
+            self._history.request_deep(key)
+            # A listing that has matched before differs because of a change, not because of its format. That change may
+            # be undone before the reconcile, which must then not record this listing as correct.
+            if key not in self._running and key not in self._listing_matched:
+                self._listed[key] = listed.get(key, {})
         if detailed and self._reported.get(scope, {}).keys() != check.unusable.keys():
             self._reported[scope] = check.unusable
             self._report_unusable(check.unusable, detailed)

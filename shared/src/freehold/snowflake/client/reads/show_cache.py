@@ -171,7 +171,7 @@ class _ResultBuilder:
 
 
 class SharedTask(Generic[T]):
-    """A shared read of a scope, which is canceled and marked `abandoned` when its last waiter leaves."""
+    """A shared read, which is canceled and marked `abandoned` when its last waiter leaves."""
 
     def __init__(self, read: Coroutine[None, None, T], on_done: Callable[[], None]) -> None:
         """Start the read. `on_done` is called when it ends for any reason, before the waiters resume."""

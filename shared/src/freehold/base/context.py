@@ -47,9 +47,14 @@ class PriorityContext:
     tenant: str = ""
 
     def raise_to(self, other: PriorityContext) -> None:
-        """Adopt the rank and tenant of `other` if it has a higher priority."""
+        """Adopt the rank and tenant of `other` if it has a higher priority.
+
+        Work for several tenants of equal rank has no tenant, so it does not wait behind the backlog of one.
+        """
         if other.rank < self.rank:
             self.rank, self.tenant = other.rank, other.tenant
+        elif other.rank == self.rank and other.tenant != self.tenant:
+            self.tenant = ""
 
 
 _DEFAULT_PRIORITY = PriorityContext()

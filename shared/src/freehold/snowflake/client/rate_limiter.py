@@ -27,7 +27,7 @@ _DEMAND_HEADROOM = 1.25
 """Demand is the measured rate times this factor, which leaves room for growth."""
 
 _SERVE_OLDEST_EVERY = 4
-"""Every nth token goes to the oldest waiter regardless of priority, which prevents starvation."""
+"""Every nth token goes to the oldest waiter of each tenant in turn, whatever its priority, to prevent starvation."""
 
 _MIN_MEASUREMENT_SECONDS = 1.0
 """Minimum interval over which demand is measured."""
@@ -147,6 +147,7 @@ class _AccountLimiter:
         self._measured_at = clock()
         self._served = 0
         self._last_served_by_tenant: dict[str, int] = {}
+        self._last_oldest_by_tenant: dict[str, int] = {}
         self._sent = 0
         self._smoothed_rate = 0.0
         self._delayed = 0
@@ -178,12 +179,15 @@ class _AccountLimiter:
             self._shared_bucket.take(now)
             self._sent += 1
             self._delayed, self._starved = self._delayed + self._starved, False
+            if self._served % _SERVE_OLDEST_EVERY == 0:
+                self._last_oldest_by_tenant[waiter.priority.tenant] = self._served
             self._served += 1
             self._last_served_by_tenant[waiter.priority.tenant] = self._served
         finally:
             del self._waiting[waiter]
             if not self._waiting:
                 self._last_served_by_tenant.clear()
+                self._last_oldest_by_tenant.clear()
             self._wake_next()
 
     def demand(self) -> int:
@@ -205,9 +209,9 @@ class _AccountLimiter:
         return min(FULL_SHARE, round(rate / self._limits.per_account.rate * FULL_SHARE))
 
     def _next_waiter(self) -> _Waiter | None:
-        oldest = next(iter(self._waiting), None)
         if self._served % _SERVE_OLDEST_EVERY == 0:
-            return oldest
+            turns = self._last_oldest_by_tenant
+            return min(self._waiting, key=lambda each: turns.get(each.priority.tenant, -1), default=None)
         return min(self._waiting, key=self._sort_key, default=None)
 
     def _sort_key(self, waiter: _Waiter) -> tuple[float, int]:

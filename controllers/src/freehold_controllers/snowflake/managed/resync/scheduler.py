@@ -58,6 +58,12 @@ _log = logging.getLogger(__name__)
 Enqueue = Callable[[Iterable[ReconcileRequest]], None]
 
 
+def _tenant(keys: Iterable[Key]) -> str:
+    """Return the namespace whose turn a scope waits for, or "" if its resources are in several."""
+    namespaces = {each.namespace for each in keys}
+    return namespaces.pop() if len(namespaces) == 1 else ""
+
+
 class ResyncScheduler:
     """Keeps the settled resources by scope. Their records are in the cached status, or here if that is outdated."""
 
@@ -126,10 +132,10 @@ class ResyncScheduler:
         """Run the timers until canceled. `interval` applies to ProviderConfigs that set none."""
         for each in self._deps.reflectors.values():
             await each.attempted.wait()
-        limits = defaultdict[tuple[str, str], asyncio.Semaphore](lambda: asyncio.Semaphore(MAX_CONCURRENT_REQUESTS))
+        limits = defaultdict[object, asyncio.Semaphore](lambda: asyncio.Semaphore(MAX_CONCURRENT_REQUESTS))
 
         async def check(scope: ResyncScope) -> None:
-            async with limits[scope.provider]:
+            async with limits[scope.provider, _tenant(self._members.get(scope, ()))]:
                 enqueue(await self._check(scope))
 
         async with asyncio.TaskGroup() as tasks:
@@ -197,7 +203,7 @@ class ResyncScheduler:
             return []
         unchanged = set[Key]()
         try:
-            with context.use_priority(Priority.RESYNC, keys[0].namespace):
+            with context.use_priority(Priority.RESYNC, _tenant(keys)):
                 async with asyncio.timeout(RECONCILE_TIMEOUT.total_seconds()):
                     unchanged = await self._find_unchanged(scope, keys)
         except (SnowflakeError, ConfigurationError, ReconcileError, ApiError, NotActive, TimeoutError) as error:

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from freehold.base.context import current_priority, new_shared_priority, use_priority
+from freehold.base.context import PriorityContext, current_priority, new_shared_priority, use_priority
 from freehold.snowflake.client.rate_limiter import RateLimiter, RateLimits, TokenBucket, strictest_limits
 from freehold.snowflake.client.rate_shares import FULL_SHARE
 from freehold.snowflake.provider.config import (
@@ -82,11 +82,11 @@ class LimiterHarness:
         self.sent: list[int] = []
         self.tasks: list[asyncio.Task[None]] = []
 
-    async def submit(self, statements: int, priority: float = 0) -> None:
+    async def submit(self, statements: int, priority: float = 0, tenant: str = "") -> None:
         """Queue more statements with the given priority."""
 
         async def take(number: int) -> None:
-            with use_priority(priority):
+            with use_priority(priority, tenant):
                 await self.limiter.take(VERIFIED_SETTINGS)
             self.sent.append(number)
 
@@ -142,6 +142,28 @@ async def test_priority_raised_while_waiting_takes_effect(harness: LimiterHarnes
     await harness.advance(1.0)
     assert flight.done()
     assert harness.sent == [0]
+
+
+async def test_burst_of_a_tenant_does_not_delay_lower_priorities_of_another(harness: LimiterHarness) -> None:
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, LOW_LIMIT))
+    await harness.submit(30, priority=1, tenant="busy")
+    await harness.submit(1, priority=3, tenant="other")
+    for _ in range(5):
+        await harness.advance(1.0)
+    assert 30 in harness.sent
+
+
+async def test_shared_read_does_not_wait_in_the_queue_of_its_first_tenant(harness: LimiterHarness) -> None:
+    harness.limiter.set_limits(ACCOUNT_KEY, RateLimits(HIGH_LIMIT, LOW_LIMIT))
+    await harness.submit(30, priority=1, tenant="busy")
+    common, context = new_shared_priority()
+    flight = asyncio.create_task(harness.limiter.take(VERIFIED_SETTINGS), context=context)
+    harness.tasks.append(flight)
+    for tenant in ("busy", "other", "busy"):
+        common.raise_to(PriorityContext(1, tenant))
+    for _ in range(3):
+        await harness.advance(1.0)
+    assert flight.done()
 
 
 async def test_statement_waits_without_share_and_proceeds_once_granted() -> None:

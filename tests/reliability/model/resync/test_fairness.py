@@ -1,0 +1,49 @@
+"""The scopes of one namespace do not delay the resync of another."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import timedelta
+
+import pytest
+
+from freehold.base import context
+from freehold.base.concurrency import MAX_CONCURRENT_REQUESTS
+from freehold.kube.objects import Key
+from freehold_controllers.snowflake.managed.resync.check import ResyncScope
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.reliability.model.resync.controller import started
+
+SHARED = ("platform", "shared")
+
+
+@pytest.mark.parametrize(("namespaces", "tenant"), [(["other"], "other"), (["busy", "other"], "")])
+async def test_scope_is_compared_while_those_of_another_namespace_hang(
+    namespaces: list[str], tenant: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    hanging, compared = asyncio.Semaphore(0), asyncio.Queue[str]()
+
+    async def find_unchanged(scope: ResyncScope, _keys: object) -> set[Key]:
+        if scope.container:
+            hanging.release()
+            await asyncio.Event().wait()
+        compared.put_nowait(context.current_priority().tenant)
+        return set()
+
+    async with started(ReconcilerRig(["CREATE ROLE R"])) as controller, asyncio.timeout(10):
+        scheduler = controller._reconciler.resync
+        monkeypatch.setattr(scheduler, "_find_unchanged", find_unchanged)
+        for cache in controller.deps.reflectors.values():
+            cache.attempted.set()
+        for number in range(MAX_CONCURRENT_REQUESTS):
+            scheduler._add(Key("Schema", "busy", f"s{number}"), SHARED, None, (f"D{number}",))
+        timers = asyncio.create_task(scheduler.run(lambda _: None, timedelta(milliseconds=1)))
+        try:
+            for _ in range(MAX_CONCURRENT_REQUESTS):
+                await hanging.acquire()
+            for each in namespaces:
+                scheduler._add(Key("Database", each, "d"), SHARED, None, ())
+            assert await compared.get() == tenant
+        finally:
+            timers.cancel()
+            await asyncio.wait([timers])

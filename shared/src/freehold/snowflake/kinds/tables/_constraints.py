@@ -271,7 +271,10 @@ def diff_constraints(
             remedy = "drop that key, or declare it as it is and change it afterwards"
             yield ItemDiff(f".{desired}", desired, conflict, Change.REPORT_ONLY, message=message, remedy=remedy)
         elif current is None:
-            yield ItemDiff(f".{desired}", desired, None, actions=(_add(constraint),), message="is missing")
+            restored = "was missing and was added again"
+            yield ItemDiff(
+                f".{desired}", desired, None, actions=(_add(constraint),), message="is missing", restored=restored
+            )
         elif desired.name not in ("", current.name):
             actions = _rename(current.name, desired.name, reused=current.name in names)
             yield ItemDiff(f".{desired}", desired.name, current.name, actions=actions)

@@ -418,12 +418,14 @@ def _diff_default(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
         yield pair.alter_diff("sequence", desired, observed, sql.keywords(f"SET DEFAULT {desired}"))
         return
     certain = equal is False or not pair.observed.printed
+    remedy = (
+        "Snowflake cannot add a default to an existing column; remove it from the spec, or add a new column with the "
+        "default"
+        if observed is None
+        else "a column default cannot be changed; if the values are equivalent, use Snowflake's spelling"
+    )
     yield pair.unalterable_diff(
-        "default",
-        desired,
-        observed,
-        Change.RECREATE if certain else Change.REPORT_ONLY,
-        "a column default cannot be changed; if the values are equivalent, use Snowflake's spelling",
+        "default", desired, observed, Change.RECREATE if certain else Change.REPORT_ONLY, remedy
     )
 
 

@@ -1,4 +1,4 @@
-"""Tests for the text of the Event that reports corrected drift."""
+"""Tests for the text of the Events that report drift."""
 
 from __future__ import annotations
 
@@ -8,6 +8,18 @@ import pytest
 
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+
+async def event_after(kind: str, spec: dict[str, Any], drift: str) -> tuple[str, str]:
+    """Create D.PUBLIC.X, change it with the statement `drift`, and return the last Event of a deep check."""
+    rig = ReconcilerRig(["CREATE ROLE R", "GRANT CREATE DATABASE ON ACCOUNT TO ROLE R"])
+    rig.sql("CREATE DATABASE D", OUR_ROLE)
+    key = rig.apply(kind, "x", {"databaseName": "D", "schemaName": "PUBLIC", "name": "X", **spec})
+    await rig.reconcile(key)
+    rig.sql(drift, OUR_ROLE)
+    rig.stored(key)["metadata"]["annotations"] = {"freehold.dev/reconcile-now": "1"}
+    await rig.reconcile(key)
+    return rig.events[-1]
 
 
 @pytest.mark.parametrize(
@@ -28,11 +40,17 @@ from tests.harness.fakes.reconciler_rig import ReconcilerRig
     ],
 )
 async def test_sql_is_shown_as_written(kind: str, spec: dict[str, Any], drift: str, note: str) -> None:
-    rig = ReconcilerRig(["CREATE ROLE R", "GRANT CREATE DATABASE ON ACCOUNT TO ROLE R"])
-    rig.sql("CREATE DATABASE D", OUR_ROLE)
-    key = rig.apply(kind, "x", {"databaseName": "D", "schemaName": "PUBLIC", "name": "X", **spec})
-    await rig.reconcile(key)
-    rig.sql(drift, OUR_ROLE)
-    rig.stored(key)["metadata"]["annotations"] = {"freehold.dev/reconcile-now": "1"}
-    await rig.reconcile(key)
-    assert rig.events[-1] == ("DriftCorrected", note)
+    assert await event_after(kind, spec, drift) == ("DriftCorrected", note)
+
+
+async def test_restored_key_is_reported_as_missing() -> None:
+    spec = {"columns": [{"name": "A", "type": "INT"}], "constraints": [{"type": "PrimaryKey", "columns": ["A"]}]}
+    event = await event_after("Table", spec, "ALTER TABLE D.PUBLIC.X DROP PRIMARY KEY")
+    assert event == ("DriftCorrected", 'constraints.PrimaryKey ("A") was missing and was added again')
+
+
+async def test_dropped_default_is_not_explained_by_its_spelling() -> None:
+    spec = {"columns": [{"name": "A", "type": "INT", "default": "1"}]}
+    reason, note = await event_after("Table", spec, "ALTER TABLE D.PUBLIC.X ALTER COLUMN A DROP DEFAULT")
+    assert reason == "DriftDetected"
+    assert note.endswith("remove it from the spec, or add a new column with the default")

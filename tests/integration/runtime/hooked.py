@@ -63,9 +63,9 @@ def _with_hooks(fence: Callable[[], None], folder: Path) -> Callable[[], None]:
 
 def main(folder: Path, clock: SkewedClock) -> None:
     async def send(
-        executor: Executor, settings: ConnectionSettings, statement: Sql, tag: Any, **options: Any
+        executor: Executor, settings: ConnectionSettings, statement: Any, tag: Any, **options: Any
     ) -> StatementResult:
-        if statement.text.startswith("ALTER"):
+        if isinstance(statement, Sql) and statement.text.startswith("ALTER"):
             options["precondition"] = _with_hooks(options["precondition"], folder)
         return await _SEND(executor, settings, statement, tag, **options)
 

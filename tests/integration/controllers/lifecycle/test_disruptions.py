@@ -20,7 +20,7 @@ def test_object_replaced_during_deep_observation_is_not_altered(tenant: Tenant, 
     before = tenant.emulator.sequence
     parameters = f'^SHOW PARAMETERS IN DATABASE "{name}"'
     tenant.emulator.fault(parameters, "delay", seconds=4)
-    tenant.apply("Database", "db", spec={"name": name, "comment": "changed"})
+    tenant.apply("Database", "db", spec={"name": name, "comment": "ours", "dataRetentionTimeInDays": 0})
     wait_until(lambda: bool(tenant.emulator.statements(parameters, since=before)), DEADLINE, "the deep observation")
     replace_externally(tenant, "DATABASE", name)
     tenant.wait_for_reason("database", "db", "Replaced")

@@ -95,11 +95,11 @@ spec:
               createdFields:
                 properties:
                   appliedHash: {type: string}
-                  holderUid: {type: string}
+                  holderUID: {type: string}
                   names:
                     items: {type: string}
                     type: array
-                required: [names, holderUid, appliedHash]
+                required: [names, holderUID, appliedHash]
                 type: object
               disabled: {type: boolean}
               grantOptionBaseline:

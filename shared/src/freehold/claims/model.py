@@ -202,7 +202,7 @@ class CreatedFields(Model):
 
     names: list[str]
     """Names of the fields, as in status.trackedParameters."""
-    holder_uid: str
+    holder_uid: str = Field(alias="holderUID")
     """UID of the resource that sent them. A resource that was restored from a backup has another one."""
     applied_hash: str
     """Hash of their values, as in status.lastAppliedSpecHash."""

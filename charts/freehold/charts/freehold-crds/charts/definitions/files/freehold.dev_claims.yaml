@@ -478,7 +478,7 @@ spec:
                     items:
                       type: string
                     type: array
-                  holderUid:
+                  holderUID:
                     description: UID of the resource that sent them. A resource that was restored from a backup has another
                       one.
                     type: string
@@ -487,7 +487,7 @@ spec:
                     type: string
                 required:
                 - names
-                - holderUid
+                - holderUID
                 - appliedHash
                 type: object
               rename:

@@ -39,7 +39,7 @@ def first_statement(fault_type: FaultType) -> FollowUp:
 
 SCENARIOS: Mapping[str, Sequence[Step]] = {
     "rejected CREATE is not recorded": [begin("Warehouse", foreign_create="creates")],
-    "no instance check before ALTER": [begin("Warehouse"), replaced(5, deleting=False)],
+    "no instance check before ALTER": [begin("Warehouse"), replaced(4, deleting=False)],
     "no instance check before DROP": [begin("Warehouse"), replaced(-1, deleting=True)],
     "no attempt recorded before CREATE": [begin("Warehouse")],
     "no intent recorded before DROP": [begin("Warehouse"), delete()],

@@ -322,7 +322,9 @@ class ClaimSpec(Model):
     sends only changed fields, and resets those that it omits.
     """
     created_fields: CreatedFields | None = None
-    """Written with the first create attempt, so that a field that is removed from the spec after a crash is reset."""
+    """Written with the first create attempt, so that a field that is removed from the spec after a crash is reset.
+    The first edit of the spec clears it.
+    """
     rename: Rename | None = None
     """A rename that is in progress, from or to the claimed name."""
     renamed_to: str | None = None

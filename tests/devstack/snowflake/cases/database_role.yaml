@@ -220,7 +220,8 @@ dropping a role with future grants requires MANAGE GRANTS:
   - {as: ACCOUNTADMIN, sql: DROP DATABASE ROLE d.a, status: D.A successfully dropped.}
   - {sql: SHOW FUTURE GRANTS IN DATABASE d, rows: []}
 
-# Assumed. The documentation does not mention dropped schemas.
+# Assumed, because this page states the rule but does not mention dropped schemas:
+# https://docs.snowflake.com/en/sql-reference/sql/drop-database-role
 a future grant in a dropped schema does not keep a role from being dropped:
   - CREATE DATABASE d
   - CREATE SCHEMA d.s WITH MANAGED ACCESS

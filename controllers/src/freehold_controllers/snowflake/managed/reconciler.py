@@ -536,18 +536,19 @@ async def _inherit_tracked_fields(ctx: ReconcileContext, handles: Sequence[Claim
 
     Return all tracked fields, or None if none was inherited.
     """
-    tracked, inherited = ctx.writer.tracked, [each for each in handles if each.spec.applied]
-    if tracked is None and handles:
-        # A crash may have come between the first CREATE and the first status write.
-        tracked = handles[0].spec.created_by(ctx.writer.resource.uid, ctx.writer.applied_hash)
-    if not inherited and tracked == ctx.writer.tracked:
+    writer, inherited = ctx.writer, [each for each in handles if each.spec.applied]
+    # A crash may have come between the first CREATE and the first status write.
+    created = handles[0].spec.created_by(writer.resource.uid, writer.applied_hash) if handles else None
+    if not inherited and not created:
         return None
+    tracked = created if writer.tracked is None else writer.tracked
     for handle in inherited:
         tracked = handle.spec.with_applied(tracked)
     if not ctx.deps.read_only:
-        await ctx.writer.write_fields(tracked_parameters=tracked)
-        for handle in inherited:
-            await handle.update(applied=None)
+        await writer.write_fields(tracked_parameters=tracked)
+        # If the status is lost later, outdated fields must not make the rest of the spec look like an edit.
+        for handle in handles:
+            await handle.update(applied=None, created_fields=None)
     return tracked
 
 

@@ -471,7 +471,7 @@ spec:
                   type: string
               createdFields:
                 description: Written with the first create attempt, so that a field that is removed from the spec after a
-                  crash is reset.
+                  crash is reset. The first edit of the spec clears it.
                 properties:
                   names:
                     description: Names of the fields, as in status.trackedParameters.

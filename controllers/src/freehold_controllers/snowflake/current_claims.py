@@ -9,9 +9,12 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Collection, Sequence
+from dataclasses import dataclass
 
-from freehold.claims.model import CLAIM, Claim, Holder
-from freehold_controllers.snowflake.managed.context import Dependencies
+from freehold.claims.model import Claim, Holder
+from freehold.claims.store import ClaimStore
+from freehold.kube.informer import Reflector
+from freehold_controllers.common.claim_index import ClaimIndex
 
 MAX_WAIT_SECONDS = 2.0
 """Time that a write may take to reach the cache."""
@@ -22,51 +25,55 @@ _MAX_READS = 100
 """Number of claims above which one list replaces the reads by name."""
 
 
-async def read_cached_claims(deps: Dependencies, holder: Holder) -> tuple[Claim, ...]:
-    """Read live the claims and reservations that the cache shows for a resource. `are_all` checks for others later.
+@dataclass(frozen=True, slots=True)
+class CurrentClaims:
+    """The live claims, with their cache and its index."""
 
-    Return nothing if the cache is visibly stale, or during a rename, whose two claims must be read together.
-    """
-    names = _cached_names(deps, holder)
-    if len(names) > _MAX_READS or not deps.reflectors[CLAIM.kind].complete:
-        return ()
-    versions = {name: _cached_version(deps, name) for name in names}
-    if None in versions.values():
-        return ()
-    read = await deps.store.read_all(sorted(names))
-    claims = tuple(each for name, each in read.items() if each and each.resource_version == versions[name])
-    usable = all(each.spec.holder.is_same(holder) and not each.spec.rename for each in claims)
-    return claims if usable and len(claims) == len(names) and any(each.spec.held for each in claims) else ()
+    store: ClaimStore
+    cache: Reflector
+    index: ClaimIndex
 
+    async def read(self, holder: Holder) -> tuple[Claim, ...]:
+        """Read live the claims and reservations that the cache shows for a resource. `are_all` checks for others.
 
-async def are_all(deps: Dependencies, holder: Holder, removed: Sequence[Claim]) -> bool:
-    """Return True if a resource provably has no claims other than `removed`.
+        Return nothing if the cache is visibly stale, or during a rename, whose two claims must be read together.
+        """
+        names = self._cached_names(holder)
+        if len(names) > _MAX_READS or not self.cache.complete:
+            return ()
+        versions = {name: self._cached_version(name) for name in names}
+        if None in versions.values():
+            return ()
+        read = await self.store.read_all(sorted(names))
+        claims = tuple(each for name, each in read.items() if each and each.resource_version == versions[name])
+        usable = all(each.spec.holder.is_same(holder) and not each.spec.rename for each in claims)
+        return claims if usable and len(claims) == len(names) and any(each.spec.held for each in claims) else ()
 
-    `removed` is a result of `read_cached_claims`, whose held claims have since been deleted, released or transferred.
-    """
-    is_current = await _await_change(deps, [each for each in removed if each.spec.held])
-    return is_current and _cached_names(deps, holder) <= {each.name for each in removed}
+    async def are_all(self, holder: Holder, removed: Sequence[Claim]) -> bool:
+        """Return True if a resource provably has no claims other than `removed`.
 
+        `removed` is a result of `read`, whose held claims have since been deleted, released or transferred.
+        """
+        is_current = await self._await_change([each for each in removed if each.spec.held])
+        return is_current and self._cached_names(holder) <= {each.name for each in removed}
 
-async def _await_change(deps: Dependencies, claims: Collection[Claim]) -> bool:
-    """Wait until the cache shows a later version of one of the claims, or its deletion. Return False on a timeout.
+    async def _await_change(self, claims: Collection[Claim]) -> bool:
+        """Wait until the cache shows that one of the claims has changed or is deleted. Return False on a timeout.
 
-    The cache must have had the version of each claim.
-    """
-    waited, pause = 0.0, _FIRST_POLL_SECONDS
-    while all(_cached_version(deps, each.name) == each.resource_version for each in claims):
-        if waited >= MAX_WAIT_SECONDS:
-            return False
-        await asyncio.sleep(pause)
-        waited, pause = waited + pause, min(2 * pause, _MAX_POLL_SECONDS)
-    # A cache that lists again applies changes in any order.
-    return deps.reflectors[CLAIM.kind].complete
+        The cache must have had the version of each claim.
+        """
+        waited, pause = 0.0, _FIRST_POLL_SECONDS
+        while all(self._cached_version(each.name) == each.resource_version for each in claims):
+            if waited >= MAX_WAIT_SECONDS:
+                return False
+            await asyncio.sleep(pause)
+            waited, pause = waited + pause, min(2 * pause, _MAX_POLL_SECONDS)
+        # A cache that lists again applies changes in any order.
+        return self.cache.complete
 
+    def _cached_names(self, holder: Holder) -> frozenset[str]:
+        return self.index.held_by(holder).union(self.index.reservations.get(holder.key, ()))
 
-def _cached_names(deps: Dependencies, holder: Holder) -> frozenset[str]:
-    return deps.claim_index.held_by(holder).union(deps.claim_index.reservations.get(holder.key, ()))
-
-
-def _cached_version(deps: Dependencies, name: str) -> str | None:
-    cached = deps.reflectors[CLAIM.kind].store.get(("", name))
-    return cached.resource_version if cached else None
+    def _cached_version(self, name: str) -> str | None:
+        cached = self.cache.store.get(("", name))
+        return cached.resource_version if cached else None

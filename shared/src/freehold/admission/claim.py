@@ -57,7 +57,7 @@ async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIt
         outcome = await acquire_all(
             claims.store, [*requested, *extra], requester_of(subject.resource), dry_run=claims.dry_run
         )
-        # An acquired reservation is not reported, and one that is pending stands for all.
+        # An acquired reservation is not reported, and only the first pending one is.
         own, reported = {each.name for each in requested}, False
         for each in outcome if isinstance(outcome, tuple) else (outcome,):
             if each.claim.name in own or not (isinstance(each, Acquired) or reported):

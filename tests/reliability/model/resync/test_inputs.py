@@ -25,8 +25,8 @@ from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.declaration import CLUSTER_NAMESPACE
 from freehold_controllers.runtime.fair_queue import Priority
+from freehold_controllers.snowflake import resync_inputs
 from freehold_controllers.snowflake.managed import history
-from freehold_controllers.snowflake.managed.resync import inputs
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample
 from tests.harness.tenants.seed import sample_accounts
@@ -206,7 +206,7 @@ async def test_changed_settings_cause_a_reconcile() -> None:
 
 async def test_new_release_reconciles_once(monkeypatch: pytest.MonkeyPatch) -> None:
     rig = await create_estate()
-    monkeypatch.setattr(inputs, "release", lambda: "next")
+    monkeypatch.setattr(resync_inputs, "release", lambda: "next")
     async with started(rig) as upgraded, started(rig) as restarted:
         assert upgraded.restore(*SPECS) | await upgraded.resync() == set(SPECS)
         await upgraded.reconcile(*SPECS)

@@ -66,7 +66,7 @@ from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.common.status import parse_status
-from freehold_controllers.snowflake import current_claims
+from freehold_controllers.snowflake.current_claims import CurrentClaims
 from freehold_controllers.snowflake.deletion_order import DeletionOrder, blocked_by_predecessor, wait_limit
 from freehold_controllers.snowflake.managed import drop, prepare, rename, update
 from freehold_controllers.snowflake.managed.claims import release_reservations
@@ -102,9 +102,10 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
     # when the resources return. An abandoned resource releases its claims in either case.
     if managed.abandoned or not await drop.crd_terminating(deps, path):
         # The ownership of all objects has a claim for each object, and removes them in batches.
-        if not managed.kind.transfer and (listed := await current_claims.read_cached_claims(deps, managed.holder)):
+        current = CurrentClaims(deps.store, deps.reflectors[CLAIM.kind], deps.claim_index)
+        if not managed.kind.transfer and (listed := await current.read(managed.holder)):
             await _remove_all(deps, managed, listed)
-        if not listed or not (deps.read_only or await current_claims.are_all(deps, managed.holder, listed)):
+        if not listed or not (deps.read_only or await current.are_all(managed.holder, listed)):
             listed = await deps.store.list_naming(managed.holder)
             await _remove_all(deps, managed, listed)
     if deps.read_only:

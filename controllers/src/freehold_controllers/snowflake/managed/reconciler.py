@@ -126,18 +126,18 @@ from freehold_controllers.snowflake.managed.grants import changes, removed, scop
 from freehold_controllers.snowflake.managed.grants.scope import HeldScope, ScopeReconciler
 from freehold_controllers.snowflake.managed.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.read_only import reconcile_read_only
-from freehold_controllers.snowflake.managed.resync.inputs import (
+from freehold_controllers.snowflake.managed.resync.check import installation_hash
+from freehold_controllers.snowflake.managed.resync.scheduler import ResyncScheduler
+from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
+from freehold_controllers.snowflake.managed.update import graph_lock, resuming, update
+from freehold_controllers.snowflake.registry.takeover import check_resource
+from freehold_controllers.snowflake.resync_inputs import (
     Inputs,
     Settled,
     claim_version,
     dependency_version,
     format_dependency,
-    installation_hash,
 )
-from freehold_controllers.snowflake.managed.resync.scheduler import ResyncScheduler
-from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
-from freehold_controllers.snowflake.managed.update import graph_lock, resuming, update
-from freehold_controllers.snowflake.registry.takeover import check_resource
 from freehold_controllers.snowflake.shard_key import check_shard, shard_annotation
 from freehold_controllers.snowflake.slices import TRANSFER_BATCH
 

@@ -54,7 +54,7 @@ from freehold_controllers.snowflake.managed.context import (
     ManagedResource,
     reconcile_request,
 )
-from freehold_controllers.snowflake.managed.resync.inputs import ResyncState, Settled
+from freehold_controllers.snowflake.resync_inputs import ResyncState, Settled
 
 MAX_TRACKED_KIB = 768
 """Size limit of the tracked fields: half of the size of an object that etcd stores by default."""

@@ -28,11 +28,11 @@ from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.snowflake import resync_inputs
 from freehold_controllers.snowflake.managed import rename
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
-from freehold_controllers.snowflake.managed.resync import inputs
-from freehold_controllers.snowflake.managed.resync.inputs import Inputs
+from freehold_controllers.snowflake.resync_inputs import Inputs
 
 _ITEMS_PER_YIELD = 50
 """Resources compared between two yields to the event loop."""
@@ -54,6 +54,13 @@ class ResyncScope:
     role: str | None
     container: tuple[str, ...]
     interval: timedelta | None
+
+
+def installation_hash(deps: Dependencies, login: VerifiedLogin) -> str:
+    """Return the hash of the release, the settings that admission checks enforce, the registries and a login."""
+    settings = [sorted(each) for each in (deps.allowed_privileged_roles, deps.platform_namespaces, deps.disabled)]
+    registries = [(each.provider, each.account, each.config.spec["registry"]) for each in deps.registry.declarations]
+    return hashes.state_hash([resync_inputs.release(), settings, registries, login.account.key, login.role, login.user])
 
 
 def held_identities(deps: Dependencies, key: Key) -> list[Identity]:
@@ -99,7 +106,7 @@ class ScopeCheck:
         self.found.update(rows)
         declared = deps.registry.find(account)
         registry = await deps.registry.listing(declared) if declared else None
-        installation, unchanged = inputs.installation_hash(deps, self.login), set()
+        installation, unchanged = installation_hash(deps, self.login), set()
         configs = [Key(PROVIDER_CONFIG.kind, *self.scope.provider), *([declared.config.key] if declared else ())]
         for count, (key, record) in enumerate(records.items(), 1):
             if count % _ITEMS_PER_YIELD == 0:
@@ -188,12 +195,12 @@ class ScopeCheck:
         versions = {}
         for text in record.dependencies:
             if text.startswith(f"{SECRETS.kind}/"):
-                secret = inputs.parse_dependency(text)
+                secret = resync_inputs.parse_dependency(text)
                 try:
                     found = await self.deps.secrets.read(key, key.namespace, secret.name)
                 except ConfigurationError:
                     return None
-                versions[text] = inputs.dependency_version(secret, found.partial)
+                versions[text] = resync_inputs.dependency_version(secret, found.partial)
         return versions
 
     def _add_versions(self, key: Key, record: ReconcileInputs, versions: dict[str, str]) -> bool:
@@ -202,7 +209,7 @@ class ScopeCheck:
             if text in versions:
                 continue
             if text not in self._shared:
-                self._shared[text] = self._read_dependency(inputs.parse_dependency(text))
+                self._shared[text] = self._read_dependency(resync_inputs.parse_dependency(text))
             dependency, version, namespace = self._shared[text]
             if version is None:
                 return False
@@ -223,7 +230,7 @@ class ScopeCheck:
         )
         return (
             key,
-            inputs.dependency_version(key, found),
+            resync_inputs.dependency_version(key, found),
             found.spec["holder"]["namespace"] if found and is_claim else "",
         )
 
@@ -234,5 +241,5 @@ class ScopeCheck:
         for name in deps.claim_index.holders.get(holder, ()):
             deps.tracker.track(key, Key(CLAIM.kind, "", name))
             claim = deps.reflectors[CLAIM.kind].store.get(("", name)) or Object({})
-            versions.append(inputs.claim_version(name, claim.uid, claim.resource_version, registry))
+            versions.append(resync_inputs.claim_version(name, claim.uid, claim.resource_version, registry))
         return versions

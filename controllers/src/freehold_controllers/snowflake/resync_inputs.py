@@ -21,8 +21,6 @@ from freehold.snowflake.registry.markers import RegistryState
 from freehold_controllers.common.dependencies import relevant_state
 from freehold_controllers.common.status import is_healthy
 from freehold_controllers.runtime.watches import user_inputs
-from freehold_controllers.snowflake.managed.connector import VerifiedLogin
-from freehold_controllers.snowflake.managed.context import Dependencies
 
 STATUS_FIELD = "inputs"
 
@@ -34,13 +32,6 @@ _MAX_STORED_DEPENDENCIES = 32
 def release() -> str:
     """Return the version of Freehold. Another release may read the same spec or row differently."""
     return version("freehold")
-
-
-def installation_hash(deps: Dependencies, login: VerifiedLogin) -> str:
-    """Return the hash of the release, the settings that admission checks enforce, the registries and a login."""
-    settings = [sorted(each) for each in (deps.allowed_privileged_roles, deps.platform_namespaces, deps.disabled)]
-    registries = [(each.provider, each.account, each.config.spec["registry"]) for each in deps.registry.declarations]
-    return state_hash([release(), settings, registries, login.account.key, login.role, login.user])
 
 
 def dependency_version(key: Key, found: Object | None) -> str:
@@ -130,7 +121,7 @@ class Settled:
 
 @dataclass(slots=True)
 class ResyncState:
-    """What one reconcile takes from earlier ones, and leaves for the next resync.
+    """State that passes between the resync and one reconcile.
 
     Attributes:
         previous: The hashes of the detail listings, as last recorded.

@@ -113,8 +113,9 @@ class FinalState:
     @property
     def has_contents(self) -> bool:
         """True if dropping the object would also remove other objects."""
-        ref = self.ref
-        return ref is not None and bool(list_contents(self.env.account, ref) or declared_inside(self.env, ref))
+        if (ref := self.ref) is None:
+            return False
+        return bool(list_contents(self.env.account, ref) or declared_inside(self.env, ref, self.resource.namespace))
 
     @property
     def drops_limited(self) -> bool:

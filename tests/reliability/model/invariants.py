@@ -37,11 +37,15 @@ def claimed_object(claim: ClaimSpec) -> ModelObjectName:
     return ModelObjectName(claim.holder.kind, claim.identity.identity.parts)
 
 
-def declared_inside(env: ModelEnvironment, ref: ModelObjectName) -> list[str]:
-    """Return the FQNs of objects inside this one that existing resources have claimed."""
+def declared_inside(env: ModelEnvironment, ref: ModelObjectName, namespace: str) -> list[str]:
+    """Return the FQNs of objects inside this one that existing resources have claimed.
+
+    A claim from outside `namespace` counts only if it may own its object. Otherwise any team could block a deletion.
+    """
     claims = [ClaimSpec.model_validate(each.spec) for each in env.users.claims]
     held = [each for each in claims if not each.released and env.users.get(holder_of(each))]
-    return [each.identity.fqn for each in held if ref.contains(claimed_object(each))]
+    counted = [each for each in held if each.holder.namespace == namespace or each.may_own_object]
+    return [each.identity.fqn for each in counted if ref.contains(claimed_object(each))]
 
 
 def is_retained(env: ModelEnvironment, resource: Object, claim: ClaimSpec) -> bool:
@@ -169,7 +173,7 @@ class Invariants(ModelListener):
 
     def _check_drop(self, write: WriteStatement, claim: ClaimSpec) -> None:
         """Assert that a DROP was requested, and removes no declared objects and no other contents unless forced."""
-        declared = declared_inside(self._env, write.ref)
+        declared = declared_inside(self._env, write.ref, write.sender.namespace)
         assert not declared, f"{write} also drops objects of other resources: {declared}"
         assert self._current is not None
         requested = self._current.deleting or get_annotation(self._current, "force-new")

@@ -17,6 +17,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from contextlib import nullcontext
 from datetime import timedelta
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
 
@@ -24,7 +25,14 @@ from freehold_controllers.common.claim_moves import PointerFollower
 
 _PR_SET_PDEATHSIG = 1
 
+
+async def _read_alone(reads: Any, settings: Any, query: Any, tag: Any, _scope: object = None) -> SimpleNamespace:
+    """Replace `LiveReads.read`. The proxy blocks the requests of one run, so these must not serve other runs."""
+    return SimpleNamespace(rows=await reads._executor.read(settings, query, tag), listed=False)
+
+
 _TIMING_OVERRIDES = {
+    "freehold.snowflake.client.reads.live_reads.LiveReads.read": _read_alone,
     "freehold.snowflake.client.driver.TIMEOUT_GRACE_SECONDS": 600,
     "freehold_controllers.snowflake.managed.external.MAX_TRANSIT_TIME": timedelta(0),
     "freehold_controllers.runtime.workqueue.INITIAL_SYNC_KEYS_PER_SECOND": math.inf,

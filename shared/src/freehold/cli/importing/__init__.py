@@ -1,0 +1,1 @@
+"""`freehold import` and its subcommands."""

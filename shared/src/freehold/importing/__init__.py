@@ -1,0 +1,1 @@
+"""Conversion of an existing account, a Terraform state or a Permifrost file to manifests."""

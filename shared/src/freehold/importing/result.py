@@ -1,0 +1,94 @@
+"""The result that every importer returns. `manifests.render` turns it into files."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from typing import Any, Self
+
+Group = tuple[str, ...]
+"""The file of a resource, as a folder followed by exact Snowflake names. `render` makes a safe path from it."""
+
+
+def database_group(database: str) -> Group:
+    """Return the file of a database and of the objects directly in it."""
+    return ("databases", database)
+
+
+def schema_group(database: str, schema: str) -> Group:
+    """Return the file of a schema and of its objects."""
+    return ("schemas", database, schema)
+
+
+def role_group(*role: str) -> Group:
+    """Return the file of an account role or a database role, and of its access."""
+    return ("roles", *role)
+
+
+@dataclass(frozen=True)
+class ImportedResource:
+    """One resource to write.
+
+    Attributes:
+        kind: The name of the kind.
+        name: The exact name parts of the object. For a binding or a RoleAccess, the parts that the resource name is
+            made from. Resources may share them, as overloaded functions do.
+        spec: The spec in camelCase. It names other objects by plain name, and has no policies and no providerRef.
+            `render` adds a Secret reference for each required secret that it lacks.
+        notes: Sentences that are written as comments above the resource.
+        group: The file. If it is empty, the file is derived from the kind and the name.
+        source: The origin of the resource in messages, such as a Terraform address. Defaults to the kind and the name.
+    """
+
+    kind: str
+    name: tuple[str, ...]
+    spec: Mapping[str, Any]
+    notes: tuple[str, ...] = ()
+    group: Group = ()
+    source: str = ""
+
+
+@dataclass(frozen=True)
+class Skipped:
+    """An object, or a part of one, that was not converted.
+
+    Attributes:
+        source: The object as the input names it.
+        reason: Why it was skipped. The summary counts equal reasons, so the reason should not repeat the source.
+        is_failure: False if it is skipped by design, as a system object is. A failure is listed and sets the exit code.
+    """
+
+    source: str
+    reason: str
+    is_failure: bool = False
+
+
+@dataclass(frozen=True)
+class ImportResult:
+    """Everything that an importer found.
+
+    Attributes:
+        types_without_kind: The type of each object that no kind manages. A type that is repeated is counted.
+        not_visible: Everything that the role could not list or describe, each as a phrase.
+    """
+
+    resources: tuple[ImportedResource, ...] = ()
+    skipped: tuple[Skipped, ...] = ()
+    types_without_kind: tuple[str, ...] = ()
+    not_visible: tuple[str, ...] = ()
+
+    @classmethod
+    def merge(cls, results: Iterable[ImportResult]) -> Self:
+        """Return the concatenation of several results."""
+        parts = list(results)
+        return cls(
+            tuple(each for part in parts for each in part.resources),
+            tuple(each for part in parts for each in part.skipped),
+            tuple(each for part in parts for each in part.types_without_kind),
+            tuple(each for part in parts for each in part.not_visible),
+        )
+
+    @property
+    def failures(self) -> tuple[Skipped, ...]:
+        """The objects that could not be converted."""
+        return tuple(each for each in self.skipped if each.is_failure)

@@ -25,6 +25,9 @@ from freehold.base.identifiers import InvalidName, qualified, split, validate_na
 HASH_LENGTH = 52
 """Length of a hash: 256 bits in unpadded base32."""
 
+ENTRY_KEYWORDS = "ACCESS OF"
+"""Start of a binding that is one entry in the access of a role. The role is its first name."""
+
 _KEYWORDS = re.compile(r"[A-Z][A-Z0-9_.]*(?: [A-Z][A-Z0-9_.]*)*")
 _TABLE_LIKE = re.compile(
     r"\b(?:(?:DYNAMIC|EVENT|EXTERNAL|ICEBERG|INTERACTIVE) TABLE|(?:SEMANTIC |(?<=POLICY OF )MATERIALIZED )?VIEW)$"
@@ -96,6 +99,9 @@ class Binding:
 
         GRANT accepts any table-like keyword for any such object, so different spellings denote the same binding.
         """
+        if is_entry(self):
+            # In a pattern, the type selects the objects.
+            return self.elements
         following = (*self.elements[1:], None)
         return tuple(
             _CONSTRAINT.sub("CONSTRAINT", _TABLE_LIKE.sub("TABLE", element))
@@ -107,6 +113,8 @@ class Binding:
     @property
     def subject(self) -> tuple[str | Name, ...]:
         """The elements without the privilege, with table-like types as TABLE. All bindings of a resource share it."""
+        if is_entry(self):
+            return self.elements[:2]
         first, *rest = self.elements
         elements = (_PRIVILEGE.sub(r"\1", str(first)), *rest)
         return tuple(_TABLE_LIKE.sub("TABLE", each) if isinstance(each, str) else each for each in elements)
@@ -116,6 +124,11 @@ class Binding:
         """Each name with the namespace class of its object, according to the keywords before it."""
         pairs = pairwise(self.elements)
         return tuple((namespace_class_of(str(keywords)), name) for keywords, name in pairs if isinstance(name, Name))
+
+
+def is_entry(name: Name | Binding | None) -> bool:
+    """Return True if the name is one entry in the access of a role."""
+    return isinstance(name, Binding) and str(name.elements[0]).startswith(ENTRY_KEYWORDS)
 
 
 @lru_cache(maxsize=1024)

@@ -11,7 +11,7 @@ from functools import partial
 from freehold.api.reasons import Blocked
 from freehold.base import sql
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identifiers import InvalidName, printed_forms, split, split_signature
+from freehold.base.identifiers import InvalidName, printed_forms, split
 from freehold.base.identity import Binding, Identity, Name
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, OwnershipProof
@@ -30,6 +30,7 @@ from freehold.snowflake.kinds.common.grant_rows import (
     is_granted_to,
     is_inherited,
     normalize_type,
+    parse_shown_routine,
     show_grants_on,
     show_grants_to,
 )
@@ -41,7 +42,6 @@ from freehold.snowflake.model.observation import (
     Row,
     UnrecognizedRow,
     has_grant_option,
-    parse_argument_types,
     select_rows,
 )
 from freehold.snowflake.observer.observer import Observer
@@ -133,18 +133,9 @@ async def list_grants(
 
 
 def _parse_shown_name(scope: BulkGrant, shown: str) -> Name | None:
-    """Parse a name from SHOW GRANTS. A function is `DB.S.F(NUMBER)` or `DB.S."F(A NUMBER):VARCHAR"`."""
+    """Parse a name from SHOW GRANTS, or return None."""
     try:
-        *container, last = parts = split_signature(shown) if scope.is_on_routines else split(shown)
-        if not scope.is_on_routines:
-            return Name(parts)
-        forms = (each for each in printed_forms(*parts) if shown.startswith(f"{each}("))
-        if path := next(forms, None):
-            signature = last + shown.removeprefix(path)
-        else:
-            signature, last = last, last.partition("(")[0]
-        arguments = parse_argument_types({"name": last, "arguments": signature})
-        return None if arguments is None else Name((*container, last), arguments)
+        return parse_shown_routine(shown) if scope.is_on_routines else Name(split(shown))
     except InvalidName:
         return None
 

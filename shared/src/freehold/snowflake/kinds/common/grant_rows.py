@@ -5,11 +5,11 @@ from __future__ import annotations
 from functools import partial
 
 from freehold.base import sql
-from freehold.base.identifiers import printed_forms
+from freehold.base.identifiers import InvalidName, printed_forms, split_signature
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.snowflake.model.capabilities import ListQuery
-from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.observation import Row, parse_argument_types
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
 
@@ -22,6 +22,21 @@ def normalize_type(shown: object) -> str:
 def is_inherited(row: Row) -> bool:
     """Return whether a row of SHOW GRANTS is an inherited grant, which is made on a container."""
     return str(row.get("is_inherited")).lower() == "true"
+
+
+def parse_shown_routine(shown: str) -> Name | None:
+    """Parse `DB.S.F(NUMBER)` or `DB.S."F(A NUMBER):VARCHAR"` from SHOW GRANTS. Return None for any other form."""
+    try:
+        *container, last = parts = split_signature(shown)
+        forms = (each for each in printed_forms(*parts) if shown.startswith(f"{each}("))
+        if path := next(forms, None):
+            signature = last + shown.removeprefix(path)
+        else:
+            signature, last = last, last.partition("(")[0]
+        arguments = parse_argument_types({"name": last, "arguments": signature})
+        return None if arguments is None else Name((*container, last), arguments)
+    except InvalidName:
+        return None
 
 
 def show_grants_on(securable: BindingPart) -> Sql:

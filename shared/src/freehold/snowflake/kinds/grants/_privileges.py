@@ -139,13 +139,18 @@ def grant_errors(spec: GrantSpec, securable: str) -> Iterator[str]:
 
 
 def _privilege_error(privilege: str, spec: GrantSpec, securable: str) -> str:
+    if privilege == _IMPORTED and spec.with_grant_option:
+        return f"{privilege} does not support the grant option; remove withGrantOption"
+    return single_privilege_error(privilege, securable, len(spec.privileges))
+
+
+def single_privilege_error(privilege: str, securable: str, count: int) -> str:
+    """Return the reason that a normalized privilege cannot be one of `count` on a type, or an empty string."""
     if privilege.split(maxsplit=1)[0] in _NON_PRIVILEGE_KEYWORDS:
         return f"{privilege} is not a single privilege; list each privilege, such as SELECT"
     if privilege == _SHARE_ONLY_PRIVILEGE:
         return f"{privilege} can only be granted to a share; remove it"
-    if privilege == _IMPORTED and spec.with_grant_option:
-        return f"{privilege} does not support the grant option; remove withGrantOption"
-    if privilege == _IMPORTED and len(spec.privileges) > 1:
+    if privilege == _IMPORTED and count > 1:
         return f"{privilege} covers all privileges on a shared database and must be the only privilege listed"
     try:
         privileges.check_privilege(privilege, securable)

@@ -1,0 +1,268 @@
+"""The entries of a RoleAccess, and their expansion into grants.
+
+An entry is a binding and has one claim, as in `ACCESS OF ROLE "R" WITH LEVEL READ ON SCHEMA "SALES"."*"`. The binding
+holds the whole entry, so a claim shows what to revoke after the entry has left the spec.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from functools import cached_property, lru_cache
+
+from freehold.api.access import WILDCARD, matches
+from freehold.base.identity import ENTRY_KEYWORDS, Binding, Name, is_entry, namespace_class_of
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, role_part
+from freehold.snowflake.kinds.grants.access_levels import LEVELS, PARENT_PRIVILEGES, SCHEMA_CONTENTS
+from freehold.snowflake.sql.bindings import BindingPart
+from freehold.snowflake.sql.privileges import show_grants_names
+from freehold.snowflake.sql.securables import SECURABLES
+
+Parts = tuple[str, ...]
+
+PRIVILEGE_SEPARATOR = " AND "
+_MEMBER_OF = "AS MEMBER OF"
+_UNMATCHED_SCHEMA = "INFORMATION_SCHEMA"
+
+
+def is_pattern(parts: Parts) -> bool:
+    """Return True if a name has a wildcard."""
+    return any(WILDCARD in each for each in parts)
+
+
+def _matches(pattern: Parts, parts: Parts) -> bool:
+    """Return True if the parts that both have match."""
+    return all(map(matches, pattern, parts))
+
+
+@dataclass(frozen=True)
+class Inventory:
+    """The objects that patterns can match. A name without a wildcard needs no inventory.
+
+    Attributes:
+        objects: The names by type, including DATABASE, SCHEMA and WAREHOUSE. A type has the objects that ON ALL applies
+            to, so a dynamic table is no TABLE. Shared databases and their contents do not belong here.
+        skipped: By type, the names that its SHOW lists and ON ALL skips.
+        external_stages: The stages that take USAGE instead of READ and WRITE.
+    """
+
+    objects: Mapping[str, Collection[Name]] = field(default_factory=dict)
+    skipped: Mapping[str, Collection[Name]] = field(default_factory=dict)
+    external_stages: Collection[Name] = frozenset()
+
+    @cached_property
+    def _by_container(self) -> Mapping[str, Mapping[Parts, list[Name]]]:
+        index: dict[str, dict[Parts, list[Name]]] = {}
+        for object_type, names in self.objects.items():
+            containers = index[object_type] = {}
+            for name in names:
+                containers.setdefault(name.parts[:-1], []).append(name)
+        return index
+
+    def find(self, object_type: str, pattern: Parts) -> Iterator[Name]:
+        """Yield the objects of a type that match a pattern."""
+        index, outer = self._by_container.get(object_type, {}), pattern[:-1]
+        for container in (each for each in index if _matches(outer, each)) if is_pattern(outer) else (outer,):
+            for name in index.get(container, ()):
+                if matches(pattern[-1], name.parts[-1]) and name.parts[1:2] != (_UNMATCHED_SCHEMA,):
+                    yield name
+
+    def containers(self, pattern: Parts) -> Iterable[Parts]:
+        """Return the databases or schemas that a pattern matches, or the name itself if it has no wildcard."""
+        if not is_pattern(pattern):
+            return (pattern,)
+        return (each.parts for each in self.find("SCHEMA" if pattern[1:] else "DATABASE", pattern))
+
+    def is_of_type(self, grant: Grant, object_type: str) -> bool:
+        """Return True if ON ALL for a type applies to the object of a grant. The listings correct the grant's type."""
+        if namespace_class_of(grant.type) != namespace_class_of(object_type):
+            return False
+        name = Name(grant.parts, grant.arguments)
+        if name in self.objects.get(object_type, ()):
+            return True
+        return grant.type == object_type and name not in self.skipped.get(object_type, ())
+
+
+@dataclass(frozen=True)
+class Selector:
+    """Privileges on the objects of one type that match a name or pattern.
+
+    Attributes:
+        excluded: Patterns of objects, or of their containers, that are left out.
+        with_future: Also selects the future objects in each container whose objects all match.
+    """
+
+    privileges: tuple[str, ...]
+    type: str
+    parts: Parts
+    excluded: tuple[Parts, ...] = ()
+    arguments: tuple[str, ...] | None = None
+    with_future: bool = True
+
+    @cached_property
+    def is_pattern(self) -> bool:
+        return MEMBER not in self.privileges and self.type not in ROLE_TYPES and is_pattern(self.parts)
+
+    @cached_property
+    def shown_privileges(self) -> Mapping[str, str]:
+        """The privileges by each name under which SHOW GRANTS may list them."""
+        return {shown: each for each in self.privileges for shown in (*show_grants_names(each), each)}
+
+    @cached_property
+    def future_depths(self) -> tuple[int, ...]:
+        """The name lengths of the containers that can get a future grant: 1 for a database, 2 for a schema."""
+        if not (self.with_future and self.is_pattern and SECURABLES[self.type].supports_future):
+            return ()
+        return tuple(depth for depth in range(1, len(self.parts)) if set(self.parts[depth:]) == {WILDCARD})
+
+    def _is_excluded(self, parts: Parts) -> bool:
+        """Return True if an object is left out, or anything that a container can have."""
+        return any(_matches(each, parts) for each in self.excluded)
+
+    def expand(self, inventory: Inventory) -> Iterator[Grant]:
+        """Yield the grants."""
+        if not self.is_pattern:
+            yield from (Grant(each, self.type, self.parts, False, self.arguments) for each in self.privileges)
+            return
+        for name in inventory.find(self.type, self.parts):
+            if not (self.excluded and self._is_excluded(name.parts)):
+                for each in self.privileges:
+                    if self.type != "STAGE" or (each == "USAGE") == (name in inventory.external_stages):
+                        yield Grant(each, self.type, name.parts, False, name.arguments)
+        for depth in self.future_depths:
+            for container in inventory.containers(self.parts[:depth]):
+                if not self._is_excluded(container):
+                    yield from (Grant(each, self.type, container, True) for each in self.privileges)
+
+    def may_include(self, grant: Grant) -> bool:
+        """Like `includes`, but judge only by the names. A view may then count as a table."""
+        if grant.privilege not in self.shown_privileges:
+            return False
+        if grant.future:
+            applies = grant.type == self.type and len(grant.parts) in self.future_depths
+        elif not self.is_pattern:
+            same_class = namespace_class_of(grant.type) == namespace_class_of(self.type)
+            return same_class and (grant.parts, grant.arguments) == (self.parts, self.arguments)
+        else:
+            applies = namespace_class_of(grant.type) == namespace_class_of(self.type)
+        return applies and _matches(self.parts, grant.parts) and not self._is_excluded(grant.parts)
+
+    def includes(self, grant: Grant, inventory: Inventory) -> bool:
+        """Return True if an existing grant is selected, even if its object is not in the inventory."""
+        is_listed = self.is_pattern and not grant.future
+        return self.may_include(grant) and (not is_listed or inventory.is_of_type(grant, self.type))
+
+
+@dataclass(frozen=True)
+class Entry:
+    """One item of a list in a RoleAccess. It has a level or privileges.
+
+    Attributes:
+        role: Name parts of the role. A database role has two.
+        type: Keyword of the securable type. Empty for the entry that stands for a spec without any.
+        parts: Name parts. Except in a membership, `*` matches any characters.
+        privileges: Sorted privileges. A membership has the privilege of its `Grant`.
+        excluded: Sorted patterns of the `except` field.
+    """
+
+    role: Parts
+    type: str = ""
+    parts: Parts = ()
+    level: str | None = None
+    privileges: tuple[str, ...] = ()
+    excluded: tuple[Parts, ...] = ()
+    arguments: tuple[str, ...] | None = None
+
+    @cached_property
+    def selectors(self) -> tuple[Selector, ...]:
+        """The grants that the entry means. Those on its own objects come first."""
+        if not self.type:
+            return ()
+        privileges = LEVELS[self.type][self.level] if self.level else self.privileges
+        own = Selector(privileges, self.type, self.parts, self.excluded, self.arguments)
+        if not (self.level and self.type == "SCHEMA"):
+            return (own,)
+        whole = tuple(each[:1] for each in self.excluded if set(each[1:]) <= {WILDCARD})
+        contents = (
+            Selector(LEVELS[each][self.level], each, (*self.parts, WILDCARD), self.excluded) for each in SCHEMA_CONTENTS
+        )
+        return own, Selector(PARENT_PRIVILEGES, "DATABASE", self.parts[:1], whole), *contents
+
+    def expand(self, inventory: Inventory) -> set[Grant]:
+        """Return the grants that the entry means."""
+        grants = {grant for each in self.selectors for grant in each.expand(inventory)}
+        if self.level and self.type == "SCHEMA" and is_pattern(self.parts[:1]):
+            # A database without a matching schema is no parent.
+            parents = {each.parts[:1] for each in grants if each.type != "DATABASE"}
+            return {each for each in grants if each.parts[:1] in parents}
+        return grants
+
+    def includes(self, grant: Grant, inventory: Inventory) -> bool:
+        """Return True if the entry means an existing grant."""
+        return any(each.includes(grant, inventory) for each in self.selectors)
+
+    def without(self, names: Iterable[Parts]) -> Entry:
+        """Return the entry with further objects or containers left out."""
+        return replace(self, excluded=(*self.excluded, *added)) if (added := tuple(names)) else self
+
+    @property
+    def grantee(self) -> BindingPart:
+        """The user or role that receives something."""
+        return (self.type, Name(self.parts)) if MEMBER in self.privileges else role_part(self.role)
+
+    @property
+    def binding(self) -> Binding:
+        """The name of the entry's claim."""
+        role_type, role = role_part(self.role)
+        head = (f"{ENTRY_KEYWORDS} {role_type}", role)
+        if not self.type:
+            return Binding(head)
+        name = Name(self.parts, self.arguments)
+        if MEMBER in self.privileges or self.type in ROLE_TYPES:
+            return Binding((*head, f"{'TO' if MEMBER in self.privileges else _MEMBER_OF} {self.type}", name))
+        given = f"LEVEL {self.level.upper()}" if self.level else PRIVILEGE_SEPARATOR.join(self.privileges)
+        excluded = (piece for each in self.excluded for piece in (f"EXCEPT ON {self.type}", Name(each)))
+        return Binding((*head, f"WITH {given} ON {self.type}", name, *excluded))
+
+
+@lru_cache(maxsize=16384)
+def parse_entry(name: Name | Binding | None) -> Entry | None:
+    """Parse the result of `Entry.binding`. Return None for any other name."""
+    if not isinstance(name, Binding) or not is_entry(name):
+        return None
+    role, *names = (each for _, each in name.names)
+    if not names:
+        return Entry(role.parts)
+    keywords, (own, *excluded) = str(name.elements[2]), names
+    for prefix, privilege in ((f"{_MEMBER_OF} ", "USAGE"), ("TO ", MEMBER)):
+        if keywords.startswith(prefix):
+            return Entry(role.parts, keywords.removeprefix(prefix), own.parts, privileges=(privilege,))
+    given, _, object_type = keywords.removeprefix("WITH ").rpartition(" ON ")
+    level = given.removeprefix("LEVEL ").capitalize() if given.startswith("LEVEL ") else None
+    privileges = () if level else tuple(given.split(PRIVILEGE_SEPARATOR))
+    return Entry(role.parts, object_type, own.parts, level, privileges, tuple(e.parts for e in excluded), own.arguments)
+
+
+def expand(entries: Iterable[Entry], inventory: Inventory) -> set[Grant]:
+    """Return the present and future grants that entries mean. `role_access.entries_of` returns those of a spec.
+
+    A pattern for everything in a database means future grants on the database and on each schema, as in Permifrost.
+    `shut_out` selects the ones that are not made.
+    """
+    return {grant for each in entries for grant in each.expand(inventory)}
+
+
+def shut_out(missing: Iterable[Grant], existing: Collection[tuple[str, Parts]]) -> set[Grant]:
+    """Return the missing future grants on schemas that would disable the future grants on their database.
+
+    The first future grant on a schema disables those on the database for that type, whichever role has them
+    ("Considerations" for future grants in the Snowflake documentation). `existing` has the type and the container of
+    the future grants of all roles.
+    """
+    futures = [each for each in missing if each.future]
+    on_databases = {(each.type, each.parts) for each in futures if len(each.parts) == 1}.union(existing)
+    return {
+        each
+        for each in futures
+        if each.parts[1:] and (each.type, each.parts[:1]) in on_databases and (each.type, each.parts) not in existing
+    }

@@ -1,0 +1,152 @@
+"""One grant of a role, in the form in which RoleAccess compares thousands of them, and its SHOW rows."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import NamedTuple
+
+from freehold.base.identifiers import InvalidName, split, unquote
+from freehold.base.identity import Binding, Name, namespace_class_of
+from freehold.snowflake.kinds.common.grant_rows import is_inherited, normalize_type, parse_shown_routine
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.bindings import BindingPart
+from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, type_for_plural
+
+MEMBER = "MEMBER"
+"""Takes the place of the privilege if the role itself is granted to a user or another role."""
+ROLE_TYPES = ("ROLE", "DATABASE ROLE")
+"""The types of role, by the number of parts in their names."""
+
+_TYPE_BY_SHOWN = {name: each.keyword for each in SECURABLES.values() for name in (each.show_name, each.keyword) if name}
+_DEPTHS = {SecurableScope.ACCOUNT: 1, SecurableScope.DATABASE: 2, SecurableScope.SCHEMA: 3}
+_ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
+
+
+def role_part(parts: tuple[str, ...]) -> BindingPart:
+    """Return `ROLE "R"` for one name part, and `DATABASE ROLE "DB"."R"` for two."""
+    return bindings.object_part(ROLE_TYPES[len(parts) - 1], *parts)
+
+
+def depth_of(object_type: str) -> int:
+    """Return the number of parts in the name of a securable."""
+    return _DEPTHS[SECURABLES[object_type].scope]
+
+
+class Grant(NamedTuple):
+    """One privilege or membership of a role.
+
+    Attributes:
+        privilege: USAGE on a role means that the role is a member of it. See also `MEMBER`.
+        type: Keyword of the securable type, or ACCOUNT.
+        parts: Exact name parts of the object, or of the container if the grant is on future objects.
+        arguments: Argument types of a function or procedure.
+    """
+
+    privilege: str
+    type: str
+    parts: tuple[str, ...]
+    future: bool = False
+    arguments: tuple[str, ...] | None = None
+
+    @property
+    def canonical(self) -> Grant:
+        """The grant with the type that its object shares names with. SHOW GRANTS lists an Iceberg table as TABLE."""
+        return self if self.future else self._replace(type=namespace_class_of(self.type))
+
+    @property
+    def is_membership(self) -> bool:
+        """True if a role is granted, and not a privilege."""
+        return self.privilege == MEMBER or (self.privilege == "USAGE" and self.type in ROLE_TYPES)
+
+    @property
+    def securable(self) -> BindingPart:
+        """The part of the statement that follows ON."""
+        if self.future:
+            container = bindings.object_part("SCHEMA" if self.parts[1:] else "DATABASE", *self.parts)
+            return bindings.future_in(SECURABLES[self.type].plural, container)
+        if not self.parts:
+            return bindings.ACCOUNT
+        return bindings.object_part(self.type, *self.parts, arguments=self.arguments)
+
+    def binding(self, role: BindingPart) -> Binding:
+        """Return the grant as the other grant kinds name it. `role` comes from `role_part`."""
+        if self.privilege == MEMBER:
+            return bindings.assignment(role, self.securable)
+        if self.is_membership:
+            return bindings.assignment(self.securable, role)
+        return bindings.grant(self.privilege, self.securable, role)
+
+    def __str__(self) -> str:
+        securable = " ".join(map(str, self.securable))
+        if self.privilege == MEMBER:
+            return f"MEMBER {securable}"
+        return f"MEMBER OF {securable}" if self.is_membership else f"{self.privilege} ON {securable}"
+
+
+def parse_binding(binding: Binding) -> tuple[BindingPart, Grant] | None:
+    """Return the grantee and the grant. Return None unless it is a role, a future grant or a grant on one object."""
+    match binding.elements:
+        case (str(first), Name() as name, str(to), Name() as grantee) if to.startswith("TO "):
+            privilege, _, keywords = first.rpartition(" ON ")
+            receiver = (to.removeprefix("TO "), grantee)
+            if first in ROLE_TYPES:
+                return receiver, Grant("USAGE", first, name.parts)
+            if keywords.startswith("FUTURE "):
+                plural = keywords.removeprefix("FUTURE ").rpartition(" IN ")[0]
+                return receiver, Grant(privilege, type_for_plural(plural).keyword, name.parts, future=True)
+            if privilege and keywords in SECURABLES:
+                return receiver, Grant(privilege, keywords, name.parts, arguments=name.arguments)
+    return None
+
+
+def parse_grant_row(row: Row) -> Grant | None:
+    """Parse a row of SHOW GRANTS TO ROLE. Return None for an inherited grant, and if the row is not recognized."""
+    if is_inherited(row) or not (privilege := row.get("privilege")):
+        return None
+    securable = _parse_securable(str(row.get("granted_on")), str(row.get("name") or ""))
+    return Grant(str(privilege), securable[0], securable[1], False, securable[2]) if securable else None
+
+
+@lru_cache(maxsize=65536)  # many roles have grants on the same objects
+def _parse_securable(shown_type: str, shown: str) -> tuple[str, tuple[str, ...], tuple[str, ...] | None] | None:
+    if shown_type == "ACCOUNT":
+        return shown_type, (), None
+    if (object_type := _TYPE_BY_SHOWN.get(normalize_type(shown_type))) is None:
+        return None
+    if object_type in _ROUTINE_TYPES:
+        name = parse_shown_routine(shown)
+        return (object_type, name.parts, name.arguments) if name else None
+    parts = _parse_name(shown, depth_of(object_type))
+    return (object_type, parts, None) if parts else None
+
+
+def _parse_name(shown: str, depth: int) -> tuple[str, ...] | None:
+    """Parse a name that an account prints with all parts quoted, with none, or with quotes where they are needed."""
+    if depth == 1:
+        return (unquote(shown),) if shown else None
+    try:
+        parts = split(shown) if '"' in shown else tuple(shown.split("."))
+    except InvalidName:
+        return None
+    return parts if len(parts) == depth and all(parts) else None
+
+
+def parse_future_row(row: Row) -> Grant | None:
+    """Parse a row of SHOW FUTURE GRANTS, whose name is like `DB.S.<TABLE>`. Return None if it is not recognized."""
+    object_type = _TYPE_BY_SHOWN.get(normalize_type(row.get("grant_on")))
+    container, separator, _ = str(row.get("name") or "").rpartition(".<")
+    if not (object_type and separator and row.get("privilege")):
+        return None
+    parts = _parse_name(container, 2) or _parse_name(container, 1)
+    return Grant(str(row["privilege"]), object_type, parts, future=True) if parts else None
+
+
+def parse_member_row(role: tuple[str, ...], row: Row) -> Grant | None:
+    """Parse a row of SHOW GRANTS OF. Return None unless the grantee is recognized as a user or a role."""
+    grantee_type, shown = normalize_type(row.get("granted_to")), str(row.get("grantee_name") or "")
+    if grantee_type == "DATABASE ROLE":
+        # Only some accounts qualify a database role.
+        return Grant(MEMBER, grantee_type, _parse_name(shown, 2) or (role[0], unquote(shown))) if shown else None
+    parts = _parse_name(shown.removeprefix("USER$") if grantee_type == "USER" else shown, 1)
+    return Grant(MEMBER, grantee_type, parts) if parts and grantee_type in ("USER", "ROLE") else None

@@ -1,0 +1,257 @@
+"""The RoleAccess kind.
+
+Sources: "GRANT <privileges> ... TO ROLE", "GRANT ROLE", "GRANT DATABASE ROLE", their REVOKE pages and "SHOW GRANTS" in
+the Snowflake SQL reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from operator import attrgetter
+from typing import Annotated, Any, Literal
+
+from pydantic import ConfigDict, Field, StringConstraints
+
+from freehold.api.access import WILDCARD, matches
+from freehold.api.common import Name, Reference
+from freehold.api.model import Model
+from freehold.api.resource import exactly_one, with_cel_rules
+from freehold.api.text import Names, OneOf, Text
+from freehold.base.identifiers import InvalidName, qualified, split_exact, split_exact_signature
+from freehold.base.identity import Name as Named
+from freehold.snowflake.kinds.common.object_references import errors_at, parse_object_name
+from freehold.snowflake.kinds.grants._fields import Privilege
+from freehold.snowflake.kinds.grants._privileges import single_privilege_error
+from freehold.snowflake.kinds.grants.access_entries import PRIVILEGE_SEPARATOR, Entry, Parts, is_pattern
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, depth_of
+from freehold.snowflake.kinds.grants.access_levels import LEVELS
+from freehold.snowflake.model.fields import identifying, qualified_name, ref
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords
+
+MAX_ENTRIES = 1000
+"""Limit on the entries of all lists together. Each has a claim."""
+
+_OWN_LISTS = {"WAREHOUSE": "warehouses", "DATABASE": "databases", "SCHEMA": "schemas"}
+_FORMS = ("NAME", "DATABASE.SCHEMA", "DATABASE.SCHEMA.NAME")
+_MAX_WILDCARDS = 2
+
+_Dotted = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
+_ObjectType = Annotated[
+    str, OneOf(keywords(each for each in SECURABLES.values() if each.grantable and each.keyword not in _OWN_LISTS))
+]
+
+
+def _items(max_length: int = MAX_ENTRIES, **options: Any) -> Any:
+    return Field(default=None, max_length=max_length, **options)
+
+
+def _account_role(text: str) -> Parts:
+    """Return the name of an account role, or () for a database role. The bindings name those."""
+    return parts if len(parts := split_exact(text)) == 1 else ()
+
+
+class _Access(Model):
+    model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("level", "privileges")))
+
+    privileges: list[Privilege] | None = _items(100, min_length=1)
+    """Privileges on the matching objects themselves, such as USAGE. Alternative to level."""
+    excluded: list[Annotated[Text, StringConstraints(min_length=1, max_length=1024)]] | None = _items(
+        100, alias="except"
+    )
+    """Names or patterns that the pattern in name does not apply to. They have as many parts as name."""
+
+
+class WarehouseAccess(_Access):
+    """Access to warehouses."""
+
+    name: Annotated[_Dotted, Names("WAREHOUSE", "grantOn", split_exact)]
+    """Name of the warehouse, in which * matches any characters. Case-sensitive."""
+    level: Literal["Use", "Operate"] | None = None
+    """Use gives USAGE. Operate adds OPERATE and MONITOR."""
+
+
+class DatabaseAccess(_Access):
+    """Access to databases, without their schemas."""
+
+    name: Annotated[_Dotted, Names("DATABASE", "grantOn", split_exact)]
+    """Name of the database, in which * matches any characters. Case-sensitive."""
+    level: Literal["Read", "Write"] | None = None
+    """Read gives USAGE. Write adds MONITOR and CREATE SCHEMA."""
+
+
+class SchemaAccess(_Access):
+    """Access to schemas."""
+
+    name: Annotated[_Dotted, Names("SCHEMA", "grantOn", split_exact)]
+    """Name of the schema, as DATABASE.SCHEMA, in which * matches any characters. Case-sensitive."""
+    level: Literal["Read", "Write"] | None = None
+    """Read gives USAGE on the schema and its database, and SELECT on present and future tables and views. Write adds
+    INSERT, UPDATE, DELETE, TRUNCATE and REFERENCES on the tables, MONITOR on the schema, and the privileges to create
+    tables, views, stages, file formats, sequences, functions and pipes.
+    """
+
+
+class ObjectAccess(_Access):
+    """Access to other objects. It does not include USAGE on their database or schema."""
+
+    type: _ObjectType
+    """Type of the objects."""
+    name: Annotated[_Dotted, Names(attrgetter("type"), "grantOn", split_exact_signature)]
+    """Name of the object. Case-sensitive. For a function or procedure, add the argument types: DB.S.F(NUMBER). In
+    DATABASE.SCHEMA.NAME, * matches any characters, and a last part of * includes future objects.
+    """
+    level: Literal["Read", "Write"] | None = None
+    """For tables and views, the privileges that the same level on a schema gives on them."""
+
+
+class Members(Model):
+    """The users and roles that a role is granted to."""
+
+    users: list[Annotated[Name, Names("USER", "grantTo")]] | None = _items()
+    """Names of the users. Case-sensitive."""
+    roles: list[Annotated[_Dotted, Names("ROLE", "grantTo", _account_role)]] | None = _items()
+    """Names of the roles. Case-sensitive. DATABASE.ROLE is a database role."""
+
+
+class RoleAccessSpec(SnowflakeSpec):
+    """Declares the access of one role: its memberships, and its privileges by level or by name."""
+
+    role_name: Annotated[Name, Names("ROLE", "grantTo")] | None = identifying()
+    """Name of the account role in Snowflake. Case-sensitive."""
+    role_ref: Reference | None = ref("AccountRole", resolves_to="role_name", parent=True)
+    """Reference to an AccountRole resource. Alternative to roleName."""
+    database_role: Annotated[str, Names("DATABASE ROLE", "grantTo", split_exact)] | None = qualified_name()
+    """Name of a database role, as DATABASE.ROLE. Case-sensitive. Alternative to roleName."""
+    database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", parent=True, qualified=True)
+    """Reference to a DatabaseRole resource. Alternative to databaseRole."""
+    member_of: list[Annotated[_Dotted, Names("ROLE", "grantOn", _account_role)]] | None = _items()
+    """Roles that are granted to this role. Case-sensitive. DATABASE.ROLE is a database role."""
+    members: Members | None = None
+    """Users and roles that this role is granted to."""
+    warehouses: list[WarehouseAccess] | None = _items()
+    """Access to warehouses."""
+    databases: list[DatabaseAccess] | None = _items()
+    """Access to databases themselves."""
+    schemas: list[SchemaAccess] | None = _items()
+    """Access to schemas. A pattern also applies to schemas that are created later, from the next resync on."""
+    objects: list[ObjectAccess] | None = _items()
+    """Access to objects of all other types."""
+    undeclared: Literal["Ignore", "Report", "Revoke"] = "Report"
+    """Action to take on grants to the role that no resource declares, and on its other members if members is set.
+    Report lists them in the UndeclaredGrants condition. Revoke also revokes them, except for ownership, and requires an
+    AccountRole or DatabaseRole in this namespace that manages the role.
+    """
+
+
+def entries_of(spec: RoleAccessSpec, role: Parts) -> dict[Entry, str]:
+    """Return the entries of a spec, each with its field path. `role` has the resolved name parts of the role.
+
+    Raises:
+        InvalidName: An entry is invalid. The message names the field.
+    """
+    entries: dict[Entry, str] = {}
+    for path, entry in _iter_entries(spec, role):
+        if entries.setdefault(entry, path) != path:
+            raise InvalidName(f"spec.{path}: the entry duplicates spec.{entries[entry]}; remove it")
+        if len(entries) > MAX_ENTRIES:
+            raise InvalidName(f"spec: the lists have more than {MAX_ENTRIES:,} entries; use patterns or two resources")
+    return entries
+
+
+def _iter_entries(spec: RoleAccessSpec, role: Parts) -> Iterator[tuple[str, Entry]]:
+    members = spec.members or Members()
+    lists = (("memberOf", spec.member_of), ("members.users", members.users), ("members.roles", members.roles))
+    for field, names in lists:
+        for index, text in enumerate(names or ()):
+            with errors_at(path := f"{field}[{index}]"):
+                entry = _membership(field, text, role)
+            yield path, entry
+    for object_type, field in (*_OWN_LISTS.items(), ("", "objects")):
+        for index, item in enumerate(getattr(spec, field) or ()):
+            path = f"{field}[{index}]"
+            yield path, _access(object_type or item.type, item, role, path)
+
+
+def _membership(field: str, text: str, role: Parts) -> Entry:
+    is_user = field == "members.users"
+    parts = Named((text,)).parts if is_user else split_exact(text)
+    if len(parts) > len(ROLE_TYPES):
+        raise InvalidName(f"must be ROLE or DATABASE.ROLE, not {text!r}")
+    granted, grantee = (parts, role) if field == "memberOf" else (role, parts)
+    if granted == ("PUBLIC",):
+        raise InvalidName("PUBLIC is granted to all users and roles automatically; remove the entry")
+    if granted == grantee and not is_user:
+        raise InvalidName("a role cannot be granted to itself; remove the entry")
+    if grantee[1:] and granted[:-1] != grantee[:-1]:
+        raise InvalidName(f"only a role in database {grantee[0]!r} can be granted to role {qualified(grantee)}")
+    if is_user and role[1:]:
+        raise InvalidName("a database role is granted to roles; list an account role of the user in members.roles")
+    object_type = "USER" if is_user else ROLE_TYPES[len(parts) - 1]
+    return Entry(role, object_type, parts, privileges=("USAGE" if field == "memberOf" else MEMBER,))
+
+
+def _access(object_type: str, item: Any, role: Parts, path: str) -> Entry:
+    with errors_at(f"{path}.name"):
+        name = _parse_name(object_type, item.name)
+        is_inside = object_type == "DATABASE" or name.parts[1:]
+        if role[1:] and not (is_inside and name.parts[0] == role[0]):
+            raise InvalidName(f"a role in database {role[0]!r} can only be granted privileges in that database")
+    excluded = set()
+    for index, text in enumerate(item.excluded or ()):
+        with errors_at(f"{path}.except[{index}]"):
+            excluded.add(_parse_exception(object_type, text, name.parts))
+    with errors_at(path):
+        if (item.level is None) == (item.privileges is None):
+            raise InvalidName("exactly one of level and privileges must be set")
+        if item.level and object_type not in LEVELS:
+            raise InvalidName(f"type {object_type} has no levels; list its privileges instead")
+    privileges = set()
+    for index, text in enumerate(item.privileges or ()):
+        with errors_at(f"{path}.privileges[{index}]"):
+            privileges.add(_parse_privilege(object_type, text, len(item.privileges)))
+    if "IMPORTED PRIVILEGES" in privileges and (role[1:] or is_pattern(name.parts)):
+        raise InvalidName(f"spec.{path}: IMPORTED PRIVILEGES requires an account role and a name without *")
+    return Entry(
+        role, object_type, name.parts, item.level, tuple(sorted(privileges)), tuple(sorted(excluded)), name.arguments
+    )
+
+
+def _split(object_type: str, text: str) -> Parts:
+    if len(parts := split_exact(text)) != (depth := depth_of(object_type)):
+        quoting = ". Double-quote a name that contains a dot" if len(parts) > depth else ""
+        raise InvalidName(f"must have the form {_FORMS[depth - 1]}, not {text!r}{quoting}")
+    if any(each.count(WILDCARD) > _MAX_WILDCARDS for each in parts):
+        raise InvalidName(f"each part of {text!r} may contain * at most {_MAX_WILDCARDS} times")
+    return parts
+
+
+def _parse_name(object_type: str, text: str) -> Named:
+    securable = SECURABLES[object_type]
+    in_schema = securable.scope is SecurableScope.SCHEMA
+    if not is_pattern(split_exact_signature(text)):
+        name = parse_object_name(object_type, text)[1] if in_schema else None
+        return name if isinstance(name, Named) else Named(_split(object_type, text))
+    if not (object_type in _OWN_LISTS or (in_schema and securable.supports_all)):
+        raise InvalidName(f"type {object_type} does not support patterns such as {text!r}; name each object")
+    return Named(_split(object_type, text))
+
+
+def _parse_exception(object_type: str, text: str, pattern: Parts) -> Parts:
+    if not is_pattern(pattern):
+        raise InvalidName("except requires a name with *; remove it")
+    parts = _split(object_type, text)
+    if not all(WILDCARD in part or matches(own, part) for own, part in zip(pattern, parts, strict=True)):
+        # A misspelled exception would give access to the very object that it should protect.
+        raise InvalidName(f"{text!r} does not match the name {'.'.join(pattern)!r}; correct or remove it")
+    return parts
+
+
+def _parse_privilege(object_type: str, text: str, count: int) -> str:
+    privilege = bindings.normalize_privilege(text)
+    if PRIVILEGE_SEPARATOR in f" {privilege} " or privilege.partition(" ")[0] in (MEMBER, "LEVEL"):
+        raise InvalidName(f"{privilege} is not a single privilege; list each privilege, such as SELECT")
+    if reason := single_privilege_error(privilege, object_type, count):
+        raise InvalidName(reason.replace("use onSchemaObject", "use a level or objects"))
+    return privilege

@@ -13,9 +13,12 @@ MAX_CONCURRENT_REQUESTS = 16
 
 
 async def run_concurrently(
-    operations: Sequence[Callable[[], Awaitable[T]]], proceed: Callable[[], bool] = lambda: True
+    operations: Sequence[Callable[[], Awaitable[T]]],
+    proceed: Callable[[], bool] = lambda: True,
+    *,
+    limit: int = MAX_CONCURRENT_REQUESTS,
 ) -> list[T]:
-    """Run operations, several at a time, and return their results in order.
+    """Run operations, up to `limit` at a time, and return their results in order.
 
     No further operation starts once `proceed` returns False or one has failed. The first failure is raised after the
     running operations have ended, because a canceled statement would have an unknown outcome.
@@ -35,7 +38,7 @@ async def run_concurrently(
             except Exception as error:  # raised below
                 failures[index] = error
 
-    workers = [asyncio.create_task(work()) for _ in range(min(len(operations), MAX_CONCURRENT_REQUESTS))]
+    workers = [asyncio.create_task(work()) for _ in range(min(len(operations), limit))]
     try:
         await asyncio.gather(*workers)
     finally:

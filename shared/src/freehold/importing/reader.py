@@ -1,0 +1,63 @@
+"""Read-only access to an account, and the progress of reading it."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Iterable
+from dataclasses import dataclass
+from functools import partial
+from typing import TYPE_CHECKING, TypeVar
+
+from freehold.base.concurrency import run_concurrently
+from freehold.base.sql import Sql
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.sql.query_tag import QueryTag
+
+if TYPE_CHECKING:  # The Snowflake driver is an optional dependency of the CLI.
+    from freehold.snowflake.client.client import SnowflakeClient
+    from freehold.snowflake.client.session import SessionInfo
+    from freehold.snowflake.client.settings import ConnectionSettings
+
+T = TypeVar("T")
+R = TypeVar("R")
+
+TAG = QueryTag("Import", "", "", "")
+
+_CONCURRENT_STATEMENTS = 32
+"""Enough for 50 statements a second if each takes 0.6 seconds."""
+
+
+class Progress:
+    """Receives the progress of named steps, which may overlap. This base class ignores it."""
+
+    def add(self, step: str, count: int) -> None:
+        """Add `count` items of work to a step, such as `Reading grants`."""
+
+    def advance(self, step: str) -> None:
+        """Record that one item of a step is done."""
+
+    async def map(self, step: str, read: Callable[[T], Awaitable[R]], items: Iterable[T]) -> list[R]:
+        """Run `read` for the items concurrently, as part of a step. Return the results in order."""
+
+        async def run(item: T) -> R:
+            result = await read(item)
+            self.advance(step)
+            return result
+
+        operations = [partial(run, each) for each in items]
+        self.add(step, len(operations))
+        return await run_concurrently(operations, limit=_CONCURRENT_STATEMENTS)
+
+
+@dataclass(frozen=True, slots=True)
+class AccountReader:
+    """One login to an account. `session` has the account key, the user and the role."""
+
+    snowflake: SnowflakeClient
+    settings: ConnectionSettings
+    session: SessionInfo
+
+    async def query(self, statement: Sql) -> tuple[Row, ...]:
+        """Return the rows of a SHOW, DESCRIBE or SELECT. Raise SnowflakeError if it fails."""
+        if not statement.text.startswith(("SHOW ", "DESCRIBE ", "SELECT ")):
+            raise ValueError(f"{statement} is not a query")
+        return await self.snowflake.query(self.settings, statement, TAG)

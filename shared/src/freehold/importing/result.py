@@ -34,10 +34,11 @@ class ImportedResource:
         name: The exact name parts of the object. For a binding or a RoleAccess, the parts that the resource name is
             made from. Resources may share them, as overloaded functions do.
         spec: The spec in camelCase. It names other objects by plain name, and has no policies and no providerRef.
-            `render` adds a Secret reference for each required secret that it lacks.
+            `render` adds a Secret reference for each secret that is required and missing, or is an empty map.
         notes: Sentences that are written as comments above the resource.
         group: The file. If it is empty, the file is derived from the kind and the name.
         source: The origin of the resource in messages, such as a Terraform address. Defaults to the kind and the name.
+        keeps_defaults: A person chose the values, so they are written even if they equal Snowflake's defaults.
     """
 
     kind: str
@@ -46,6 +47,7 @@ class ImportedResource:
     notes: tuple[str, ...] = ()
     group: Group = ()
     source: str = ""
+    keeps_defaults: bool = False
 
 
 @dataclass(frozen=True)

@@ -8,19 +8,31 @@ A command builds an `Output` before it reads its input, so that a bad option fai
 
 from __future__ import annotations
 
+import re
+import shlex
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import KW_ONLY, dataclass
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
+from freehold.base.text import format_names, pluralize
+from freehold.cli import console
+from freehold.cli.importing.folder import FolderError, check_folder, write_folder
+from freehold.importing.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
 from freehold.importing.result import ImportResult
 
 DEFAULT_OUT = Path("manifests")
 
+_LABEL = "[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?"
+_PROVIDER_CONFIG = re.compile(rf"(?:{_LABEL}/)?(?=.{{1,253}}$){_LABEL}(?:\.{_LABEL})*")
+
 OutOption = Annotated[Path, typer.Option("--out", metavar="DIR", help="Folder to write the manifests to.")]
 ForceOption = Annotated[
-    bool, typer.Option("--force", help="Replace the files of an earlier import. Other files are kept.")
+    bool, typer.Option("--force", help="Write to a folder that is not empty, replacing files of the same name.")
 ]
 ObserveOption = Annotated[bool, typer.Option("--observe", help="Observe the objects instead of adopting them.")]
 NamespaceOption = Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the manifests.")]
@@ -41,6 +53,87 @@ class Output:
     namespace: str | None = None
     provider_config: str | None = None
 
+    def __post_init__(self) -> None:
+        check_names(self.namespace, self.provider_config)
+        with _reporting_errors(self.out):
+            check_folder(self.out, force=self.force)
+
     def finish(self, result: ImportResult) -> None:
         """Write the folder and print the summary. Exits with 1 if anything could not be converted."""
-        raise NotImplementedError
+        folder = render_folder(result, RenderOptions(self.namespace, self.provider_config, self.observe))
+        if folder.files:
+            with _reporting_errors(self.out):
+                edited = write_folder(self.out, folder.files, force=self.force)
+            for path in edited:
+                console.warning(f"{self.out / path} was edited, so it is kept, but {KUSTOMIZATION} no longer lists it")
+        _print_summary(folder, self.out)
+        exit_on_failures(folder.result)
+
+
+def check_names(namespace: str | None, provider_config: str | None) -> None:
+    """Exit with 2 if the value of --namespace or --provider-config is not a Kubernetes name."""
+    advice = "use lowercase letters, digits and hyphens"
+    if namespace is not None and not re.fullmatch(_LABEL, namespace):
+        raise console.fail(f"--namespace: {namespace!r} is not a valid namespace; {advice}", console.EXIT_USAGE)
+    if provider_config is not None and not _PROVIDER_CONFIG.fullmatch(provider_config):
+        message = f"--provider-config: {provider_config!r} is not NAME or NAMESPACE/NAME; {advice}"
+        raise console.fail(message, console.EXIT_USAGE)
+
+
+def exit_on_failures(result: ImportResult) -> None:
+    """List everything that could not be converted, and exit with 1 if there is any."""
+    for each in sorted(set(result.failures), key=lambda each: (each.source, each.reason)):
+        console.error(f"{each.source}: {each.reason}")
+    if result.failures:
+        raise console.fail(f"{pluralize(len(set(result.failures)), 'item')} could not be converted")
+
+
+@contextmanager
+def _reporting_errors(out: Path) -> Iterator[None]:
+    try:
+        yield
+    except FolderError as error:
+        raise console.fail(str(error), console.EXIT_USAGE) from error
+    except OSError as error:
+        raise console.fail(f"cannot write to {out}: {error.strerror}", console.EXIT_USAGE) from error
+
+
+def _print_summary(folder: Folder, out: Path) -> None:
+    result = folder.result
+    if folder.files:
+        counts = f"{pluralize(len(result.resources), 'resource')} in {pluralize(len(folder.files), 'file')}"
+        _print_counts(f"Wrote {counts} to {out}:", "KIND", [each.kind for each in result.resources])
+    else:
+        _print_heading("Found nothing to import, and wrote no files.")
+    sources: dict[str, list[str]] = defaultdict(list)
+    for each in result.skipped:
+        sources["could not be converted" if each.is_failure else each.reason].append(each.source)
+    if sources:
+        _print_heading(f"\nSkipped {len(result.skipped):,}:")
+        rows = [(why, f"{len(each):,}", format_names(sorted(set(each)))) for why, each in sorted(sources.items())]
+        console.print_table(("REASON", "COUNT", "EXAMPLES"), rows)
+    if result.types_without_kind:
+        _print_counts("\nTypes without a kind:", "TYPE", result.types_without_kind)
+    if result.not_visible:
+        _print_heading(f"\nNot visible to the role ({len(set(result.not_visible)):,}):")
+        for phrase in sorted(set(result.not_visible)):
+            typer.echo(console.escape_unprintable(phrase))
+    if folder.secrets:
+        _print_heading("\nCreate these Secrets with the current values:")
+        console.print_table(("SECRET", "KEYS"), [(name, ", ".join(keys)) for name, keys in folder.secrets.items()])
+    for sentence, lists in folder.requirements.sections:
+        _print_heading(f"\n{sentence}")
+        console.print_fields([(rule, format_names(entries)) for rule, entries in lists.items()])
+    if folder.files:
+        path = console.escape_unprintable(shlex.quote(str(out)))
+        typer.echo(f"\nThe complete lists are at the end of {KUSTOMIZATION}. Next, run: freehold plan -k {path}")
+
+
+def _print_counts(heading: str, column: str, values: Sequence[str]) -> None:
+    _print_heading(heading)
+    console.print_table((column, "COUNT"), [(each, f"{count:,}") for each, count in sorted(Counter(values).items())])
+
+
+def _print_heading(text: str) -> None:
+    blank, title = text[: text.startswith("\n")], text.removeprefix("\n")
+    console.out.print(blank + console.escape_unprintable(title), style="bold", markup=False, emoji=False)

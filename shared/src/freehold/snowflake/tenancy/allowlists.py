@@ -16,7 +16,7 @@ from pydantic.alias_generators import to_snake
 from freehold.api.access import WILDCARD, Operation, matches
 from freehold.api.common import ResourceRef
 from freehold.api.reasons import Reason
-from freehold.base.identifiers import InvalidName, qualified, split_exact
+from freehold.base.identifiers import InvalidName, qualified, qualified_as_needed, split_exact
 from freehold.base.identity import Binding
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
@@ -70,11 +70,12 @@ _REASON_BY_LIST: Mapping[str, Reason] = {
 
 @dataclass(frozen=True, slots=True)
 class AccessDenial:
-    """A denied request. `rule` names the allow-list."""
+    """A denied request. `rule` names the allow-list, and `entry` is the narrowest entry that it lacks."""
 
     reason: Reason
     rule: str
     message: str
+    entry: str = field(default="", compare=False)
 
 
 @lru_cache(maxsize=64)
@@ -171,17 +172,19 @@ class Permissions:
     def check_use(self, kind: str, references: Sequence[ResourceRef]) -> AccessDenial | None:
         """Return the denial of the kind or a reference, or None."""
         if self.spec.allowed_kinds and not self._allows("allowedKinds", kind):
-            return self._deny("allowedKinds", "", f"kind {kind}")
+            return self._deny("allowedKinds", "", f"kind {kind}", kind)
         for each in references:
             if each.namespace != self.namespace and not self._allows("allowedRefNamespaces", each.namespace):
-                return self._deny("allowedRefNamespaces", f"spec.{each.field}", f"namespace {each.namespace}")
+                description = f"namespace {each.namespace}"
+                return self._deny("allowedRefNamespaces", f"spec.{each.field}", description, each.namespace)
         return None
 
     def check(self, request: AccessRequest) -> AccessDenial | None:
         """Return the first denial of an object, a role or an operation, or None."""
-        return next(self._denials(request), None)
+        return next(self.denials(request), None)
 
-    def _denials(self, request: AccessRequest) -> Iterator[AccessDenial]:
+    def denials(self, request: AccessRequest) -> Iterator[AccessDenial]:
+        """Yield every denial of an object, a role or an operation."""
         objects = (*request.objects, *filter(None, [request.own_object]))
         acting = request.role if request.role != self.role else None
         if request.reverts_on_delete and (owner := request.role or self.role):
@@ -191,12 +194,12 @@ class Permissions:
             yield from self._object_denials(request, each)
         if description := request.inherited_by_all_databases:
             if WILDCARD not in self._entries("allowedDatabases"):
-                yield self._deny("allowedDatabases", "spec", f"{description}, which every database inherits,")
+                yield self._deny("allowedDatabases", "spec", f"{description}, which every database inherits,", WILDCARD)
             if not self._schemas.allows_all:
-                yield self._deny("allowedSchemas", "spec", f"{description}, which every schema inherits,")
+                yield self._deny("allowedSchemas", "spec", f"{description}, which every schema inherits,", WILDCARD)
         # Unlike the other uses of a role, useRole needs an entry in every namespace.
         if acting and not (self.spec.allowed_roles and self._allows("allowedRoles", acting)):
-            yield self._deny("allowedRoles", "spec.useRole", f"role {qualified([acting])}")
+            yield self._deny("allowedRoles", "spec.useRole", f"role {qualified([acting])}", acting)
         roles = [each for each in objects if each.type == "ROLE" and each.verb not in ("use", "observe")]
         roles += [TouchedObject("ROLE", (acting,), "use", "useRole")] if acting else []
         yield from self._installation_denials(request, roles)
@@ -211,18 +214,18 @@ class Permissions:
             rule = LIST_BY_TYPE.get(touched.type, "allowedAccountObjects")
             is_own_role = (touched.type, name) == ("ROLE", (self.role,)) and not self.is_shared
             if not is_own_role and not self._allows(rule, ".".join(name)):
-                yield self._deny(rule, path, f"{touched.type.lower()} {qualified(name)}")
+                yield self._deny(rule, path, f"{touched.type.lower()} {qualified(name)}", ".".join(name))
             return
         if not self._allows("allowedDatabases", name[0]):
-            yield self._deny("allowedDatabases", path, f"database {qualified(name[:1])}")
+            yield self._deny("allowedDatabases", path, f"database {qualified(name[:1])}", name[0])
         # A database role can hold privileges on every schema of its database.
         changes = touched.verb in ("attachTo", "grantOn") and not request.grants_only_usage
         if touched.type == "DATABASE ROLE" or (touched.type == "DATABASE" and changes):
             if not self._schemas.allows(name[0], None):
                 description = f"{touched.type.lower()} {qualified(name)}, which reaches every schema of the database,"
-                yield self._deny("allowedSchemas", path, description)
+                yield self._deny("allowedSchemas", path, description, f"{qualified_as_needed(name[:1])}.*")
         elif len(name) > 1 and not self._schemas.allows(name[0], name[1]):
-            yield self._deny("allowedSchemas", path, f"schema {qualified(name[:2])}")
+            yield self._deny("allowedSchemas", path, f"schema {qualified(name[:2])}", qualified_as_needed(name[:2]))
 
     def _privileged_operations(
         self, request: AccessRequest, roles: Sequence[TouchedObject]
@@ -261,7 +264,7 @@ class Permissions:
                     f"{path or 'spec'}: {description} is not allowed by allowedPrivilegedRoles of this installation. "
                     "Use an allowed value, or ask your Freehold administrator to extend the list."
                 )
-                yield AccessDenial(Reason.PRIVILEGED_ROLE_NOT_ALLOWED, "allowedPrivilegedRoles", message)
+                yield AccessDenial(Reason.PRIVILEGED_ROLE_NOT_ALLOWED, "allowedPrivilegedRoles", message, role)
 
     def _entries(self, rule: str) -> Sequence[str]:
         entries: Sequence[str] | None = getattr(self.spec, _attribute_name(rule))
@@ -276,14 +279,14 @@ class Permissions:
     def _schemas(self) -> _Schemas:
         return _Schemas(self._entries("allowedSchemas"))
 
-    def _deny(self, rule: str, path: str, description: str) -> AccessDenial:
+    def _deny(self, rule: str, path: str, description: str, entry: str) -> AccessDenial:
         message = self._message(rule, path, description, "Use an allowed value", "extend the list")
-        return AccessDenial(_REASON_BY_LIST.get(rule, Reason.OBJECT_NOT_ALLOWED), rule, message)
+        return AccessDenial(_REASON_BY_LIST.get(rule, Reason.OBJECT_NOT_ALLOWED), rule, message, entry)
 
     def _deny_operation(self, required: RequiredOperation) -> AccessDenial:
         rule, change = "allowedOperations", f"add {required.operation} to the list"
         message = self._message(rule, required.cause, required.description, required.alternative, change)
-        return AccessDenial(Reason.OPERATION_NOT_ALLOWED, rule, message)
+        return AccessDenial(Reason.OPERATION_NOT_ALLOWED, rule, message, required.operation.value)
 
     def _message(self, rule: str, path: str, description: str, alternative: str, change: str) -> str:
         ask = f"an administrator of namespace {self.provider[0]} to {change}."

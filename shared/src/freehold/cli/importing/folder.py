@@ -1,0 +1,122 @@
+"""Writing the files of an import, either all of them or none.
+
+The files are first written to a temporary folder. A new folder then appears with one rename. In an existing folder,
+the files are moved one by one, and moved back if that fails.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+import signal
+import threading
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack, contextmanager, suppress
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+CHECKSUMS = ".freehold-import"
+"""Lists the written files in the format of sha256sum. A later import removes only files that still match it."""
+
+_CHECKSUM_LINE = re.compile(r"^([0-9a-f]{64})  ((?:[a-z0-9-]+/)?[a-z0-9][a-z0-9.-]*\.yaml)$", re.MULTILINE)
+_TEMPORARY_PREFIX = ".freehold-import-"
+
+
+class FolderError(Exception):
+    """The folder cannot be used. Nothing was changed."""
+
+
+def check_folder(folder: Path, *, force: bool) -> None:
+    """Raise FolderError if the path is not a folder, or is not empty without `force`. Raises OSError."""
+    existing = next(each for each in (folder, *folder.absolute().parents) if each.is_symlink() or each.exists())
+    if not existing.is_dir():
+        raise FolderError(f"{existing} is not a folder; choose another --out")
+    if existing == folder and not force and any(folder.iterdir()):
+        raise FolderError(f"{folder} is not empty; choose another --out, or pass --force to overwrite its manifests")
+
+
+def write_folder(folder: Path, files: Mapping[str, str], *, force: bool) -> list[str]:
+    """Write the files, and remove the other files of an earlier import. Return those that stay because of an edit.
+
+    Raises:
+        FolderError, OSError: Nothing was changed.
+    """
+    check_folder(folder, force=force)
+    contents = {path: text.encode() for path, text in files.items()}
+    contents[CHECKSUMS] = "".join(f"{_checksum(data)}  {path}\n" for path, data in sorted(contents.items())).encode()
+    exists = folder.is_dir()
+    if not exists:
+        folder.parent.mkdir(parents=True, exist_ok=True)
+    # A rename works only within one file system, and an existing folder may be a mount point.
+    beside = folder if exists else folder.parent
+    with _deferred_signals(), TemporaryDirectory(prefix=_TEMPORARY_PREFIX, dir=beside) as temporary:
+        new = Path(temporary, "new")
+        for path, data in contents.items():
+            (new / path).parent.mkdir(parents=True, exist_ok=True)
+            (new / path).write_bytes(data)
+        if exists:
+            return _replace_files(folder, list(contents), new, Path(temporary, "old"))
+        new.rename(folder)
+        return []
+
+
+def _replace_files(folder: Path, paths: list[str], new: Path, old: Path) -> list[str]:
+    for path in paths:
+        parent = (folder / path).parent
+        if parent != folder and (parent.is_symlink() or parent.is_file()):
+            raise FolderError(f"{parent} is a link or a file, not a folder; move it, or choose another --out")
+        if (folder / path).is_dir():
+            raise FolderError(f"{folder / path} is a folder, not a file; move it, or choose another --out")
+    earlier = {path: is_unchanged for path, is_unchanged in _earlier_files(folder) if path not in paths}
+    stale = [path for path, is_unchanged in earlier.items() if is_unchanged]
+    with ExitStack() as undo:
+        for path in (*stale, *paths):
+            if (folder / path).is_symlink() or (folder / path).exists():
+                _move(folder / path, old / path, undo)
+            if (new / path).exists():
+                _move(new / path, folder / path, undo)
+        undo.pop_all()
+    for parent in {(folder / path).parent for path in stale} - {folder}:
+        with suppress(OSError):  # it has other files
+            parent.rmdir()
+    return sorted(earlier.keys() - stale)
+
+
+def _move(source: Path, target: Path, undo: ExitStack) -> None:
+    if not target.parent.is_dir():
+        target.parent.mkdir(parents=True)
+        undo.callback(target.parent.rmdir)
+    source.rename(target)
+    undo.callback(target.rename, source)
+
+
+def _earlier_files(folder: Path) -> Iterator[tuple[str, bool]]:
+    """Yield each file of the last import that still exists, and whether it is unchanged."""
+    record = folder / CHECKSUMS
+    for checksum, path in _CHECKSUM_LINE.findall(record.read_text(errors="replace") if record.is_file() else ""):
+        file = folder / path
+        if file.is_file() and file.resolve() == folder.resolve() / path:
+            yield path, _checksum(file.read_bytes()) == checksum
+
+
+def _checksum(data: bytes) -> str:
+    return hashlib.sha256(data).hexdigest()
+
+
+@contextmanager
+def _deferred_signals() -> Iterator[None]:
+    """Deliver Ctrl-C and a request to terminate after the block. Only the main thread handles signals."""
+    is_main = threading.current_thread() is threading.main_thread()
+    received: list[int] = []
+    previous = {
+        each: signal.signal(each, lambda number, _: received.append(number))
+        for each in signal.Signals
+        if is_main and each.name in ("SIGINT", "SIGTERM", "SIGHUP")
+    }
+    try:
+        yield
+    finally:
+        for each, handler in previous.items():
+            signal.signal(each, handler)
+        for number in received[:1]:
+            signal.raise_signal(number)

@@ -163,7 +163,9 @@ def _entry(resource: ImportedResource, options: RenderOptions) -> _Entry:
     if len(_text(resource)) > _MAX_SPEC_BYTES:
         raise ValueError(f"its spec is larger than {_MAX_SPEC_BYTES:,} bytes")
     secret = f"{_object_name(resource.name)}.{names.readable_name([kind.object_class])}"
-    spec = specs.parse_spec(kind, specs.with_secret_references(kind.spec, resource.spec, secret) | options.shared_values)
+    spec = specs.parse_spec(
+        kind, specs.with_secret_references(kind.spec, resource.spec, secret) | options.shared_values
+    )
     request = AccessRequest(kind, "", specs.managed_names(kind, spec), spec.use_role, touched_objects(spec, {}), spec)
     return _Entry(resource, kind, spec, request)
 
@@ -211,7 +213,9 @@ def _document(entry: _Entry, node: Node, linker: Linker, options: RenderOptions)
         short = linker.link(node, entry.spec, specs.written_values(entry.spec, keep_defaults=resource.keeps_defaults))
         specs.parse_spec(kind, short)
         values = short
-    remark = "It is not read while the resource only observes" if options.observe else "Create it with the current value"
+    remark = (
+        "It is not read while the resource only observes" if options.observe else "Create it with the current value"
+    )
     notes = (*resource.notes, *(f"Needs {each}. {remark}." for each in find_secret_references(entry.spec)))
     manifest = {
         "apiVersion": kind.resource.path.api_version,

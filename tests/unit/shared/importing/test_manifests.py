@@ -128,7 +128,9 @@ _TEXT = st.lists(st.sampled_from([*" \n\t\r#:-'\"\\,[{a_0\x85\u2028\x1b", "on", 
 
 
 @settings(max_examples=200, deadline=None)
-@given(st.recursive(_TEXT | st.integers(), lambda each: st.lists(each) | st.dictionaries(_TEXT, each), max_leaves=8), _TEXT)
+@given(
+    st.recursive(_TEXT | st.integers(), lambda each: st.lists(each) | st.dictionaries(_TEXT, each), max_leaves=8), _TEXT
+)
 def test_yaml_is_read_back_unchanged(value: object, comment: str) -> None:
     assert yaml.safe_load(format_comment(comment) + format_document({"a": value})) == {"a": value}
 

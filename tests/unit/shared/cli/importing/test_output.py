@@ -114,7 +114,13 @@ def test_the_summary_has_all_counts_and_failures_set_the_exit_code(
         Output(tmp_path).finish(result)
     printed = capsys.readouterr()
     words = " ".join(printed.out.split())
-    for each in ("Wrote 1 resource in 2 files", "system object 1 PUBLIC", "LISTING 2", "(1): users", "Operations Adopt"):
+    for each in (
+        "Wrote 1 resource in 2 files",
+        "system object 1 PUBLIC",
+        "LISTING 2",
+        "(1): users",
+        "Operations Adopt",
+    ):
         assert each in words
     assert printed.err.startswith("error: [red]\\x1b: unknown type\n")
     assert (raised.value.exit_code, (tmp_path / "roles/a.yaml").exists()) == (1, True)

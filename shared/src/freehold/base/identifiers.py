@@ -81,6 +81,11 @@ def split_exact(text: str) -> tuple[str, ...]:
     )
 
 
+def join_exact(parts: Iterable[str]) -> str:
+    """Return the dotted name for a field of a spec, which `split_exact` splits into these exact names."""
+    return ".".join(quote(each) if re.search(r'[."()]|^\s|\s$', each) else each for each in parts)
+
+
 def _match_parts(
     text: str, match_part: Callable[[str, int], re.Match[str] | None], unquoted: Callable[[str], str]
 ) -> tuple[str, ...] | None:

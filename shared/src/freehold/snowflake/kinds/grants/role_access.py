@@ -32,6 +32,8 @@ from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywor
 
 MAX_ENTRIES = 1000
 """Limit on the entries of all lists together. Each has a claim."""
+MAX_EXCEPTIONS = 100
+"""Limit on the names in the `except` field of an entry."""
 
 _OWN_LISTS = {"WAREHOUSE": "warehouses", "DATABASE": "databases", "SCHEMA": "schemas"}
 _FORMS = ("NAME", "DATABASE.SCHEMA", "DATABASE.SCHEMA.NAME")
@@ -58,7 +60,7 @@ class _Access(Model):
     privileges: list[Privilege] | None = _items(100, min_length=1)
     """Privileges on the matching objects themselves, such as USAGE. Alternative to level."""
     excluded: list[Annotated[Text, StringConstraints(min_length=1, max_length=1024)]] | None = _items(
-        100, alias="except"
+        MAX_EXCEPTIONS, alias="except"
     )
     """Names or patterns that the pattern in name does not apply to. They have as many parts as name."""
 

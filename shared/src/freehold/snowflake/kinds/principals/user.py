@@ -83,7 +83,7 @@ PASSWORD_REUSE_ERROR = IgnoredError(3002, "PRIOR_USE", last_set=describe_propert
 INVALID_FOR_TYPE_ERROR = IgnoredError(511503)
 """Snowflake error for a property that the user type does not have, which therefore needs no reset."""
 
-_SCIM_PROVISIONER_ROLES = frozenset({"GENERIC_SCIM_PROVISIONER", "OKTA_PROVISIONER", "AAD_PROVISIONER"})
+SCIM_PROVISIONER_ROLES = frozenset({"GENERIC_SCIM_PROVISIONER", "OKTA_PROVISIONER", "AAD_PROVISIONER"})
 """Roles that identity providers use. Source: "SCIM overview" in the Snowflake documentation."""
 
 
@@ -255,7 +255,7 @@ def _adoption_blocker(observation: Observation) -> str | None:
     type_, owner = str(observation.row.get("type") or "PERSON"), observation.owner
     if type_ not in ("PERSON", SERVICE, LEGACY_SERVICE):
         return f"it is a Snowflake-managed user of type {type_}"
-    if owner in _SCIM_PROVISIONER_ROLES:
+    if owner in SCIM_PROVISIONER_ROLES:
         return f"it is managed by an identity provider through role {owner}"
     return None
 

@@ -1,0 +1,116 @@
+"""Import of an account's grants, future grants and role memberships."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+
+from freehold.claims.model import Claim
+from freehold.importing.access.account import AccountGrants
+from freehold.importing.access.coverage import Coverage
+from freehold.importing.access.folding import Objects
+from freehold.importing.access.held import OWNERSHIP, HeldGrant, Principal
+from freehold.importing.access.listing import GrantReader
+from freehold.importing.access.resources import fits_role_access, other_resources, role_resources, why_not_importable
+from freehold.importing.inventory import Inventory
+from freehold.importing.reader import TAG, AccountReader, Progress
+from freehold.importing.result import ImportResult, Skipped
+from freehold.importing.selection import Selection
+from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.kinds.principals.account_role import SYSTEM_ROLES
+from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
+
+GRANT_KINDS = (
+    "RoleAccess", "GrantPrivilegesToAccountRole", "GrantPrivilegesToDatabaseRole", "GrantPrivilegesToShare",
+    "AccountRoleAssignment", "DatabaseRoleAssignment",
+)  # fmt: skip
+"""The kinds that `read_access` writes."""
+
+_INCOMPLETE_NOTE = "The role may have more grants, because they could not all be read. Do not set undeclared: Revoke."
+
+
+def why_left_alone(held: HeldGrant) -> str:
+    """Return the reason that a grant is not meant to be managed, or an empty string."""
+    if held.built_in:
+        return "built-in grant"
+    if held.grant.privilege == OWNERSHIP:
+        return "ownership is not imported as a grant"
+    return "role granted by SCIM" if held.granted_role and held.grantor in SCIM_PROVISIONER_ROLES else ""
+
+
+async def read_access(
+    reader: AccountReader, selection: Selection, inventory: Inventory, progress: Progress, claims: Iterable[Claim] = ()
+) -> ImportResult:
+    """Return resources for the access of the selected roles and shares, except for what the account's `claims` cover.
+
+    Raises:
+        SnowflakeError: The login failed, or Snowflake is unavailable.
+    """
+    if not any(map(selection.has_kind, GRANT_KINDS)):
+        return ImportResult()
+    account = AccountGrants(listing := GrantReader(reader), inventory, progress)
+    grantees = await account.grantees(selection)
+    grants = await account.read(grantees)
+    objects, hidden = Objects(), []
+    if any(each.grant.future for each in grants):
+        # A pattern would also apply to the objects that this role cannot see.
+        if await reader.snowflake.can_see_all_objects(reader.settings, TAG):
+            objects = await account.objects(grants, by_database=not selection.is_whole_account)
+        else:
+            hidden.append(
+                "objects without a privilege for the role, so grants are listed one by one; grant RESOLVE ALL"
+            )
+    result = _convert(grants, set(grantees), objects, Coverage(claims), listing.incomplete)
+    skipped = [Skipped(subject, reason, is_failure=True) for subject, reason in sorted(listing.failed.items())]
+    if not (selection.is_whole_account or selection.roles):
+        skipped.append(Skipped("grants to account roles", "no account role is selected; add --role"))
+    return ImportResult(
+        tuple(each for each in result.resources if selection.has_kind(each.kind)),
+        (*skipped, *result.skipped),
+        not_visible=(*hidden, *sorted(listing.hidden)),
+    )
+
+
+def _convert(
+    grants: Iterable[HeldGrant],
+    grantees: Collection[Principal],
+    objects: Objects,
+    coverage: Coverage,
+    incomplete: Collection[Principal],
+) -> ImportResult:
+    by_role: defaultdict[Principal, list[HeldGrant]] = defaultdict(list)
+    implied: defaultdict[Principal, list[Grant]] = defaultdict(list)
+    others, skipped = [], []
+    for held in grants:
+        if held.grant.type == "DATABASE" and held.grant.privilege == "USAGE":
+            implied[held.grantee].append(held.grant)
+        if reason := why_left_alone(held) or (coverage.holders(held, objects.inventory) and "already claimed"):
+            skipped.append(Skipped(str(held), reason))
+        elif reason := why_not_importable(held):
+            skipped.append(Skipped(str(held), reason, is_failure=True))
+        elif fits_role_access(held):
+            by_role[_declaring_role(held, grantees)].append(held)
+        else:
+            others.append(held)
+    resources = [
+        resource
+        for role, each in sorted(by_role.items())
+        for resource in role_resources(
+            role,
+            each,
+            objects,
+            implied=implied[role],
+            existing=coverage.count_role_access(role),
+            notes=(_INCOMPLETE_NOTE,) if role in incomplete else (),
+        )
+    ]
+    return ImportResult((*resources, *other_resources(others)), tuple(sorted(skipped, key=lambda each: each.source)))
+
+
+def _declaring_role(held: HeldGrant, selected: Collection[Principal]) -> Principal:
+    """Return the role whose RoleAccess has a grant. A system role is listed among the members of the granted role."""
+    grantee, granted = held.grantee, held.granted_role
+    is_system_role = grantee.type == "ROLE" and grantee.parts[0] in SYSTEM_ROLES
+    if granted and (not grantee.is_role or (granted in selected and (is_system_role or grantee not in selected))):
+        return granted
+    return grantee

@@ -1,0 +1,132 @@
+"""Import of the grants of an emulated account."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import pytest
+
+from freehold.claims.store import parse_claim
+from freehold.importing.access import listing
+from freehold.importing.grants import read_access
+from freehold.importing.inventory import Inventory
+from freehold.importing.reader import Progress
+from freehold.importing.result import ImportResult
+from freehold.importing.selection import Selection
+from tests.harness.fakes.estate import Estate
+from tests.harness.fakes.granted_account import account_reader, granted_account
+
+READ_S = {"roleName": "READER", "schemas": [{"name": "D.S", "level": "Read"}]}
+
+
+async def read(estate: Estate, **selection: Any) -> ImportResult:
+    async with account_reader(estate) as reader:
+        inventory, claims = Inventory(reader, Progress()), map(parse_claim, estate.claims)
+        return await read_access(reader, Selection(**selection), inventory, Progress(), claims)
+
+
+def role_access(result: ImportResult) -> dict[str, Mapping[str, Any]]:
+    return {".".join(each.name): each.spec for each in result.resources if each.kind == "RoleAccess"}
+
+
+async def test_access_is_written_as_role_access_where_it_has_a_field() -> None:
+    result = await read(granted_account())
+    assert role_access(result) == {
+        "D.DR": {"databaseRole": "D.DR", "schemas": [{"name": "D.S", "privileges": ["USAGE"]}]},
+        "READER": READ_S,
+        "TEAM": {
+            "roleName": "TEAM",
+            "memberOf": ["D.DR", "READER"],
+            "members": {"users": ["JANE"], "roles": ["SYSADMIN"]},
+            "warehouses": [{"name": "W", "level": "Use"}],
+            "databases": [{"name": "SNOWFLAKE", "privileges": ["IMPORTED PRIVILEGES"]}],
+        },
+        "odd.role": {
+            "roleName": "odd.role",
+            "members": {"users": ["JOE"]},
+            "objects": [
+                {"type": "FUNCTION", "name": "D.S.F(NUMBER)", "privileges": ["USAGE"]},
+                {"type": "TABLE", "name": "D.S.T1", "level": "Read"},
+            ],
+        },
+    }
+    assert {each.reason for each in result.skipped} == {"built-in grant", "ownership is not imported as a grant"}
+    assert not result.not_visible
+
+
+async def test_share_and_grant_option_go_to_the_other_kinds() -> None:
+    estate = granted_account()
+    estate.role = "ACCOUNTADMIN"
+    specs = [each.spec for each in (await read(estate)).resources]
+    assert {"share": "X", "privileges": ["SELECT"], "onTable": "D.S.T2"} in specs
+    assert {"databaseRole": "D.DR", "toShare": "X"} in specs
+    assert {"roleName": "odd.role", "toRole": "TEAM", "withGrantOption": True} in specs
+    assert {"accountRole": "TEAM", "privileges": ["EXECUTE TASK"], "onAccount": True} in specs
+
+
+async def test_selected_role_lists_the_roles_that_it_is_granted_to() -> None:
+    assert role_access(await read(granted_account(), roles=("READ*",))) == {
+        "READER": {**READ_S, "members": {"roles": ["TEAM"]}}
+    }
+
+
+async def test_grants_of_other_resources_are_skipped() -> None:
+    estate = granted_account("CREATE ROLE NEW", "GRANT INSERT ON TABLE D.S.T1 TO ROLE NEW")
+    for selector in ("all", "future"):
+        objects = {selector: {"objectTypePlural": "TABLES" if selector == "all" else "VIEWS", "inSchema": "D.S"}}
+        spec = {"accountRole": "NEW", "privileges": ["SELECT"], "onSchemaObject": objects}
+        estate.apply("GrantPrivilegesToAccountRole", selector, spec)
+    await estate.settle()
+    estate.sql("CREATE VIEW D.S.LATER AS SELECT 1 AS N")
+    result = await read(estate, roles=("NEW",))
+    assert [each.spec["objects"] for each in result.resources] == [
+        [{"type": "TABLE", "name": "D.S.T1", "privileges": ["INSERT"]}]
+    ]
+    assert [each.reason for each in result.skipped] == ["already claimed"] * 6
+
+
+async def test_future_grant_of_another_role_keeps_a_schema_out_of_a_pattern() -> None:
+    estate = granted_account(
+        "CREATE ROLE NEW",
+        "CREATE SCHEMA D.OTHER",
+        *(f"GRANT SELECT ON {each} TABLES IN DATABASE D TO ROLE NEW" for each in ("ALL", "FUTURE")),
+    )
+    objects = role_access(await read(estate, roles=("NEW",)))["NEW"]["objects"]
+    assert not [each for each in objects if each["name"] in ("D.S.*", "D.*.*") and "except" not in each]
+    assert {"type": "TABLE", "name": "D.S.T4", "level": "Read"} in objects
+
+
+async def test_cut_listing_is_completed_by_object_and_reported(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(listing, "SHOW_ROW_LIMIT", 6)
+    estate = granted_account()
+    estate.rewrite_rows = lambda text, rows: rows[:6] if text == 'SHOW GRANTS TO ROLE "READER"' else rows
+    result = await read(estate, roles=("READER",))
+    assert role_access(result)["READER"]["schemas"] == READ_S["schemas"]
+    assert "grants to ROLE READER" in [each.source for each in result.failures]
+    assert "could not all be read" in result.resources[0].notes[0]
+
+
+async def test_role_that_sees_only_some_objects_writes_no_pattern() -> None:
+    estate = granted_account("GRANT ROLE READER TO ROLE R", "REVOKE MANAGE GRANTS ON ACCOUNT FROM ROLE R")
+    result = await read(estate, roles=("READER",))
+    assert role_access(result)["READER"]["schemas"] == [{"name": "D.S", "privileges": ["USAGE"]}]
+    assert "RESOLVE ALL" in result.not_visible[0]
+
+
+async def test_grant_that_no_kind_manages_is_a_failure() -> None:
+    estate = granted_account("GRANT SELECT ON TABLE D.S.T1 TO USER JOE")
+    unknown = {"privilege": "USAGE", "granted_on": "APPLICATION_ROLE", "name": "APP.VIEWER", "granted_by": "R"}
+    estate.rewrite_rows = lambda text, rows: (*rows, unknown) if text == 'SHOW GRANTS TO ROLE "TEAM"' else rows
+    assert [each.source for each in (await read(estate)).failures] == [
+        "SELECT ON TABLE D.S.T1 TO USER JOE",
+        "USAGE ON APPLICATION ROLE APP.VIEWER TO ROLE TEAM",
+    ]
+
+
+async def test_each_role_takes_three_statements() -> None:
+    counts = []
+    for estate in (granted_account(), granted_account("CREATE ROLE NEW", "GRANT ROLE NEW TO USER JOE")):
+        await read(estate)
+        counts.append(len(estate.queries))
+    assert counts[1] - counts[0] == 3

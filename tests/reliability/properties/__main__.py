@@ -3,7 +3,7 @@
 Usage: `python -m tests.reliability.properties --cases 1000000 --seed 7`.
 
 In each round, every kind runs one lifecycle and has pairs of specs filled with hostile strings. A case is one statement
-that contains such strings. Lifecycles are counted separately.
+that contains such strings. Lifecycles are counted separately, and compare each step with `freehold plan`.
 """
 
 from __future__ import annotations
@@ -24,6 +24,7 @@ from tests.reliability.properties.environment import PropertyEnvironment
 from tests.reliability.properties.generators.schemas import spec_node
 from tests.reliability.properties.injection import InjectionChecker
 from tests.reliability.properties.lifecycles import LifecycleRunner
+from tests.reliability.properties.plans import PlannedLifecycle
 
 _PAIRS, _DRAWS = 8, 8
 """Spec pairs per kind and round, and draws of hostile strings per pair."""
@@ -32,7 +33,8 @@ _MAX_IDLE_ROUNDS = 20
 
 
 async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool:
-    env, stats, records = PropertyEnvironment(), InjectionChecker(), {kind.name: LifecycleRunner() for kind in kinds}
+    env, stats = PropertyEnvironment(), InjectionChecker()
+    records = {kind.name: LifecycleRunner(lifecycle=PlannedLifecycle) for kind in kinds}
     await env.create_prerequisites()
     gc.freeze()
     number, last_productive, failures = first, first, 0

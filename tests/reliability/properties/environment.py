@@ -2,15 +2,22 @@
 
 from __future__ import annotations
 
+import base64
+import io
 import itertools
-from collections.abc import Mapping
-from contextlib import suppress
+import os
+import time
+from collections.abc import Mapping, Sequence
+from contextlib import redirect_stderr, suppress
 from dataclasses import replace
 from typing import Any
+from unittest.mock import patch
 
 from freehold.base.sql import Sql, keywords
 from freehold.claims.model import CLAIM, ClaimSpec
-from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
+from freehold.cli.plan import session
+from freehold.cli.plan.output import PlanEntry
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Key, Object
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS
@@ -19,6 +26,7 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.runtime.worker import RetryableError
@@ -102,6 +110,9 @@ class PropertyEnvironment:
         self._configure({})
         for path in _PATHS.values():
             kube.put(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
+        for name, data in prerequisites.SECRETS.items():
+            encoded = {key: base64.b64encode(value.encode()).decode() for key, value in data.items()}
+            kube.put(SECRETS, name, NAMESPACE, metadata={"uid": name}, data=encoded)
         self._save()
         self.reset()
 
@@ -184,6 +195,26 @@ class PropertyEnvironment:
             self._deps.claim_index.on_change(None, claim)
         stored = self.get(key)
         return _first_problem({each["type"]: each for each in stored.status["conditions"]}) if stored else ""
+
+    async def plan(self, manifests: Sequence[SpecTree], prune_selector: str | None = None) -> Sequence[PlanEntry]:
+        """Return the entries of `freehold plan`, with `--prune` if there is a selector. It must write nothing."""
+        before = len(self.written), len(self._kube.writes)
+        client = InterceptedClient(self.accounts, self._execute, time.monotonic)
+        with (
+            patch.object(session, "SnowflakeClient", lambda _: client),
+            patch.dict(os.environ, SNOWFLAKE_USER="U", SNOWFLAKE_TOKEN="token"),
+            redirect_stderr(io.StringIO()),
+        ):
+            entries = await session.plan_snowflake(
+                self._kube,
+                manifests,
+                LoginPolicy(SNOWFLAKE_HOSTS),
+                prune=bool(prune_selector),
+                selector=prune_selector,
+                namespace=NAMESPACE,
+            )
+        assert (len(self.written), len(self._kube.writes)) == before, "the plan has written"
+        return entries
 
     def _claims(self) -> list[Object]:
         new = sorted(self._kube.objects.keys() - self._saved[0].keys())

@@ -45,12 +45,14 @@ class LifecycleRunner:
         rejected: Number of lifecycles that ended early, by expected reason.
         fields: Pairs of action (`set`, `changed` or `removed`) and field that completed lifecycles covered.
         failures: A message for each failure.
+        lifecycle: A subclass of `Lifecycle` that checks further properties.
     """
 
     completed: int = 0
     rejected: Counter[str] = field(default_factory=Counter)
     fields: set[tuple[str, str]] = field(default_factory=set)
     failures: list[str] = field(default_factory=list)
+    lifecycle: type[Lifecycle] | None = None
 
     async def run(self, env: PropertyEnvironment, kind: Kind, seed: str, wanted: Sequence[str]) -> None:
         """Generate and run one lifecycle. The same arguments produce the same specs.
@@ -58,7 +60,8 @@ class LifecycleRunner:
         Args:
             wanted: Fields to cover. The last one has priority.
         """
-        lifecycle, editor = Lifecycle(env, kind), SpecEditor(kind, random.Random(seed))  # noqa: S311  # not for cryptography
+        lifecycle = (self.lifecycle or Lifecycle)(env, kind)
+        editor = SpecEditor(kind, random.Random(seed))  # noqa: S311  # not for cryptography
         try:
             first = editor.initial_spec(wanted)
             second = editor.updated_spec(first, wanted)

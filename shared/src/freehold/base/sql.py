@@ -26,15 +26,22 @@ class Sql:
         redacted: SQL for logs, Events and conditions. Equal to `text` unless that contains a secret.
         secrets: Values that are masked in `redacted`.
         sensitive_sources: User-written code that may contain secrets. It is masked where the server quotes it.
+        with_bodies: The value of `for_review`, if it differs from `redacted`.
     """
 
     text: str = field(repr=False)
     redacted: str
     secrets: tuple[str, ...] = field(default=(), repr=False)
     sensitive_sources: tuple[str, ...] = field(default=(), repr=False)
+    with_bodies: str | None = field(default=None, repr=False, compare=False)
 
     def __str__(self) -> str:
         return self.redacted
+
+    @property
+    def for_review(self) -> str:
+        """SQL for someone who has the manifests. It shows the bodies of routines and tasks, and masks secrets."""
+        return self.with_bodies or self.redacted
 
     def redact(self, message: str) -> str:
         """Remove this statement's secrets from a server message, which may quote them in full or truncated."""
@@ -83,7 +90,13 @@ def dollar_quoted(value: str) -> Sql:
 def source_literal(text: str) -> Sql:
     """Return the body of a function or procedure as a literal. It is masked, because users put secrets in code."""
     needs_escaping = "$$" in text or text.startswith("$") or text.endswith("$")
-    return Sql((literal(text) if needs_escaping else dollar_quoted(text)).text, MASK, sensitive_sources=(text,))
+    quoted = (literal(text) if needs_escaping else dollar_quoted(text)).text
+    return Sql(quoted, MASK, sensitive_sources=(text,), with_bodies=quoted)
+
+
+def body(fragment: Sql) -> Sql:
+    """Mark user-written code, such as the statement of a task. It is masked like that of `source_literal`."""
+    return replace(mark_sensitive(fragment, visible=False), with_bodies=fragment.for_review)
 
 
 def mark_sensitive(fragment: Sql, *, visible: bool = True) -> Sql:
@@ -92,8 +105,8 @@ def mark_sensitive(fragment: Sql, *, visible: bool = True) -> Sql:
 
 
 def masked(fragment: Sql, value: str) -> Sql:
-    """Mark a fragment as containing the secret `value`, and mask the whole fragment."""
-    return Sql(fragment.text, MASK, (value,) if value else ())
+    """Mark a fragment as containing the secret `value`, and mask the whole fragment. A body stays a body."""
+    return Sql(fragment.text, MASK, (value,) if value else (), with_bodies=fragment.with_bodies)
 
 
 def like(name: str) -> Sql:
@@ -116,7 +129,9 @@ def join(parts: Iterable[Sql], separator: LiteralString | str = " ") -> Sql:
     """Concatenate fragments with a separator."""
     pieces = tuple(parts)
     text, redacted = separator.join([p.text for p in pieces]), separator.join([p.redacted for p in pieces])
-    return Sql(text, redacted, *_collect_sensitive(pieces))
+    secrets, sources = _collect_sensitive(pieces)
+    has_body = (secrets or sources) and any(p.with_bodies for p in pieces)
+    return Sql(text, redacted, secrets, sources, separator.join([p.for_review for p in pieces]) if has_body else None)
 
 
 def identifier_list(names: Iterable[str]) -> Sql:
@@ -126,10 +141,14 @@ def identifier_list(names: Iterable[str]) -> Sql:
 
 def sql(template: LiteralString, **parts: Sql) -> Sql:
     """Fill a template written in code: `sql("DROP {type} {name}", type=keywords("TABLE"), name=identifier("T"))`."""
+    secrets, sources = _collect_sensitive(parts.values())
+    has_body = (secrets or sources) and any(part.with_bodies for part in parts.values())
     return Sql(
         template.format(**{key: part.text for key, part in parts.items()}),
         template.format(**{key: part.redacted for key, part in parts.items()}),
-        *_collect_sensitive(parts.values()),
+        secrets,
+        sources,
+        template.format(**{key: part.for_review for key, part in parts.items()}) if has_body else None,
     )
 
 

@@ -36,7 +36,8 @@ from freehold.cli.cluster import ContextOption, ListCache, NamespaceOption, cont
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE, OutputFormat, OutputOption
 from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
 from freehold.cli.kinds import is_named, parse_kind
-from freehold.cli.manifests import ManifestError, load_manifests, manifest_namespace, set_namespaces
+from freehold.cli.manifest_files import ManifestError
+from freehold.cli.manifests import load_manifests, manifest_namespace, set_namespaces
 from freehold.cli.takeover.command import takeover
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict, Forbidden, NotFound

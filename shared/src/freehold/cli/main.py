@@ -7,6 +7,7 @@ from importlib.metadata import version
 from typing import Annotated
 
 import typer
+from typer.main import get_command
 
 from freehold.cli import claims, import_terraform, kinds, role_script, whoowns
 from freehold.cli.doctor.command import doctor
@@ -42,3 +43,12 @@ def main() -> None:
     """Run the CLI."""
     gc.freeze()  # Keep the garbage collector from scanning imported objects, including at exit.
     app()
+
+
+def kubectl_plugin() -> None:
+    """Run the CLI as `kubectl freehold`."""
+    gc.freeze()
+    command = get_command(app)
+    # Shells complete the arguments of kubectl, not those of its plugins.
+    command.params = [each for each in command.params if not str(each.name).endswith("_completion")]
+    command(prog_name="kubectl freehold")

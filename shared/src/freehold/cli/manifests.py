@@ -2,24 +2,21 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import nullcontext
 from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
-import yaml
 from pydantic import ValidationError
 
-from freehold.api.resource import Resource
+from freehold.api.resource import FREEHOLD_GROUP, VERSION, Resource, ResourceType
+from freehold.catalog.crd_rules import without_nulls
 from freehold.catalog.registry import CUSTOM_KINDS, RESOURCES
-from freehold.kube.objects import Object
+from freehold.cli.manifest_files import Document, ManifestError, read_path
+from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 
-
-class ManifestError(ValueError):
-    """A file is unreadable or does not contain manifests."""
+_GROUPS = {each.kind: each.path.group for each in RESOURCES}
 
 
 class InvalidManifest(ValueError):
@@ -32,8 +29,26 @@ class InvalidManifest(ValueError):
 
 def load_manifests(files: Iterable[Path], *extra_resources: Resource) -> list[dict[str, Any]]:
     """Load manifests of Snowflake kinds and `extra_resources`, or raise ManifestError. `-` is standard input."""
-    groups = {each.kind: each.path.group for each in (*(kind.resource for kind in KINDS.values()), *extra_resources)}
-    return [each for file in files for each in _read_manifests(file, groups)]
+    documents = (each for file in files for each in read_path(file))
+    return select_manifests(documents, *(each.path for each in extra_resources))
+
+
+def select_manifests(documents: Iterable[Document], *extra_types: ResourceType) -> list[dict[str, Any]]:
+    """Return the manifests of Snowflake kinds and `extra_types`, without null fields, or raise ManifestError."""
+    # Other projects use the same kind names.
+    groups = {each.kind: each.group for each in (*(kind.resource.path for kind in KINDS.values()), *extra_types)}
+    manifests = []
+    for source, document in documents:
+        kind = str(document.get("kind", ""))
+        group = str(document["apiVersion"]).rpartition("/")[0] if "apiVersion" in document else groups.get(kind)
+        _check_kind(source, document)
+        if kind in groups and group == groups[kind]:
+            try:
+                manifests.append(without_nulls(document))
+            except RecursionError:
+                raise ManifestError(f"{source}: a YAML alias contains itself") from None
+            _check_metadata(source, manifests[-1])
+    return manifests
 
 
 def set_namespaces(manifests: Iterable[dict[str, Any]], namespace: str, *, enforce: bool) -> None:
@@ -47,54 +62,42 @@ def set_namespaces(manifests: Iterable[dict[str, Any]], namespace: str, *, enfor
             )
 
 
-def _check_kind(file: Path, manifest: Mapping[str, Any]) -> None:
+def _check_kind(source: str, manifest: Mapping[str, Any]) -> None:
     """Raise ManifestError if a manifest is in one of Freehold's API groups, but that group has no such kind."""
     group, kind = str(manifest.get("apiVersion")).partition("/")[0], str(manifest.get("kind", ""))
-    groups = {each.kind: each.path.group for each in RESOURCES}
-    if group in groups.values() and groups.get(kind) != group:
+    if group in _GROUPS.values() and manifest["apiVersion"] == group:
+        raise ManifestError(f"{source}: apiVersion {group} has no version; add /{VERSION}")
+    if group.endswith(FREEHOLD_GROUP) and _GROUPS.get(kind) != group:
         hint = "run `freehold kinds` to list the kinds"
-        for similar in get_close_matches(kind, groups, n=1):
-            hint = f"did you mean {similar}" + ("?" if groups[similar] == group else f" in {groups[similar]}?")
-        raise ManifestError(f'{file}: unknown kind "{kind}" in API group {group}; {hint}')
+        for similar in get_close_matches(kind, _GROUPS, n=1):
+            hint = f"did you mean {similar}" + ("?" if _GROUPS[similar] == group else f" in {_GROUPS[similar]}?")
+        raise ManifestError(f'{source}: unknown kind "{kind}" in API group {group}; {hint}')
 
 
-def _read_manifests(file: Path, groups: Mapping[str, str]) -> Iterator[dict[str, Any]]:
-    """Yield the manifests whose kind and API group are in `groups`. Other projects use the same kind names."""
-    if file.is_dir():
-        for each in sorted(file.glob("*.y*ml")):
-            yield from _read_manifests(each, groups)
-        return
-    for document in _read_documents(file):
-        if document is None:
-            continue
-        if not isinstance(document, dict):
-            raise ManifestError(f"{file}: expected a manifest, got {type(document).__name__}")
-        for each in document.get("items", [document]):
-            _check_kind(file, each)
-            group = groups.get(each.get("kind"))
-            if group and str(each.get("apiVersion", f"{group}/")).startswith(f"{group}/"):
-                if not isinstance(each.get("metadata"), dict) or "name" not in each["metadata"]:
-                    raise ManifestError(f"{file}: {each['kind']}: metadata.name is required")
-                yield each
+def _check_metadata(source: str, manifest: Mapping[str, Any]) -> None:
+    metadata, prefix = manifest.get("metadata"), f"{source}: {manifest['kind']}"
+    if not isinstance(metadata, dict) or "name" not in metadata:
+        raise ManifestError(f"{prefix}: metadata.name is required")
+    for name in ("name", "namespace"):
+        if not isinstance(metadata.get(name, ""), str):
+            raise ManifestError(f"{prefix}: metadata.{name} must be a string; put the value in quotes")
+    for name in ("labels", "annotations"):
+        values = metadata.get(name, {})
+        if not (isinstance(values, dict) and all(isinstance(each, str) for each in values.values())):
+            raise ManifestError(
+                f"{prefix} {metadata['name']}: metadata.{name} must be a map of strings; put the values in quotes"
+            )
 
 
-def _read_documents(file: Path) -> list[Any]:
-    try:
-        # Parse from a stream so that YAML errors include the file name.
-        with nullcontext(sys.stdin) if str(file) == "-" else file.open() as stream:
-            return list(yaml.safe_load_all(stream))
-    except OSError as error:
-        raise ManifestError(f"{file}: {error.strerror}") from error
-    except UnicodeDecodeError as error:
-        raise ManifestError(f"{file}: {error}") from error
-    except yaml.YAMLError as error:
-        raise ManifestError(str(error)) from error
+def manifest_key(manifest: Mapping[str, Any]) -> Key:
+    """Return the key of a manifest's resource."""
+    return Key(manifest["kind"], manifest_namespace(manifest), manifest["metadata"]["name"])
 
 
 def manifest_namespace(manifest: Mapping[str, Any]) -> str:
     """Return the namespace of a manifest: `default` if unset, or empty for a cluster-scoped kind."""
     custom_kind = CUSTOM_KINDS.get(manifest["kind"])
-    if custom_kind and not custom_kind.resource.path.namespaced:
+    if manifest["kind"] == NAMESPACES.kind or (custom_kind and not custom_kind.resource.path.namespaced):
         return ""
     return str(manifest["metadata"].get("namespace") or "default")
 
@@ -118,4 +121,4 @@ def error_messages(error: ValueError | LookupError) -> Iterator[str]:
         return
     for each in error.errors(include_url=False):
         unknown = each["type"] == "extra_forbidden"
-        yield f"spec.{'.'.join(str(part) for part in each['loc'])}: {'unknown field' if unknown else each['msg']}"
+        yield f"{'.'.join(map(str, ('spec', *each['loc'])))}: {'unknown field' if unknown else each['msg']}"

@@ -214,4 +214,4 @@ def test_text_and_markdown_output_show_child_manifests(cluster: CliCluster, tmp_
     assert "        instances: 3" in text or "      instances: 3" in text
     assert "ownerReferences" not in text
     comment = cluster.run("plan", "-f", str(file), "--output=markdown").stdout
-    assert "<details><summary>Objects</summary>" in comment
+    assert "<details><summary>Create PostgresCluster (" in comment

@@ -174,20 +174,9 @@ def test_removed_privilege_is_revoked(
 
 
 @pytest.mark.usefixtures("account")
-def test_provider_must_be_applied_before_planning(cluster: CliCluster, tmp_path: Path) -> None:
-    config = {"authenticationType": "KeyPair", "account": "ACME-PROD"}
-    provider = {"kind": "ProviderConfig", "metadata": {"name": "new", "namespace": "a"}, "spec": config}
-    (entry,), code = plan(cluster, tmp_path, provider, manifest(providerRef={"name": "new"}))
-    assert (entry["action"], code) == ("deny", 1)
-    assert entry["message"] == (
-        "ProviderConfig a/new has not been applied yet; apply it and plan again when it is Ready, "
-        "or use --offline to print the SQL"
-    )
-
-
-@pytest.mark.usefixtures("account")
 def test_provider_manifest_overrides_provider_in_cluster(cluster: CliCluster, tmp_path: Path) -> None:
     changed = {"account": "ACME-PROD", "authenticationType": "KeyPair", "role": "R", "allowedRoles": ["S"]}
+    changed |= {"user": "U", "credentials": {"secretRef": {"name": "login", "key": "key"}}}
     provider = {"kind": "ProviderConfig", "metadata": {"name": "default", "namespace": "a"}, "spec": changed}
     assert plan(cluster, tmp_path, manifest(useRole="S"))[0][0]["action"] == "deny"
     assert plan(cluster, tmp_path, provider, manifest(useRole="S"))[0][0]["action"] == "create"

@@ -46,6 +46,7 @@ from freehold.snowflake.provider.config import (
     ProviderConfigStatus,
     VerifiedAccount,
     confirmation_error,
+    is_shared,
 )
 from freehold.snowflake.registry.declaration import account_key
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -283,13 +284,13 @@ class ProviderConfigReconciler:
         )
         if isinstance(failure, SnowflakeError):
             raise RetryableError(str(failure)) from failure
-        return Result(deps.connector.intervals(config.namespace, config.name).resync if _is_shared(config) else None)
+        return Result(deps.connector.intervals(config.namespace, config.name).resync if is_shared(config) else None)
 
     async def _read_privileged_roles(
         self, config: Object, before: ProviderConfigStatus, settings: ConnectionSettings, info: SessionInfo
     ) -> tuple[list[str] | None, HierarchyError | SnowflakeError | None]:
         """Return the value of status.privilegedRoles, and the error if it could not be refreshed."""
-        if not _is_shared(config):
+        if not is_shared(config):
             return None, None
         tag = QueryTag(PROVIDER_CONFIG.kind, config.namespace, config.name, config.uid)
         try:
@@ -489,12 +490,6 @@ class ProviderConfigReconciler:
         if not reflector.complete:
             raise RetryableError(f"cannot find dependents until the cache of {reflector.path.plural} is synced")
         return reflector.store.values()
-
-
-def _is_shared(config: Object) -> bool:
-    """Return True if another namespace may be allowed to use a ProviderConfig."""
-    listed = set(config.spec.get("allowedNamespaces") or ()) - {config.namespace}
-    return bool(listed) or config.spec.get("allowedNamespaceSelector") is not None
 
 
 def _verified_fields(before: ProviderConfigStatus, info: SessionInfo, version: str | None) -> dict[str, object]:

@@ -17,24 +17,30 @@ from freehold.admission.options import DEFAULT_ALLOWED_HOSTS
 from freehold.admission.subject import Subject
 from freehold.admission.validate import spec_error
 from freehold.api.common import ResourceRef
+from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
+from freehold.catalog.crd_rules import can_evaluate_cel
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.cli import console
 from freehold.cli.cluster import AllowedHostsOption, ContextOption, NamespaceOption, context_namespace, run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE
+from freehold.cli.manifest_files import ManifestError, build_kustomization, read_path
 from freehold.cli.manifests import (
     InvalidManifest,
-    ManifestError,
     error_messages,
-    load_manifests,
+    manifest_key,
     manifest_namespace,
+    select_manifests,
     set_namespaces,
 )
 from freehold.cli.plan import postgres
-from freehold.cli.plan.output import PlanAction, PlanEntry, print_markdown, print_text
-from freehold.kube.client import KubeClient
-from freehold.kube.objects import Object
+from freehold.cli.plan.manifests import BUILT_IN_TYPES, RESOURCES_BY_KIND, check_crd, check_secret, plan_unread_kind
+from freehold.cli.plan.markdown import format_markdown
+from freehold.cli.plan.output import PlanAction, PlanEntry, format_statement, print_text
+from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.objects import SECRETS, Key, Object
+from freehold.kube.snapshot import ClusterSnapshot
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
@@ -48,28 +54,45 @@ from freehold.snowflake.provider.login_policy import LoginPolicy
 T = TypeVar("T")
 
 
-def print_offline_plan(manifests: Sequence[Mapping[str, Any]]) -> bool:
-    """Print the statements that would create all objects from scratch. Return True if any manifest is invalid.
-
-    Cross-field rules and name conflicts are only checked by the API server. Use `kubectl apply --dry-run=server`.
-    """
+def plan_offline(manifests: Sequence[Mapping[str, Any]]) -> list[PlanEntry]:
+    """Check the manifests, and plan the creation of all Snowflake objects from scratch."""
+    entries = [entry for each in manifests if (entry := _check(each, None))]
+    rejected = {each.resource for each in entries}
     by_key = {(each["kind"], manifest_namespace(each), each["metadata"]["name"]): each for each in manifests}
-    failed = False
-    for manifest in manifests:
-        title = f"{manifest['kind']} {manifest_namespace(manifest)}/{manifest['metadata']['name']}"
-        console.out.print(f"-- {title}", style="dim", markup=False)
+    valid = {key: each for key, each in by_key.items() if Key(*key) not in rejected}
+    for manifest in (each for each in valid.values() if each["kind"] in KINDS):
+        key, kind = manifest_key(manifest), KINDS[manifest["kind"]]
         try:
-            statements, warnings = _create_statements(KINDS[manifest["kind"]], manifest, by_key)
+            if kind.spec.model_validate(manifest["spec"]).management_policies.observe_only:
+                entries.append(PlanEntry(key, "", PlanAction.NONE))
+                continue
+            statements, notes = _create_statements(kind, manifest, valid)
         except (InvalidManifest, InvalidName, LookupError, ValidationError) as error:
-            failed = True
-            for line in error_messages(error):
-                console.error(f"{title}: {line}")
+            entries.append(PlanEntry(key, "", PlanAction.DENY, reason="; ".join(error_messages(error))))
             continue
-        for statement in statements:
-            console.out.print(f"{statement};", markup=False)
-        for warning in warnings:
-            console.warning(f"{title}: {warning}")
-    return failed
+        texts = tuple(each.for_review for each in statements)
+        entries.append(PlanEntry(key, "", PlanAction.CREATE, statements=texts, notes=notes))
+    return entries
+
+
+def _print_script(entries: Sequence[PlanEntry]) -> None:
+    """Print the statements of an offline plan, and everything else to standard error."""
+    for entry in entries:
+        if entry.action is PlanAction.DENY:
+            console.error(f"{entry.resource}: {entry.reason}")
+        elif entry.action.is_change:
+            console.out.print(console.escape_unprintable(f"-- {entry.resource}"), style="dim", markup=False)
+        for statement in entry.statements:
+            typer.echo(format_statement(statement, indent=""))
+        for note in entry.notes:
+            console.warning(f"{entry.resource}: {note}")
+
+
+def _check(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:
+    """Return the denial of a manifest that the API server would reject, or None."""
+    if manifest["kind"] in RESOURCES_BY_KIND:
+        return check_crd(manifest, stored)
+    return check_secret(manifest) if manifest["kind"] == SECRETS.kind else None
 
 
 def _create_statements(
@@ -115,7 +138,7 @@ def _referenced_spec(
     manifest = manifests.get((reference.kind, reference.namespace, reference.name))
     if manifest is None:
         target = f"{reference.kind} {reference.namespace}/{reference.name}"
-        raise LookupError(f"spec.{reference.field}: {target} not found in the manifests; add its file with --filename")
+        raise LookupError(f"spec.{reference.field}: {target} not found in the manifests; add its file, or correct it")
     return KINDS[reference.kind].spec.model_validate(manifest["spec"])
 
 
@@ -125,6 +148,11 @@ EXIT_CHANGES = 2
 
 _POSTGRES_KINDS = tuple(path.kind for path in postgres.PLANNED_TYPES)
 _UNPLANNED_KINDS = CUSTOM_KINDS.keys() - _POSTGRES_KINDS
+_READ_TYPES = (PROVIDER_CONFIG.path, *(each.resource.path for each in CUSTOM_KINDS.values()), *BUILT_IN_TYPES)
+_NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold[cel]'`"
+
+_Planner = Callable[[KubeClient, Sequence[Mapping[str, Any]], set[Key]], Awaitable[Sequence[PlanEntry]]]
+"""Plans the valid manifests, given the keys of the rejected ones."""
 
 
 class PlanFormat(StrEnum):
@@ -150,14 +178,23 @@ class PlanCommand(TyperCommand):
 
 def plan(
     files: Annotated[
-        list[Path],
+        list[Path] | None,
         typer.Option(
             "--filename",
             "-f",
             metavar="<path>",
             help="File or directory of manifests. Use - for standard input. Can be repeated.",
         ),
-    ],
+    ] = None,
+    kustomizations: Annotated[
+        list[Path] | None,
+        typer.Option(
+            "--kustomize", "-k", metavar="<directory>", help="Directory with a kustomization.yaml. Can be repeated."
+        ),
+    ] = None,
+    recursive: Annotated[
+        bool, typer.Option("--recursive", "-R", help="Also read the subdirectories of --filename.")
+    ] = False,
     namespace: NamespaceOption = None,
     output: Annotated[PlanFormat, typer.Option("--output", "-o", help="Output format.")] = PlanFormat.TEXT,
     prune: Annotated[
@@ -184,48 +221,86 @@ def plan(
     sufficient.
 
     Exits with 0 if there are no changes, 2 if there are changes, and 1 if a resource is denied or cannot be planned.
+    With --offline, it exits with 0 instead of 2.
     """
+    if not (files or kustomizations):
+        raise console.fail("no manifests given; use --filename or --kustomize")
+    if (selector and not prune) or (prune and offline):
+        raise console.fail("--selector requires --prune, which cannot be used with --offline")
     try:
-        loaded = load_manifests(files, PROVIDER_CONFIG, *(each.resource for each in CUSTOM_KINDS.values()))
-        manifests = [each for each in loaded if each["kind"] not in _UNPLANNED_KINDS]
+        documents = [each for path in files or () for each in read_path(path, recursive=recursive)]
+        documents += (each for directory in kustomizations or () for each in build_kustomization(directory))
+        if not (documents or (prune and namespace)):
+            raise ManifestError("no manifests found; check the paths, or add --recursive")
+        manifests = select_manifests(documents, *_READ_TYPES)
         set_namespaces(manifests, namespace or context_namespace(context), enforce=bool(namespace))
+        manifests = _without_repetitions(manifests)
     except ManifestError as error:
         raise console.fail(str(error)) from error
-    for each in (each for each in loaded if each["kind"] in _UNPLANNED_KINDS):
-        console.warning(f"{each['kind']} {each['metadata']['name']} is not in the plan: this kind cannot be planned")
-    postgres_manifests = [each for each in manifests if each["kind"] in _POSTGRES_KINDS]
-    snowflake_manifests = [each for each in manifests if each["kind"] not in _POSTGRES_KINDS]
-    object_manifests = [each for each in snowflake_manifests if each["kind"] in KINDS]
-    if not (object_manifests or postgres_manifests):
-        known_kinds = ", ".join((*KINDS, *_POSTGRES_KINDS))
-        console.err.print(f"nothing to plan: no manifests of a supported kind ({known_kinds})")
+    warnings = [] if can_evaluate_cel() else [_NO_CEL]
+    _warn_of_omissions(manifests, warnings, offline=offline)
     if offline:
-        if postgres_manifests:
-            console.err.print(f"skipped {', '.join(_POSTGRES_KINDS)}: these kinds cannot be planned offline")
-        raise typer.Exit(EXIT_FAILURE if print_offline_plan(object_manifests) else 0)
-    snowflake_planner = (
-        _snowflake_planner(snowflake_manifests, allowed_hosts, prune, selector) if snowflake_manifests else None
-    )
-
-    async def build_plan(kube: KubeClient) -> Sequence[PlanEntry]:
-        snowflake_entries = [*await snowflake_planner(kube)] if snowflake_planner else []
-        return [*snowflake_entries, *await postgres.plan_postgres(kube, postgres_manifests)]
-
-    entries = run_in_cluster(build_plan, context, exit_code=EXIT_FAILURE)
+        entries = plan_offline(manifests)
+    else:
+        needs_account = prune or any(each["kind"] in (*KINDS, PROVIDER_CONFIG.kind) for each in manifests)
+        planner = _snowflake_planner(allowed_hosts, prune, selector, namespace) if needs_account else None
+        entries = run_in_cluster(partial(_plan_in_cluster, manifests, planner), context, exit_code=EXIT_FAILURE)
     if output is PlanFormat.JSON:
         console.print_json([each.to_json() for each in entries])
     elif output is PlanFormat.MARKDOWN:
-        print_markdown(entries)
+        typer.echo(format_markdown(entries, warnings))
     else:
-        print_text(entries)
+        (_print_script if offline else print_text)(entries)
     if any(each.action is PlanAction.DENY for each in entries):
         raise typer.Exit(EXIT_FAILURE)
-    raise typer.Exit(EXIT_CHANGES if any(each.action.is_change for each in entries) else 0)
+    raise typer.Exit(EXIT_CHANGES if not offline and any(each.action.is_change for each in entries) else 0)
 
 
-def _snowflake_planner(
-    manifests: Sequence[Mapping[str, Any]], allowed_hosts: str, prune: bool, selector: str | None
-) -> Callable[[KubeClient], Awaitable[Sequence[PlanEntry]]]:
+def _without_repetitions(manifests: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return one manifest for each resource. Raise ManifestError if two of them differ."""
+    unique: dict[Key, dict[str, Any]] = {}
+    for each in manifests:
+        if unique.setdefault(key := manifest_key(each), each) != each:
+            raise ManifestError(f"{key} has two different manifests; remove or rename one")
+    return list(unique.values())
+
+
+def _warn_of_omissions(manifests: Sequence[Mapping[str, Any]], warnings: Sequence[str], *, offline: bool) -> None:
+    for warning in warnings:
+        console.warning(warning)
+    kinds = {each["kind"] for each in manifests}
+    for each in (each for each in manifests if offline and each["kind"] in _UNPLANNED_KINDS):
+        console.warning(f"{each['kind']} {each['metadata']['name']} is not in the plan: this kind cannot be planned")
+    if kinds.isdisjoint(RESOURCES_BY_KIND):
+        console.err.print("nothing to plan: no manifest is of a kind that `freehold kinds` lists")
+    if offline and not kinds.isdisjoint(_POSTGRES_KINDS):
+        console.err.print(f"skipped {', '.join(_POSTGRES_KINDS)}: these kinds cannot be planned offline")
+
+
+async def _plan_in_cluster(
+    manifests: Sequence[Mapping[str, Any]], plan_snowflake: _Planner | None, live: KubeClient
+) -> list[PlanEntry]:
+    kube = ClusterSnapshot(live)
+
+    async def read(key: Key) -> Object | None:
+        resource = RESOURCES_BY_KIND.get(key.kind)
+        return await live_getter(kube)(resource.path, key.namespace, key.name) if resource else None
+
+    keys = [manifest_key(each) for each in manifests]
+    with console.err.status("checking the manifests"):
+        stored = dict(zip(keys, await run_concurrently([partial(read, each) for each in keys]), strict=True))
+        entries = [entry for each in manifests if (entry := _check(each, stored[manifest_key(each)]))]
+    rejected = {each.resource for each in entries}
+    valid = [each for each in manifests if manifest_key(each) not in rejected]
+    if plan_snowflake:
+        entries += await plan_snowflake(kube, [each for each in valid if each["kind"] not in CUSTOM_KINDS], rejected)
+    entries += (
+        plan_unread_kind(each, stored[manifest_key(each)]) for each in valid if each["kind"] in _UNPLANNED_KINDS
+    )
+    return [*entries, *await postgres.plan_postgres(kube, [each for each in valid if each["kind"] in _POSTGRES_KINDS])]
+
+
+def _snowflake_planner(allowed_hosts: str, prune: bool, selector: str | None, namespace: str | None) -> _Planner:
     try:
         # The Snowflake driver is an optional dependency of the CLI.
         from freehold.cli.plan import session  # noqa: PLC0415
@@ -234,4 +309,6 @@ def _snowflake_planner(
             "the Snowflake driver is not installed; run `pip install 'freehold[snowflake]'` or use --offline"
         ) from error
     policy = LoginPolicy.from_option(allowed_hosts)
-    return partial(session.plan_snowflake, manifests=manifests, policy=policy, prune=prune, selector=selector)
+    return lambda kube, manifests, rejected: session.plan_snowflake(
+        kube, manifests, policy, prune=prune, selector=selector, namespace=namespace, rejected=rejected
+    )

@@ -32,5 +32,5 @@ async def plan_scope(
         action = PlanAction.ADOPT
     else:
         action = PlanAction.CREATE if before is None else PlanAction.ALTER if plan.changes else PlanAction.NONE
-    statements = tuple(each.redacted for each in plan.statements)
+    statements = tuple(each.for_review for each in plan.statements)
     return PlanEntry(resource, str(subject), action, statements=statements)

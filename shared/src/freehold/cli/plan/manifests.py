@@ -2,15 +2,30 @@
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from pydantic import ValidationError
 
 from freehold.api.resource import ResourceType
-from freehold.catalog.registry import DECLARED_KINDS
+from freehold.catalog.crd_rules import find_violations
+from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
 from freehold.claims.store import ClaimStore
 from freehold.cli.explanation import CheckResult, explain_change
+from freehold.cli.manifests import apply_manifest, error_messages, manifest_key
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.client import ResourceGetter
-from freehold.kube.objects import Key, Object
+from freehold.kube.errors import Forbidden
+from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
+
+RESOURCES_BY_KIND = {each.kind: each for each in RESOURCES}
+
+BUILT_IN_TYPES = (NAMESPACES, SECRETS)
+"""Types whose manifests get no entry in a plan, but affect other entries."""
+
+_NEW_UID = "new"
 
 
 def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> ResourceGetter:
@@ -20,6 +35,69 @@ def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> R
         return manifests.get(Key(path.kind, namespace, name)) or await get(path, namespace, name)
 
     return get_overlaid
+
+
+def overlay_built_ins(get: ResourceGetter, manifests: Mapping[Key, Mapping[str, Any]]) -> ResourceGetter:
+    """Wrap `get` so that it returns Namespaces and Secrets as they would be after applying their manifests.
+
+    A Secret has no UID if the stored one cannot be read.
+    """
+
+    async def get_overlaid(path: ResourceType, namespace: str, name: str) -> Object | None:
+        manifest = manifests.get(Key(path.kind, namespace, name))
+        # The values of a file that SOPS has encrypted are known only to the cluster.
+        if manifest is None or "sops" in manifest:
+            return await get(path, namespace, name)
+        try:
+            stored = await get(path, namespace, name) or Object({"metadata": {"uid": _NEW_UID}})
+        except Forbidden:
+            if path is not SECRETS:
+                raise
+            stored = Object({})
+        applied = apply_manifest(manifest, stored)
+        if path is SECRETS:
+            return Object({**applied.raw, "data": _secret_data(manifest)})
+        labels = {**stored.labels, **applied.labels, "kubernetes.io/metadata.name": name}
+        return Object({**applied.raw, "metadata": {**applied.metadata, "labels": labels}})
+
+    return get_overlaid
+
+
+def _secret_data(manifest: Mapping[str, Any]) -> dict[str, str]:
+    plain = {key: base64.b64encode(value.encode()).decode() for key, value in manifest.get("stringData", {}).items()}
+    return {**manifest.get("data", {}), **plain}
+
+
+def check_secret(manifest: Mapping[str, Any]) -> PlanEntry | None:
+    """Return the denial of a Secret that the API server would reject, or None."""
+    try:
+        for each in () if "sops" in manifest else _secret_data(manifest).values():
+            base64.b64decode(each.replace("\n", ""), validate=True)
+    except (AttributeError, TypeError, ValueError):
+        reason = "data must be a map of base64 strings, and stringData a map of strings"
+        return PlanEntry(manifest_key(manifest), "", PlanAction.DENY, reason=reason)
+    return None
+
+
+def check_crd(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:
+    """Return the denial of a manifest that violates the CRD of its kind, or None."""
+    errors = find_violations(manifest, stored.raw if stored else None)
+    try:
+        RESOURCES_BY_KIND[manifest["kind"]].spec.model_validate(manifest.get("spec", {}))
+    except ValidationError as error:
+        # The model has the more helpful messages, and covers most of the schema.
+        errors = list(error_messages(error))
+    return PlanEntry(manifest_key(manifest), "", PlanAction.DENY, reason="; ".join(errors)) if errors else None
+
+
+def plan_unread_kind(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry:
+    """Return the entry of a resource whose effect cannot be predicted. It is a change if the spec changes."""
+    key, model = manifest_key(manifest), RESOURCES_BY_KIND[manifest["kind"]].spec
+    with suppress(ValidationError):
+        if stored and model.model_validate(stored.spec) == model.model_validate(manifest["spec"]):
+            return PlanEntry(key, "", PlanAction.NONE)
+    reason = "the effect of this kind is not planned; review the manifest"
+    return PlanEntry(key, "", PlanAction.ALTER if stored else PlanAction.CREATE, reason=reason)
 
 
 async def check_admission(

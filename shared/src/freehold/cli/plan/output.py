@@ -1,7 +1,8 @@
-"""Plan entries, one per object, and their output as text, JSON or Markdown."""
+"""Plan entries, one per object, and their output as text or JSON."""
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -9,10 +10,10 @@ from enum import StrEnum
 from typing import Any
 
 import orjson
-import typer
 import yaml
 from rich.text import Text
 
+from freehold.base.sql import MASK
 from freehold.cli import console
 from freehold.cli.console import escape_unprintable
 from freehold.kube.objects import Key
@@ -58,6 +59,10 @@ def _format_value(value: Any) -> str:
     return orjson.dumps(value).decode()
 
 
+_QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*+'|"[^"]*+"|\$\$.*?\$\$""", re.DOTALL)
+_REMOVAL = re.compile(r"\b(?:DROP|REVOKE|REMOVE|UNSET (?:\w+[ _])*?(?:POLICY|TAG))\b")
+
+
 @dataclass(frozen=True, slots=True)
 class PlanEntry:
     """The plan for one object.
@@ -65,7 +70,7 @@ class PlanEntry:
     Attributes:
         object: Type and name of the object. Empty if unknown.
         differences: Fields to alter or reset, or differences that are reported but not corrected.
-        statements: Statements to send, with secrets redacted.
+        statements: Statements to send, as `Sql.for_review` gives them.
         reason: Reason that the resource is denied or the object is left unchanged.
         manifest: The Kubernetes object to create, if any.
     """
@@ -79,6 +84,37 @@ class PlanEntry:
     notes: tuple[str, ...] = ()
     manifest: Mapping[str, Any] | None = None
 
+    @property
+    def is_destructive(self) -> bool:
+        """True if the change removes an object, data, a privilege or a policy, or needs a confirmation."""
+        if self.action in (PlanAction.DROP, PlanAction.RECREATE):
+            return True
+        if not self.statements or (self.action is PlanAction.CREATE and self.statements[0].startswith("CREATE")):
+            return False
+        if any(isinstance(each, FieldDiff) and (each.cost or (each.path and each.reset)) for each in self.differences):
+            return True
+        return any(_REMOVAL.search(_QUOTED.sub("", each)) for each in self.statements)
+
+    @property
+    def is_notable(self) -> bool:
+        """False for an unchanged object about which there is nothing to say."""
+        return self.action is not PlanAction.NONE or bool(self.details or self.notes)
+
+    @property
+    def title(self) -> str:
+        """The action, the resource and the object, on one line."""
+        return escape_unprintable(f"{self.action.value} {self.resource}{f': {self.object}' if self.object else ''}")
+
+    @property
+    def details(self) -> list[str]:
+        """The differences and the reason."""
+        return [*map(_format_difference, self.differences), *([self.reason] if self.reason else [])]
+
+    @property
+    def manifest_lines(self) -> list[str]:
+        """The Kubernetes object to create, as YAML."""
+        return [] if self.manifest is None else yaml.safe_dump(self.manifest, sort_keys=False, width=120).splitlines()
+
     def to_json(self) -> dict[str, Any]:
         """Return the entry in the format of `--output json`."""
         return {
@@ -87,8 +123,9 @@ class PlanEntry:
             "name": self.resource.name,
             "object": self.object,
             "action": self.action.value,
+            "destructive": self.is_destructive,
             "fields": [
-                {"name": each.name, "action": "reset" if each.reset else "set", "message": str(each)}
+                {"name": each.name, "action": "reset" if each.reset else "set", "message": _format_difference(each)}
                 for each in self.differences
             ],
             "statements": list(self.statements),
@@ -120,63 +157,29 @@ def format_summary(entries: Sequence[PlanEntry]) -> str:
 
 def print_text(entries: Sequence[PlanEntry]) -> None:
     """Print a plan for a terminal."""
-    for entry in entries:
+    for entry in (each for each in entries if each.is_notable):
         symbol, style = _ACTION_SYMBOLS[entry.action]
-        console.out.print(Text(f"{symbol} {_format_title(entry)}", style))
-        for line in _detail_lines(entry):
-            console.out.print(Text(f"    {escape_unprintable(line)}"))
-        for statement in entry.statements:
-            console.out.print(Text(f"    {escape_unprintable(statement)};", "bold"))
-        for line in _format_manifest(entry).splitlines():
-            console.out.print(Text(f"    {escape_unprintable(line)}", "bold"))
+        lines = [
+            Text(f"{symbol} {entry.title}", "red" if entry.is_destructive else style),
+            *(Text(f"    {escape_unprintable(each)}") for each in entry.details),
+            *(Text(f"    {format_statement(each, indent=' ' * 8)}", "bold") for each in entry.statements),
+            *(Text(f"    {escape_unprintable(each)}", "bold") for each in entry.manifest_lines),
+        ]
+        console.out.print(Text("\n").join(lines))
         for note in entry.notes:
             console.warning(f"{entry.resource}: {note}")
     console.out.print(f"Plan: {format_summary(entries)}.", markup=False)
 
 
-def print_markdown(entries: Sequence[PlanEntry]) -> None:
-    """Print a plan as Markdown for a pull request comment."""
-    typer.echo(f"### Freehold plan: {format_summary(entries)}\n")
-    notable = [each for each in entries if each.action is not PlanAction.NONE or each.reason or each.notes]
-    if notable:
-        typer.echo("| | resource | object | details |\n| --- | --- | --- | --- |")
-    for each in notable:
-        cells = (each.action.value, str(each.resource), each.object, "; ".join([*_detail_lines(each), *each.notes]))
-        typer.echo(f"| {' | '.join(map(_escape_cell, cells))} |")
-    if manifests := [_format_manifest(each) for each in entries if each.manifest is not None]:
-        _print_collapsed("Objects", "yaml", "---\n".join(manifests).splitlines())
-    if statements := [f"{statement};" for each in entries for statement in each.statements]:
-        _print_collapsed("SQL", "sql", statements)
+def format_statement(statement: str, *, indent: str) -> str:
+    """Return a statement with its semicolon and without control characters.
+
+    Further lines get the `indent`, so that a body cannot imitate an entry of the plan or end a code block.
+    """
+    lines = ("\t".join(map(escape_unprintable, each.split("\t"))) for each in statement.split("\n"))
+    return f"\n{indent}".join(lines) + ";"
 
 
-def _print_collapsed(summary: str, language: str, blocks: Sequence[str]) -> None:
-    # Comments can contain backticks, so the fence must be longer than any run of them.
-    fence = "`" * (1 + max(3, *(_longest_backtick_run(each) for each in blocks)))
-    opening = f"\n<details><summary>{summary}</summary>\n"
-    typer.echo("\n".join([opening, f"{fence}{language}", *map(_escape_lines, blocks), fence]))
-    typer.echo("\n</details>")
-
-
-def _format_manifest(entry: PlanEntry) -> str:
-    return "" if entry.manifest is None else yaml.safe_dump(entry.manifest, sort_keys=False, width=120)
-
-
-def _format_title(entry: PlanEntry) -> str:
-    suffix = f": {entry.object}" if entry.object else ""
-    return escape_unprintable(f"{entry.action.value} {entry.resource}{suffix}")
-
-
-def _detail_lines(entry: PlanEntry) -> list[str]:
-    return [*map(str, entry.differences), *([entry.reason] if entry.reason else [])]
-
-
-def _escape_cell(text: str) -> str:
-    return escape_unprintable(text).replace("\\", "\\\\").replace("|", "\\|").replace("<", "&lt;").replace("@", "&#64;")
-
-
-def _escape_lines(statement: str) -> str:
-    return "\n".join(map(escape_unprintable, statement.split("\n")))
-
-
-def _longest_backtick_run(text: str) -> int:
-    return max((len(run) for run in "".join(each if each == "`" else " " for each in text).split()), default=0)
+def _format_difference(difference: FieldDiff | ObjectFieldDiff) -> str:
+    # The current value of a body stays masked, because it need not come from a manifest.
+    return str(difference).replace(f" is {MASK}, should be {MASK}", " differs")

@@ -135,7 +135,7 @@ async def plan_rename(
     if plan.blocker and not (restricted and owned and plan.blocker.reason == Reason.NOT_VISIBLE):
         return PlanEntry(resource, str(subject), PlanAction.DENY, reason=plan.blocker.message)
     statements = [subject.kind.build_rename(subject.target, new.own_name)] if plan.blocker else plan.statements
-    sent = tuple(each.redacted for each in statements)
+    sent = tuple(each.for_review for each in statements)
     return PlanEntry(resource, str(subject), PlanAction.RENAME, statements=sent, notes=(SQL_BODIES_WARNING,))
 
 

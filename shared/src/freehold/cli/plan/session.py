@@ -3,59 +3,110 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from freehold.api.resource import ResourceType
-from freehold.cli import console
-from freehold.cli.manifests import apply_manifest, manifest_namespace
-from freehold.cli.plan.login import LoginResolver
-from freehold.cli.plan.manifests import overlay_manifests
-from freehold.cli.plan.output import PlanEntry
+from freehold.base.concurrency import run_concurrently
+from freehold.catalog.resolve import Provider
+from freehold.cli.login.progress import show_progress
+from freehold.cli.manifests import apply_manifest, manifest_key
+from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
+from freehold.cli.plan.manifests import RESOURCES_BY_KIND, overlay_built_ins, overlay_manifests
+from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.snowflake import SnowflakePlanner
 from freehold.kube.client import KubeClient, live_getter
-from freehold.kube.errors import Forbidden
-from freehold.kube.objects import Key, Object
+from freehold.kube.errors import Forbidden, NotServed
+from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.kube.snapshot import ClusterSnapshot
 from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.errors import ConfigurationError, SecretNotFound, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.observer.privileged_roles import HierarchyError, find_privileged_roles
+from freehold.snowflake.provider.config import PROVIDER_CONFIG, is_shared
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.sql.query_tag import QueryTag
+
+_RESOURCES, _DELETIONS = "planning resources", "planning deletions"
 
 
 async def plan_snowflake(
-    kube: KubeClient, manifests: Sequence[Mapping[str, Any]], policy: LoginPolicy, *, prune: bool, selector: str | None
+    kube: KubeClient,
+    manifests: Sequence[Mapping[str, Any]],
+    policy: LoginPolicy,
+    *,
+    prune: bool,
+    selector: str | None,
+    namespace: str | None = None,
+    rejected: Collection[Key] = (),
 ) -> Sequence[PlanEntry]:
-    """Plan the manifests of Snowflake kinds and ProviderConfigs, showing progress on standard error.
+    """Plan the manifests of Snowflake kinds, showing progress on standard error.
 
-    `prune` also plans the deletion of undeclared resources in the manifests' namespaces that match the label
-    `selector`.
+    Args:
+        manifests: May include ProviderConfigs, Namespaces and Secrets, which need not exist yet.
+        prune: Also plan the deletion of undeclared resources that match the label `selector`, in `namespace` and in
+            the namespaces of the manifests.
+        rejected: Further resources that are declared, but whose manifests are invalid.
     """
-    get = live_getter(kube)
-    resources: dict[Key, Object] = {}
-    configs: dict[Key, Object] = {}
-    with console.err.status("reading resources") as status:
-        for manifest in manifests:
-            kind = KINDS.get(manifest["kind"])
-            path = (kind.resource if kind else PROVIDER_CONFIG).path
-            stored = await get(path, manifest_namespace(manifest), manifest["metadata"]["name"])
-            resource = apply_manifest(manifest, stored)
-            (resources if kind else configs)[resource.key] = resource
-        done = 0
+    kube = kube if isinstance(kube, ClusterSnapshot) else ClusterSnapshot(kube)
+    live, declared = live_getter(kube), {manifest_key(each): each for each in manifests}
 
-        def report_progress() -> None:
-            nonlocal done
-            done += 1
-            status.update(f"planning resources: {done:,} of {len(resources):,}")
+    async def apply(key: Key) -> Object:
+        return apply_manifest(declared[key], await live(RESOURCES_BY_KIND[key.kind].path, key.namespace, key.name))
 
-        async with SnowflakeClient("freehold-plan") as snowflake:
-            stored_configs = await _list_if_allowed(kube, PROVIDER_CONFIG.path)
-            logins = LoginResolver(overlay_manifests(get, configs), policy, os.environ, stored_configs)
-            planner = SnowflakePlanner(kube, snowflake, logins, resources, configs)
-            entries = list(await planner.plan(report_progress))
-            for each in await _list_undeclared(kube, resources, selector) if prune else ():
-                status.update(f"planning the deletion of {each.key}")
-                entries += await planner.prune(each)
+    applied = await run_concurrently([partial(apply, key) for key in declared if key.kind in RESOURCES_BY_KIND])
+    resources = {each.key: each for each in applied if each.kind in KINDS}
+    configs = {each.key: each for each in applied if each.kind == PROVIDER_CONFIG.kind}
+    built_ins = {key: each for key, each in declared.items() if key.kind not in RESOURCES_BY_KIND}
+    get = overlay_manifests(overlay_built_ins(live, built_ins), configs)
+    logins = LoginResolver(get, policy, os.environ, await _list_if_allowed(kube, PROVIDER_CONFIG.path))
+    async with SnowflakeClient("freehold-plan") as snowflake:
+        snowflake.reuse_reads()
+        entries = []
+        for config in [each for each in configs.values() if not each.status.get("account")]:
+            configs[config.key], entry = await _verify(snowflake, logins, config)
+            entries.append(entry)
+        denied = {*rejected, *(each.resource for each in entries if each.action is PlanAction.DENY)}
+        planner = SnowflakePlanner(kube, snowflake, logins, resources, denied)
+        keys = {*declared, *rejected}
+        namespaces = {*filter(None, [namespace]), *_namespaces(keys)} if prune else ()
+        undeclared = await _list_undeclared(kube, namespaces, keys, selector)
+        with show_progress() as progress:
+            progress.add(_RESOURCES, len(resources))
+            entries += await planner.plan(partial(progress.advance, _RESOURCES))
+            progress.add(_DELETIONS, len(undeclared))
+            entries += await planner.prune(undeclared, partial(progress.advance, _DELETIONS))
     return entries
+
+
+async def _verify(snowflake: SnowflakeClient, logins: LoginResolver, config: Object) -> tuple[Object, PlanEntry]:
+    """Log in with a ProviderConfig that is not verified yet. Return it with the status that it will get."""
+    provider = Provider.from_object(config)
+    try:
+        settings = (await logins.resolve(provider, None)).settings
+        info = await snowflake.verify(settings)
+    except (ConfigurationError, SnowflakeError) as error:
+        reason = f"cannot log in: {str(error).removesuffix('.')}."
+        if isinstance(error, SecretNotFound):
+            reason += f" Add its Secret to the manifests, or set {USER_VARIABLE} and a credential of another user."
+        return config, PlanEntry(config.key, "", PlanAction.DENY, reason=reason)
+    status: dict[str, Any] = {"account": {"key": info.key, "name": info.name}, "role": provider.spec.role}
+    if USER_VARIABLE in logins.environment:
+        reason = f"is not verified yet; its account is {info.name}, and its own credentials were not tested"
+    else:
+        reason = f"is not verified yet; it logs in to account {info.name} as user {info.user}"
+        status |= {"user": info.user, "role": provider.spec.role or info.role}
+    notes = []
+    if is_shared(config):
+        query = partial(snowflake.query, settings, tag=QueryTag(config.kind, config.namespace, config.name, ""))
+        try:
+            status["privilegedRoles"] = await find_privileged_roles(query, info.user, status["role"] or info.role)
+        except (HierarchyError, SnowflakeError) as error:
+            notes.append(f"the roles that inherit a privileged role are not known: {error}")
+    entry = PlanEntry(config.key, "", PlanAction.NONE, reason=f"the ProviderConfig {reason}", notes=tuple(notes))
+    return Object({**config.raw, "status": status}), entry
 
 
 async def _list_if_allowed(kube: KubeClient, path: ResourceType) -> Sequence[Object]:
@@ -66,14 +117,21 @@ async def _list_if_allowed(kube: KubeClient, path: ResourceType) -> Sequence[Obj
         return ()
 
 
-async def _list_undeclared(kube: KubeClient, declared: Mapping[Key, Object], selector: str | None) -> Sequence[Object]:
-    """Return the resources in the manifests' namespaces that no manifest declares, children before parents."""
-    namespaces = sorted({key.namespace for key in declared})
-    kinds = sorted(KINDS.values(), key=lambda kind: -kind.scope.value)
-    return [
-        each
-        for kind in kinds
-        for namespace in namespaces
-        for each in await kube.list_all(kind.resource.path, namespace, label_selector=selector)
-        if each.key not in declared
-    ]
+def _namespaces(keys: Iterable[Key]) -> set[str]:
+    """Return the namespaces that are declared, or that have a manifest of a Snowflake kind."""
+    return {key.namespace or key.name for key in keys if key.kind in KINDS or key.kind == NAMESPACES.kind}
+
+
+async def _list_undeclared(
+    kube: KubeClient, namespaces: Iterable[str], declared: Collection[Key], selector: str | None
+) -> Sequence[Object]:
+    """Return the resources in the namespaces that no manifest declares."""
+
+    async def list_kind(path: ResourceType, namespace: str) -> Sequence[Object]:
+        # The CRD of a disabled kind may be missing.
+        with suppress(NotServed):
+            return await kube.list_all(path, namespace, label_selector=selector)
+        return ()
+
+    reads = [partial(list_kind, kind.resource.path, each) for kind in KINDS.values() for each in sorted(namespaces)]
+    return [each for listed in await run_concurrently(reads) for each in listed if each.key not in declared]

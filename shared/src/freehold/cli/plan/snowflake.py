@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
-import asyncio
+import re
 import time
 from collections import Counter
-from collections.abc import AsyncIterator, Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from functools import partial
 from graphlib import CycleError, TopologicalSorter
+from itertools import groupby
+from typing import TypeVar
 
 from freehold.admission.permissions import with_deletion_denials
 from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION, is_force_destroy
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
+from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name, containers_of
 from freehold.base.text import format_names
@@ -23,7 +27,7 @@ from freehold.catalog.conflicts import OwnerDetail, describe, identity_changed_m
 from freehold.catalog.named_objects import tracked_after_renames, used_objects
 from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
 from freehold.catalog.registry import DECLARED_KINDS
-from freehold.catalog.resolve import Provider, Resolved, Unresolved, claim_store, requester_of, resolve
+from freehold.catalog.resolve import Provider, Resolved, claim_store, requester_of, resolve
 from freehold.claims.acquire import ClaimConflict, HolderUnknown, TransferPending, acquire
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
 from freehold.claims.rules import find_stale_claims
@@ -38,6 +42,7 @@ from freehold.cli.plan.registry import PlanRegistries
 from freehold.cli.plan.renames import PlannedRenames, merge_with_rename, plan_rename
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.conditions import get_conditions
+from freehold.kube.errors import Forbidden
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import SecretValues
@@ -45,9 +50,9 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
-from freehold.snowflake.model.capabilities import CurrentLogin
+from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, RequiredCells, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import (
     find_references,
@@ -87,6 +92,8 @@ from freehold.snowflake.planner.state import (
 )
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
+
+T = TypeVar("T")
 
 
 class DependencyCycleError(ValueError):
@@ -133,7 +140,8 @@ def resource_holder(resource: Object) -> Holder:
     return Holder.of(DECLARED_KINDS[resource.kind].resource.path, resource)
 
 
-MAX_CONCURRENT_RESOURCES = 8
+MAX_CONCURRENT_RESOURCES = 32
+"""A resource mostly sends one query at a time, so this also limits the load on the account."""
 
 
 class ResourceDenied(Exception):
@@ -145,9 +153,11 @@ class SnowflakePlanner:
     """Plans the Snowflake manifests of one command.
 
     Attributes:
-        manifests: The resources as they would be after applying. `configs` is the same for ProviderConfigs.
+        manifests: The resources as they would be after applying.
+        rejected: Resources that are denied before planning, and that are not in `manifests`.
         dependencies: For each resource, the resources that it references or that contain its objects.
-        resources: The resources that declare each identity.
+        resources: The resources that manage each identity. `observers` are those that only observe one.
+        dropped: Class and name of each object that the deletions so far would drop.
         drops: Number of planned drops of objects that hold data, by ProviderConfig.
         claimants: The resource that holds or gets each claim, by the claim's name.
         removed: For each resource, its claims that are no longer in its spec.
@@ -158,10 +168,12 @@ class SnowflakePlanner:
     snowflake: SnowflakeClient
     logins: LoginResolver
     manifests: Mapping[Key, Object]
-    configs: Mapping[Key, Object] = field(default_factory=dict)
+    rejected: Collection[Key] = ()
     dependencies: dict[Key, set[Key]] = field(default_factory=dict)
     identities: dict[Key, tuple[Identity, ...]] = field(default_factory=dict)
     resources: dict[Identity, set[Key]] = field(default_factory=dict)
+    observers: set[Key] = field(default_factory=set)
+    dropped: set[tuple[str, tuple[str, ...]]] = field(default_factory=set)
     reserved: dict[str, list[Key]] = field(default_factory=dict)
     entries: dict[Key, tuple[PlanEntry, ...]] = field(default_factory=dict)
     drops: Counter[Key] = field(default_factory=Counter)
@@ -170,11 +182,12 @@ class SnowflakePlanner:
     claimants: dict[str, Key] = field(default_factory=dict)
     removed: dict[Key, Sequence[Claim]] = field(default_factory=dict)
     started_at: float = field(default_factory=time.monotonic)
+    _logins: dict[tuple[str, str, str | None, str], PlanLogin] = field(default_factory=dict)
 
     @property
     def get(self) -> ResourceGetter:
         """Reads resources as they would be after applying the manifests."""
-        return overlay_manifests(overlay_manifests(live_getter(self.kube), self.configs), self.manifests)
+        return overlay_manifests(self.logins.get, self.manifests)
 
     async def plan(self, on_progress: Callable[[], None]) -> Sequence[PlanEntry]:
         """Return the plan entries in dependency order. Call `on_progress` after each resource."""
@@ -183,28 +196,51 @@ class SnowflakePlanner:
         await self.renames.find(claim_store(self.kube), self.manifests, self.identities)
         for key, identities in self.identities.items():
             self.dependencies[key] |= self.renames.affecting(identities) | self._containers_of(identities)
+            if key in self.observers:
+                self.dependencies[key] |= self._managers_of(identities)
         try:
             levels = list(topological_levels(with_optional_edges(self.dependencies, self._used_resources())))
         except DependencyCycleError as cycle:
             return [PlanEntry(key, "", PlanAction.DENY, reason=str(cycle)) for key in cycle.resources]
-        semaphore = asyncio.Semaphore(MAX_CONCURRENT_RESOURCES)
 
         async def plan_one(key: Key) -> None:
-            async with semaphore:
-                self.entries[key] = await self._plan_resource(self.manifests[key])
-                on_progress()
+            self.entries[key] = await self._plan_resource(self.manifests[key])
+            on_progress()
+
+        async def plan_removed(key: Key) -> None:
+            self.entries[key] += await self._plan_removals(self.manifests[key], self.removed[key])
 
         for level in levels:
-            await asyncio.gather(*map(plan_one, level))
+            await _for_each(plan_one, level)
         # Removals come last, because any other resource may take over their claims.
-        for key, claims in self.removed.items():
-            self.entries[key] += await self._plan_removals(self.manifests[key], claims)
+        await _for_each(plan_removed, sorted(self.removed))
         return [entry for level in levels for key in level for entry in self.entries[key]]
 
-    async def prune(self, resource: Object) -> Sequence[PlanEntry]:
-        """Plan the deletion of a resource that no manifest declares."""
-        held = await claim_store(self.kube).list_by_holder(resource_holder(resource))
-        return await self._plan_removals(resource, held)
+    async def prune(self, resources: Sequence[Object], on_progress: Callable[[], None]) -> Sequence[PlanEntry]:
+        """Plan the deletion of resources that no manifest declares: bindings, then objects from the inside out."""
+        referrers = {needed: key for key, dependencies in sorted(self.dependencies.items()) for needed in dependencies}
+
+        async def plan_one(resource: Object) -> None:
+            held = await claim_store(self.kube).list_by_holder(resource_holder(resource))
+            entries = await self._plan_removals(resource, held)
+            if referrer := referrers.get(resource.key):
+                reason = f"it has no manifest, but {referrer} refers to it; restore it or remove the reference"
+                entries = (PlanEntry(resource.key, "", PlanAction.DENY, reason=reason),)
+            self.entries[resource.key] = entries
+            on_progress()
+
+        def rank(resource: Object) -> tuple[bool, int]:
+            return not KINDS[resource.kind].has_bindings, -KINDS[resource.kind].scope.value
+
+        ordered = sorted(resources, key=rank)
+        for _, level in groupby(ordered, rank):
+            await _for_each(plan_one, level)
+        return [entry for each in ordered for entry in self.entries[each.key]]
+
+    async def _login(self, provider: Provider, use_role: str | None, namespace: str) -> PlanLogin:
+        if (key := (provider.namespace, provider.name, use_role, namespace)) not in self._logins:
+            self._logins[key] = await self.logins.resolve(provider, use_role, namespace)
+        return self._logins[key]
 
     def _observer(
         self,
@@ -221,20 +257,21 @@ class SnowflakePlanner:
 
     def _used_resources(self) -> dict[Key, set[Key]]:
         """Return, for each resource, those whose objects its spec uses, such as the table of a foreign key."""
-        owners = {identity: key for key, identities in self.identities.items() for identity in identities}
         used: dict[Key, set[Key]] = {}
         for key, identities in self.identities.items():
             spec = self.manifests[key].parsed(KINDS[key.kind].spec)
             used[key] = {Key(each.kind, each.namespace, each.name) for each in find_references(spec, key.namespace)}
             with suppress(ValueError):
                 named = used_objects(spec, identities[0].account) if identities else ()
-                used[key] |= {owners[each] for each in named if each in owners}
+                used[key] |= self._managers_of(named)
         return used
 
     def _containers_of(self, identities: Iterable[Identity]) -> set[Key]:
         """Return the resources whose objects contain one of these objects."""
-        outer = (each for inner in identities for each in containers_of(inner.account, inner.parts))
-        return {key for each in outer for key in self.resources.get(each, ())}
+        return self._managers_of(each for inner in identities for each in containers_of(inner.account, inner.parts))
+
+    def _managers_of(self, identities: Iterable[Identity]) -> set[Key]:
+        return {key for each in identities for key in self.resources.get(each, ())}
 
     async def _register(self, resource: Object) -> None:
         """Record the dependencies and identities of a resource. An invalid resource is skipped and reported later."""
@@ -250,7 +287,9 @@ class SnowflakePlanner:
             return
         if isinstance(resolved, Resolved):
             self.identities[resource.key] = resolved.identities or ()
-            for each in self.identities[resource.key]:
+            if spec.management_policies.observe_only:
+                self.observers.add(resource.key)
+            for each in () if resource.key in self.observers else self.identities[resource.key]:
                 self.resources.setdefault(each, set()).add(resource.key)
         references = find_references(spec, resource.namespace)
         # Deferrable references can form a cycle, and do not have to exist at creation.
@@ -268,6 +307,7 @@ class SnowflakePlanner:
     async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
         key, kind = resource.key, KINDS[resource.kind]
         stored = await live_getter(self.kube)(kind.resource.path, key.namespace, key.name)
+        self._check_dependencies(resource)
         if entry := await check_admission(
             claim_store(self.kube, self.get), resource, stored, notes, self.logins.configs
         ):
@@ -277,14 +317,18 @@ class SnowflakePlanner:
         resolved = await resolve(kind, key.namespace, spec, self.get)
         if not isinstance(resolved, Resolved) or resolved.identities is None:
             # The finding that stopped the admission checks is the last note. The others are warnings.
-            causes = self._unapplied_provider_hint(resolved) or ([notes.pop()] if notes else [])
-            raise ResourceDenied("; ".join(causes))
-        self._check_manifest_conflicts(key, resolved.identities)
+            raise ResourceDenied(notes.pop() if notes else "")
+        if key not in self.observers:
+            self._check_manifest_conflicts(key, resolved.identities)
+        elif pending := self._pending_manager(resolved.identities):
+            target = kind.target_for(resolved.identities[0].name)
+            yield PlanEntry(key, str(target), PlanAction.NONE, reason=f"observes the object of {pending}")
+            return
         takeover = await self._check_registry(resource, spec, resolved, notes)
         self._check_reserved(resource, stored, spec)
         status = SnowflakeStatus.model_validate(resource.status)
         tracked = status.tracked_parameters
-        login = await self.logins.resolve(resolved.provider, spec.use_role, key.namespace)
+        login = await self._login(resolved.provider, spec.use_role, key.namespace)
         if renamed := await self._plan_rename(resource, resolved, spec, login):
             yield replace(renamed, notes=(*notes, *renamed.notes))
         notes += self.renames.outdated_names(resolved.identities)
@@ -428,6 +472,16 @@ class SnowflakePlanner:
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters
         reader = _DependencyReader(get, self.logins, self.manifests, resource.namespace, notes)
         prepared = await prepare_spec(kind, resource.namespace, spec, tracked or (), reader)
+        if reader.unread and stored and tracked:
+            # A field whose hash depends on the placeholder has an unread Secret.
+            other = await prepare_spec(kind, resource.namespace, spec, tracked, replace(reader, notes=[], uid="other"))
+            unread = hashes.changed_fields(prepared.field_hashes, other.field_hashes)
+            kept = {
+                name: tracked[name]
+                for name in unread & tracked.keys()
+                if _field_value(stored, name) == _field_value(resource, name)
+            }
+            prepared = replace(prepared, field_hashes={**prepared.field_hashes, **kept})
         return replace(
             prepared,
             spec_hash=hashes.spec_hash(kind, resource.parsed(kind.spec)),
@@ -445,7 +499,7 @@ class SnowflakePlanner:
         kind, force = KINDS[resource.kind], is_force_destroy(resource.annotations)
         spec = kind.spec.model_validate(resource.spec)
         resolved = await self._resolve(kind, resource.namespace, spec)
-        login = await self.logins.resolve(resolved.provider, spec.use_role, resource.namespace)
+        login = await self._login(resolved.provider, spec.use_role, resource.namespace)
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters or {}
         detail_queries = frozenset(kind.query_names if kind.drop.veto else ())
         registry = await self.registries.view(self.snowflake, self.logins, resolved.provider)
@@ -465,9 +519,29 @@ class SnowflakePlanner:
             reconcile_input = with_withdrawal(reconcile_input, resource)
             reconcile_input = await with_deletion_denials(reconcile_input, resource, self.get, ANY_INSTALLATION)
             if entry := await _plan_deletion(
-                resource.key, observer, reconcile_input, login, claim_store(self.kube, self.get), force=force
+                resource.key,
+                observer,
+                reconcile_input,
+                login,
+                claim_store(self.kube, self.get),
+                force=force,
+                ignore=self._is_dropped,
             ):
+                identity = claim.spec.identity.identity
+                if entry.action is PlanAction.DROP and identity.parts:
+                    self.dropped.add((identity.namespace_class, identity.parts))
                 yield await self._apply_drop_limit(kind, entry, resolved.provider)
+
+    def _is_dropped(self, blocker: DropBlocker, row: Row) -> bool:
+        """Return True if the plan has already dropped the object of a row, or its schema."""
+        with suppress(*PARSE_ERRORS):
+            if blocker.object:
+                object_type, parts = blocker.object(RequiredCells(row))
+                identity = retained.object_identity("", object_type, Name(parts))
+                return any(
+                    (each.namespace_class, each.parts) in self.dropped for each in (identity, *containers_of("", parts))
+                )
+        return False
 
     async def _apply_drop_limit(self, kind: Kind, entry: PlanEntry, provider: Provider) -> PlanEntry:
         """Count a drop, and add a note if the ProviderConfig's drop limit would delay it."""
@@ -482,23 +556,28 @@ class SnowflakePlanner:
             replace(entry, notes=(*entry.notes, f"the drop will be delayed: {blocker.message}")) if blocker else entry
         )
 
-    def _unapplied_provider_hint(self, resolved: Resolved | Unresolved) -> tuple[str, ...]:
-        """Return a hint if the account is unverified because the ProviderConfig has not been applied yet."""
-        provider = resolved.provider
-        config = self.configs.get(Key(PROVIDER_CONFIG.kind, provider.namespace, provider.name)) if provider else None
-        if config is None or config.uid or not isinstance(resolved, Resolved):
-            return ()
-        problem = f"ProviderConfig {config.namespace}/{config.name} has not been applied yet"
-        return (f"{problem}; apply it and plan again when it is Ready, or use --offline to print the SQL",)
+    def _check_dependencies(self, resource: Object) -> None:
+        """Raise ResourceDenied if the ProviderConfig or another dependency of a resource is denied."""
+        reference = resource.spec.get("providerRef") or {}
+        namespace, name = reference.get("namespace") or resource.namespace, reference.get("name", "default")
+        for each in (Key(PROVIDER_CONFIG.kind, namespace, name), *sorted(self.dependencies[resource.key])):
+            if each in self.rejected or any(entry.action is PlanAction.DENY for entry in self.entries.get(each, ())):
+                raise ResourceDenied(f"depends on {each}, which is denied")
+
+    def _pending_manager(self, identities: Sequence[Identity]) -> Key | None:
+        """Return a resource of the plan that has yet to give one of the objects its name, or None."""
+        for key in sorted(self._managers_of(identities)):
+            is_created = any(each.action is PlanAction.CREATE for each in self.entries.get(key, ()))
+            if is_created or key in self.renames.changes:
+                return key
+        return None
 
     def _check_manifest_conflicts(self, key: Key, identities: Sequence[Identity]) -> None:
-        """Raise ResourceDenied if a dependency is denied or another manifest declares the same object."""
-        for dependency in sorted(self.dependencies[key]):
-            if any(each.action is PlanAction.DENY for each in self.entries.get(dependency, ())):
-                raise ResourceDenied(f"depends on {dependency}, which is denied")
-        for other, other_identities in self.identities.items():
-            if other < key and (duplicates := set(other_identities) & set(identities)):
-                raise ResourceDenied(f"{min(duplicates).fqn} is also declared by {other}; remove one of the two")
+        """Raise ResourceDenied if another manifest declares the same object. A stored resource has precedence."""
+        for identity in identities:
+            first = min(self.resources.get(identity, {key}), key=lambda each: (not self.manifests[each].uid, each))
+            if first != key:
+                raise ResourceDenied(f"{identity.fqn} is also declared by {first}; remove one of the two")
 
     def _check_reserved(self, resource: Object, stored: Object | None, spec: SnowflakeSpec) -> None:
         """Raise ResourceDenied if a field of another manifest sets the binding of a new resource."""
@@ -559,13 +638,18 @@ class SnowflakePlanner:
 
 @dataclass(frozen=True, slots=True)
 class _DependencyReader:
-    """The plan's `DependencyReader`. A referenced resource that is not Ready only adds to `notes`."""
+    """The plan's `DependencyReader`. A referenced resource that is not Ready only adds to `notes`.
+
+    A Secret that the user may not read is added to `unread`, and gets a placeholder with the given `uid`.
+    """
 
     get: ResourceGetter
     logins: LoginResolver
     planned: Collection[Key]
     namespace: str
     notes: list[str]
+    uid: str = ""
+    unread: set[str] = field(default_factory=set)
 
     async def read_referenced(self, ref: ResourceRef) -> Object:
         referenced = await self.get(KINDS[ref.kind].resource.path, ref.namespace, ref.name)
@@ -577,10 +661,31 @@ class _DependencyReader:
         return referenced
 
     async def read_secret(self, reference: SecretKeyReference) -> SecretInput:
-        data = await self.logins.read_secret(self.namespace, reference.name)
-        text = SecretValues(self.namespace, data).text(reference)
-        secret = await self.get(SECRETS, self.namespace, reference.name)
-        return build_secret_input(reference, text, secret.uid if secret else "")
+        try:
+            secret = await self.get(SECRETS, self.namespace, reference.name)
+        except Forbidden:
+            secret, text = Object({}), _SECRET_PLACEHOLDER
+        else:
+            text = SecretValues(self.namespace, await self.logins.read_secret(self.namespace, reference.name)).text(
+                reference
+            )
+        if secret and not secret.uid and reference.name not in self.unread:
+            self.unread.add(reference.name)
+            self.notes.append(f"you may not read Secret {reference.name}, so a change of its values is not shown")
+        return build_secret_input(reference, text, (secret and secret.uid) or self.uid)
+
+
+_SECRET_PLACEHOLDER = "unread"  # noqa: S105
+
+
+def _field_value(resource: Object, tracked_name: str) -> object:
+    """Return the value of the spec field that a tracked field, item or attribute belongs to."""
+    name = re.split(r"\W", tracked_name, maxsplit=1)[0]
+    return resource.parsed(KINDS[resource.kind].spec).model_dump(by_alias=True).get(name)
+
+
+async def _for_each(operation: Callable[[T], Awaitable[None]], items: Iterable[T]) -> None:
+    await run_concurrently([partial(operation, each) for each in items], limit=MAX_CONCURRENT_RESOURCES)
 
 
 def _query_tag(resource: Object) -> QueryTag:
@@ -621,7 +726,7 @@ async def _plan_reconcile(
     proof = subject.claim.ownership if subject.claim else None
     uses_other_role = proof is not None and observer.settings.role not in (None, login.role)
     try:
-        observed = await _observe(observer, proof)
+        observed = await _observe(observer, proof, not_before)
     except SnowflakeError as error:
         if not uses_other_role or error.error_class is not ErrorClass.PERMISSION:
             raise
@@ -660,7 +765,7 @@ async def _plan_reconcile(
         str(subject),
         PlanAction.ADOPT if adopts else _ACTIONS.get(type(plan.decision), PlanAction.NONE),
         plan.diffs,
-        tuple(each.redacted for each in plan.statements),
+        tuple(each.for_review for each in plan.statements),
         "drift is reported but not corrected" if isinstance(plan.decision, ReportDrift) else "",
         (
             *plan.notes,
@@ -677,21 +782,28 @@ def _cost_notes(subject: ReconcileInput, decision: object, diffs: tuple[FieldDif
 
 
 async def _plan_deletion(
-    resource: Key, observer: Observer, subject: ReconcileInput, login: PlanLogin, store: ClaimStore, *, force: bool
+    resource: Key,
+    observer: Observer,
+    subject: ReconcileInput,
+    login: PlanLogin,
+    store: ClaimStore,
+    *,
+    force: bool,
+    ignore: preflight.RowFilter,
 ) -> PlanEntry | None:
     """Predict a deletion or the removal of a binding. Return None if there is nothing to remove or keep."""
     decision = decide_deletion(subject, None)
     if isinstance(decision, Observe):
         if (revokes := await scope_grants.plan_removal(store, observer, subject, force=force)) is not None:
-            sent = tuple(each.redacted for each in revokes)
+            sent = tuple(each.for_review for each in revokes)
             return PlanEntry(resource, str(subject), PlanAction.DROP, statements=sent) if sent else None
         observed = await observer.observe_ignoring_parent(subject.claim.ownership if subject.claim else None)
         decision = decide_deletion(subject, observed)
         if isinstance(decision, Drop) and isinstance(observed, Observation):
-            blocked = await _check_droppable(observer, subject, login, store, force=force)
+            blocked = await _check_droppable(observer, subject, login, store, force=force, ignore=ignore)
             if blocked is None:
                 statements = await preflight.plan_drop(observer, subject.spec, observed, subject.tracked, force=force)
-                texts, notes = tuple(each.redacted for each in statements), await _in_use_notes(observer, subject)
+                texts, notes = tuple(each.for_review for each in statements), await _in_use_notes(observer, subject)
                 return PlanEntry(resource, str(subject), PlanAction.DROP, statements=texts, notes=notes)
             decision = blocked
             account = subject.claim.identity.account.key if subject.claim else ""
@@ -705,7 +817,7 @@ async def _plan_deletion(
             and disable
             and not check_drop_lockout(subject.kind, subject.target, login.users)
         ):
-            texts = (disable.statement(subject.target).redacted,)
+            texts = (disable.statement(subject.target).for_review,)
             return PlanEntry(resource, str(subject), PlanAction.ALTER, statements=texts, reason="kept and disabled")
     if isinstance(decision, Blocked):
         return PlanEntry(resource, str(subject), PlanAction.DENY, reason=f"the drop is blocked: {decision.message}")
@@ -733,9 +845,11 @@ def _plan_from_last_applied(resource: Key, observer: Observer, subject: Reconcil
     return PlanEntry(resource, str(subject), action if reason else PlanAction.NONE, reason=reason, notes=(note,))
 
 
-async def _observe(observer: Observer, proof: OwnershipProof | None) -> Observation | Absence:
+async def _observe(observer: Observer, proof: OwnershipProof | None, not_before: float) -> Observation | Absence:
     try:
-        return await observer.observe_or_absence("deep", proof)
+        observed = await observer.observe_or_absence("deep", proof, not_before=not_before)
+        # A listing from this run is as recent as any other read of the plan.
+        return replace(observed, cached=False) if isinstance(observed, Observation) else observed
     except SnowflakeError as error:
         if error.error_class is not ErrorClass.MISSING and not await observer.lacks_column():
             raise
@@ -743,12 +857,18 @@ async def _observe(observer: Observer, proof: OwnershipProof | None) -> Observat
 
 
 async def _check_droppable(
-    observer: Observer, subject: ReconcileInput, login: PlanLogin, store: ClaimStore, *, force: bool
+    observer: Observer,
+    subject: ReconcileInput,
+    login: PlanLogin,
+    store: ClaimStore,
+    *,
+    force: bool,
+    ignore: preflight.RowFilter | None = None,
 ) -> Blocked | None:
     blocked = check_drop_lockout(subject.kind, subject.target, login.users)
     if blocked is None and force and subject.claim:
         blocked = check_foreign_claims(subject, await retained.foreign_claims_inside(store, subject.claim))
-    return blocked or await preflight.find_drop_blocker(observer, subject, subject.tracked, force=force)
+    return blocked or await preflight.find_drop_blocker(observer, subject, subject.tracked, force=force, ignore=ignore)
 
 
 async def _future_owner_warnings(observer: Observer) -> tuple[str, ...]:

@@ -165,6 +165,10 @@ class SnowflakeClient:
     async def __aexit__(self, *_: object) -> None:
         await self._pool.close()
 
+    def reuse_reads(self) -> None:
+        """From now on, send each query only once and repeat its result or error. For a command that never writes."""
+        self._executor.reuse_reads()
+
     def forget(self, provider: str) -> None:
         """Close the sessions and discard all state of a deleted ProviderConfig, given as `<namespace>/<name>`."""
         self.breakers.forget(provider)

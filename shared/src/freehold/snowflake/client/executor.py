@@ -76,6 +76,11 @@ class Executor:
         self._fence = fence
         self._clock = clock
         self._backoff = backoff
+        self._results: dict[tuple[ConnectionSettings, str], asyncio.Task[tuple[Row, ...]]] | None = None
+
+    def reuse_reads(self) -> None:
+        """From now on, send each query only once. See `SnowflakeClient.reuse_reads`."""
+        self._results = {}
 
     async def send(
         self,
@@ -115,6 +120,17 @@ class Executor:
         self, settings: ConnectionSettings, query: Sql | Callable[[], Statement], tag: QueryTag | None
     ) -> tuple[Row, ...]:
         """Like `send`, but return the rows of a read-only statement and retry short-lived failures."""
+        if self._results is None:
+            return await self._read(settings, query, tag)
+        if callable(query):
+            query, tag = query()
+        if (key := (settings, query.text)) not in self._results:
+            self._results[key] = asyncio.create_task(self._read(settings, query, tag))
+        return await asyncio.shield(self._results[key])
+
+    async def _read(
+        self, settings: ConnectionSettings, query: Sql | Callable[[], Statement], tag: QueryTag | None
+    ) -> tuple[Row, ...]:
         started, failures = self._clock(), 0
         while True:
             try:

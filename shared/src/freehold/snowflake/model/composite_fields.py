@@ -247,7 +247,9 @@ class SqlFragment(Codec):
 
     def render(self, value: Any) -> Sql:
         fragment = lexer.to_sql(lexer.strip_semicolon(str(value)))
-        return fragment if self._quotable else sql.mark_sensitive(fragment, visible=not self._secret)
+        if self._secret:
+            return sql.body(fragment)
+        return fragment if self._quotable else sql.mark_sensitive(fragment)
 
     def canonical(self, value: Any) -> str:
         text, tokens = lexer.strip_semicolon(str(value)), lexer.canonical_tokens(str(value))

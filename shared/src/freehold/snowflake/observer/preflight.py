@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
@@ -143,8 +143,16 @@ async def _observe_if_permitted(observer: Observer) -> Observation | Absence:
         return Absence.UNPROVED
 
 
-async def check_contents(observer: Observer, subject: ReconcileInput, *, force: bool) -> Blocked | None:
-    """Return the reason the object's contents block a DROP, or None. `force` skips the forceable checks."""
+RowFilter = Callable[[DropBlocker, Row], bool]
+
+
+async def check_contents(
+    observer: Observer, subject: ReconcileInput, *, force: bool, ignore: RowFilter | None = None
+) -> Blocked | None:
+    """Return the reason the object's contents block a DROP, or None. `force` skips the forceable checks.
+
+    In a dry run, `ignore` selects the rows of the objects that will be dropped first.
+    """
     blockers = blockers_to_check(observer.kind, force=force)
     if not blockers:
         return None
@@ -153,7 +161,8 @@ async def check_contents(observer: Observer, subject: ReconcileInput, *, force: 
     for blocker, listing, rows in zip(blockers, listings, await run_listings(observer, listings), strict=True):
         if isinstance(rows, SnowflakeError):
             return blocked_by_failed_listing(subject, blocker, f"{listing.query} failed: {rows.message}")
-        results.append((blocker, list(blocker.blocking_names(rows))))
+        remaining = (row for row in rows if not (ignore and ignore(blocker, row)))
+        results.append((blocker, list(blocker.blocking_names(remaining))))
     return drop_blocker(subject, results, complete=True) or drop_blocker(
         subject, results, complete=await observer.can_see_all()
     )
@@ -207,7 +216,12 @@ def build_delete_statement(observer: Observer, spec: SnowflakeSpec, observed: Ob
 
 
 async def find_drop_blocker(
-    observer: Observer, subject: ReconcileInput, tracked: Collection[str], *, force: bool
+    observer: Observer,
+    subject: ReconcileInput,
+    tracked: Collection[str],
+    *,
+    force: bool,
+    ignore: RowFilter | None = None,
 ) -> Blocked | None:
     """Return the reason a lockout, an attachment, a blocked transfer or the contents prevent the DROP, or None."""
     if locking := await lockout.review_change(observer, None):
@@ -216,7 +230,7 @@ async def find_drop_blocker(
         return blocked_by_foreign_attachments(subject, foreign)
     if isinstance(blocked := await _plan_revert(observer, subject.spec), Blocked):
         return blocked
-    return await check_contents(observer, subject, force=force)
+    return await check_contents(observer, subject, force=force, ignore=ignore)
 
 
 async def _plan_revert(observer: Observer, spec: SnowflakeSpec) -> grants.RunningObject | Blocked | None:

@@ -25,6 +25,7 @@ from freehold.api.resource import (
     duration_within,
 )
 from freehold.api.text import Names, OneOf, Text
+from freehold.kube.objects import Object
 from freehold.snowflake.model.composite_fields import PARAMETER_NAMES
 from freehold.snowflake.provider import authentication
 from freehold.snowflake.provider.authentication import (
@@ -350,3 +351,9 @@ def confirmation_error(annotations: Mapping[str, str]) -> str | None:
     if text is None:
         return None
     return f"annotation {CONFIRMED_UNTIL}: invalid time {text!r}; use RFC 3339, such as {EXAMPLE_TIMESTAMP}"
+
+
+def is_shared(config: Object) -> bool:
+    """Return True if another namespace may be allowed to use a ProviderConfig."""
+    listed = set(config.spec.get("allowedNamespaces") or ()) - {config.namespace}
+    return bool(listed) or config.spec.get("allowedNamespaceSelector") is not None

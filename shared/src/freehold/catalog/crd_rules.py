@@ -1,0 +1,222 @@
+"""Check a manifest against its CRD as the API server does: field types, limits, list keys and CEL rules.
+
+This needs no cluster, so it also covers a namespace that does not exist yet. The rules are those of this release. See
+"Extend the Kubernetes API with CustomResourceDefinitions" in the Kubernetes documentation.
+"""
+
+from __future__ import annotations
+
+import operator
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cache
+from importlib.util import find_spec
+from typing import TYPE_CHECKING, Any
+
+from pydantic_core import SchemaValidator, core_schema
+
+from freehold.base.quantity import parse_quantity
+from freehold.catalog.crd import build_crd
+from freehold.catalog.registry import RESOURCES
+
+if TYPE_CHECKING:
+    from cel_expr_python import cel
+
+Schema = Mapping[str, Any]
+
+_TYPES: Mapping[str, tuple[type, ...]] = {
+    "object": (dict,),
+    "array": (list,),
+    "string": (str,),
+    "boolean": (bool,),
+    "integer": (int,),
+    "number": (int, float),
+}
+_MAX_INTEGER = 2**63 - 1
+_LIMITS: Mapping[str, tuple[Callable[[Any, Any], bool], str]] = {
+    "minLength": (operator.ge, "must have at least {} characters"),
+    "maxLength": (operator.le, "must have at most {} characters"),
+    "minItems": (operator.ge, "must have at least {} items"),
+    "maxItems": (operator.le, "must have at most {} items"),
+    "minProperties": (operator.ge, "must have at least {} entries"),
+    "maxProperties": (operator.le, "must have at most {} entries"),
+    "minimum": (operator.ge, "must be at least {}"),
+    "maximum": (operator.le, "must be at most {}"),
+}
+_NAME = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?")
+_MAX_NAME_LENGTH = 253
+_METADATA_FIELDS = frozenset(
+    {"name", "generateName", "namespace", "labels", "annotations", "finalizers", "ownerReferences", "managedFields"}
+    | {"uid", "resourceVersion", "generation", "selfLink"}
+    | {"creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds"}
+)
+
+
+def can_evaluate_cel() -> bool:
+    """Return True if the CEL library is installed. It is optional, and `find_violations` skips CEL without it."""
+    return find_spec("cel_expr_python") is not None
+
+
+def find_violations(manifest: Mapping[str, Any], stored: Mapping[str, Any] | None = None) -> list[str]:
+    """Return the reasons for which the API server would reject a manifest of a Freehold kind, each with its field.
+
+    `stored` is the object in the cluster, if any. Rules on changes compare with it, and a value that equals the stored
+    one is accepted ("Validation ratcheting").
+    """
+    root, api_version = _schema(manifest["kind"])
+    if manifest.get("apiVersion", api_version) != api_version:
+        return [f"apiVersion: {manifest['apiVersion']} is not served; use {api_version}"]
+    new, old = (each and _with_defaults(root, {**each, "status": None}) for each in (manifest, stored))
+    nodes = list(_changed_nodes(root, new, old, ""))
+    errors = [*_check_metadata(manifest["metadata"]), *(error for each in nodes for error in _check_value(*each))]
+    if errors or not can_evaluate_cel():
+        # The rules rely on the types of the fields.
+        return errors
+    return [error for each in nodes for error in _check_rules(*each)]
+
+
+def without_nulls(value: Any) -> Any:
+    """Return a value without the fields that are null, which the API server drops."""
+    if isinstance(value, dict):
+        return {key: without_nulls(each) for key, each in value.items() if each is not None}
+    return [without_nulls(each) for each in value] if isinstance(value, list) else value
+
+
+@cache
+def _schema(kind: str) -> tuple[Schema, str]:
+    """Return the schema of a kind without its status, and its apiVersion."""
+    (resource,) = (each for each in RESOURCES if each.kind == kind)
+    root = build_crd(resource)["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
+    root["properties"].pop("status", None)
+    return root, resource.path.api_version
+
+
+def _field_schema(schema: Schema, name: str) -> Schema:
+    """Return the schema of an object's field, which is empty if the field is unknown."""
+    return schema.get("properties", {}).get(name) or schema.get("additionalProperties") or {}
+
+
+def _with_defaults(schema: Schema, value: Any) -> Any:
+    if isinstance(value, list):
+        return [_with_defaults(schema.get("items", {}), each) for each in value]
+    if not isinstance(value, dict):
+        return value
+    defaults = {name: each["default"] for name, each in schema.get("properties", {}).items() if "default" in each}
+    fields = defaults | {name: each for name, each in value.items() if each is not None}
+    return {name: _with_defaults(_field_schema(schema, name), each) for name, each in fields.items()}
+
+
+def _changed_nodes(schema: Schema, value: Any, old: Any, path: str) -> Iterator[tuple[Schema, Any, Any, str]]:
+    """Yield the schema, value, stored value and path of each node that differs from the stored object."""
+    # In Python, True equals 1.
+    if not schema or (old is not None and value == old and repr(value) == repr(old)):
+        return
+    yield schema, value, old, path
+    if isinstance(value, dict):
+        for name, each in value.items():
+            before = old.get(name) if isinstance(old, dict) else None
+            yield from _changed_nodes(_field_schema(schema, name), each, before, _join(path, name))
+    elif isinstance(value, list):
+        # Only the items of a list with keys can be matched with stored ones.
+        keyed = isinstance(old, list) and schema.get("x-kubernetes-list-type") == "map"
+        stored = {_item_key(schema, each): each for each in old} if keyed else {}
+        for index, each in enumerate(value):
+            before = stored.get(_item_key(schema, each)) if stored else None
+            yield from _changed_nodes(schema.get("items", {}), each, before, f"{path}[{index}]")
+
+
+def _join(path: str, name: str) -> str:
+    return f"{path}.{name}" if path else name
+
+
+def _item_key(schema: Schema, item: Any) -> str:
+    keys = schema.get("x-kubernetes-list-map-keys")
+    return ", ".join(repr(item.get(each)) for each in keys) if keys and isinstance(item, dict) else repr(item)
+
+
+def _check_metadata(metadata: Mapping[str, Any]) -> Iterator[str]:
+    yield from (f"metadata.{each}: unknown field" for each in metadata if each not in _METADATA_FIELDS)
+    name = metadata["name"]
+    if len(name) > _MAX_NAME_LENGTH or not all(map(_NAME.fullmatch, name.split("."))):
+        yield (
+            f"metadata.name: {name!r} is invalid; use at most {_MAX_NAME_LENGTH} lowercase letters, digits, '-' and "
+            "'.', with a letter or digit at each end"
+        )
+
+
+def _check_value(schema: Schema, value: Any, _old: Any, path: str) -> Iterator[str]:
+    """Check one node against its schema. A message does not contain the value, which may be confidential."""
+    expected = ["integer", "string"] if schema.get("x-kubernetes-int-or-string") else [schema.get("type", "object")]
+    is_whole = isinstance(value, float) and value.is_integer() and "integer" in expected
+    if not (is_whole or any(type(value) in _TYPES[each] for each in expected)):
+        hint = "; put the value in quotes" if expected == ["string"] and isinstance(value, int | float) else ""
+        yield f"{path}: must be of type {' or '.join(expected)}{hint}"
+        return
+    if isinstance(value, int) and abs(value) > _MAX_INTEGER:
+        yield f"{path}: must be at most {_MAX_INTEGER}"
+    if value not in schema.get("enum", (value,)):
+        yield f"{path}: must be one of {', '.join(map(str, schema['enum']))}"
+    is_number = isinstance(value, int | float)
+    for keyword, (holds, message) in _LIMITS.items():
+        applies = keyword in schema and is_number == (keyword in ("minimum", "maximum"))
+        if applies and not holds(value if is_number else len(value), schema[keyword]):
+            yield f"{path}: {message.format(schema[keyword])}"
+    if isinstance(value, str) and "pattern" in schema and not _pattern(schema["pattern"]).isinstance_python(value):
+        yield f"{path}: must match {schema['pattern']}"
+    if isinstance(value, dict):
+        yield from (f"{_join(path, each)}: is required" for each in schema.get("required", ()) if each not in value)
+        if "properties" in schema and not schema.get("x-kubernetes-preserve-unknown-fields"):
+            yield from (f"{_join(path, each)}: unknown field" for each in value if not _field_schema(schema, each))
+    if isinstance(value, list) and schema.get("x-kubernetes-list-type") in ("map", "set"):
+        yield from _check_unique(schema, value, path)
+
+
+def _check_unique(schema: Schema, items: Sequence[Any], path: str) -> Iterator[str]:
+    first: dict[str, int] = {}
+    for index, each in enumerate(items):
+        if (earlier := first.setdefault(_item_key(schema, each), index)) != index:
+            yield f"{path}[{index}]: duplicates item {earlier}; remove one of the two"
+
+
+@cache
+def _pattern(pattern: str) -> SchemaValidator:
+    # Unlike `re`, this engine has the syntax and the linear time of the API server's.
+    return SchemaValidator(core_schema.str_schema(pattern=pattern))
+
+
+def _check_rules(schema: Schema, value: Any, old: Any, path: str) -> Iterator[str]:
+    """Evaluate the CEL rules of one node. A rule that cannot be evaluated fails, as it does in the API server."""
+    for each in schema.get("x-kubernetes-validations", ()):
+        if old is None and "oldSelf" in each["rule"]:
+            continue
+        if compile_rule(each["rule"]).eval(data={"self": value, "oldSelf": old}).value() is not True:
+            yield f"{(path + each.get('fieldPath', '')).removeprefix('.') or 'metadata.name'}: {each['message']}"
+
+
+@cache
+def compile_rule(rule: str) -> cel.Expression:
+    """Compile a CEL rule on `self` and `oldSelf`. Raise RuntimeError if it is invalid or uses an unknown function."""
+    return _environment().compile(rule)
+
+
+@cache
+def _environment() -> cel.Env:
+    """Return the standard environment with the parts of the Kubernetes libraries that the CRDs use."""
+    from cel_expr_python import cel  # noqa: PLC0415  # optional dependency
+    from cel_expr_python.ext import ext_strings  # noqa: PLC0415
+
+    def comparison(name: str, result: cel.Type, compare: Callable[[float, float], object]) -> cel.FunctionDecl:
+        return cel.FunctionDecl(name, [cel.Overload(name, result, [cel.Type.DOUBLE] * 2, is_member=True, impl=compare)])
+
+    quantity = cel.Overload(
+        "quantity", cel.Type.DOUBLE, [cel.Type.STRING], impl=lambda text: float(parse_quantity(text))
+    )
+    return cel.NewEnv(
+        variables={"self": cel.Type.DYN, "oldSelf": cel.Type.DYN},
+        extensions=[ext_strings.ExtStrings()],
+        functions=[
+            cel.FunctionDecl("quantity", [quantity]),
+            comparison("compareTo", cel.Type.INT, lambda left, right: (left > right) - (left < right)),
+            comparison("isGreaterThan", cel.Type.BOOL, operator.gt),
+        ],
+    )

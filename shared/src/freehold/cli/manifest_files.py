@@ -1,0 +1,176 @@
+"""Read the YAML documents of files, directories and kustomizations as kubectl does."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator, Mapping
+from contextlib import nullcontext
+from pathlib import Path
+from typing import IO, Any
+
+import yaml
+
+from freehold.catalog.registry import RESOURCES
+from freehold.cli import console
+from freehold.kube.objects import NAMESPACES
+
+Document = tuple[str, dict[str, Any]]
+"""The name of a source for error messages, and one object from it."""
+
+_KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+_KUSTOMIZE_GROUP = "kustomize.config.k8s.io/"
+_PLAIN_FIELDS = frozenset({"apiVersion", "kind", "metadata", "namespace", "resources"})
+_BUILD_COMMANDS = (("kustomize", "build"), ("kubectl", "kustomize"))
+_SUFFIXES = (".yaml", ".yml", ".json")
+
+
+class ManifestError(ValueError):
+    """A file is unreadable or does not contain manifests."""
+
+
+class _NeedsKustomize(Exception):
+    """A kustomization uses a feature that only kustomize has. The message names it."""
+
+
+class _Loader(yaml.CSafeLoader):
+    """Reads scalars as kubectl does: dates, times and `=` stay strings, and so do all keys."""
+
+    def construct_mapping(self, node: yaml.MappingNode, deep: bool = False) -> dict[Any, Any]:
+        mapping = super().construct_mapping(node, deep)
+        return {key if isinstance(key, str) else str(key).lower(): value for key, value in mapping.items()}
+
+    def construct_number(self, node: yaml.ScalarNode) -> object:
+        construct = self.construct_yaml_int if node.tag.endswith("int") else self.construct_yaml_float
+        return node.value if ":" in node.value else construct(node)
+
+
+for _tag in ("timestamp", "value"):
+    _Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", _Loader.construct_yaml_str)
+for _tag in ("int", "float"):
+    _Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", _Loader.construct_number)
+
+
+def read_path(path: Path, *, recursive: bool = False) -> Iterator[Document]:
+    """Yield the objects of a file or directory, or raise ManifestError. `-` is standard input.
+
+    A directory with a kustomization is built, as in Argo CD and Flux.
+    """
+    directory = path.parent if path.name in _KUSTOMIZATION_FILES and path.is_file() else path
+    if str(path) != "-" and (file := _find_kustomization(directory)):
+        console.warning(f"{file} is built as with --kustomize")
+        yield from build_kustomization(directory)
+    elif str(path) == "-" or not path.is_dir():
+        yield from _read_file(path)
+    else:
+        for each in sorted(path.iterdir()):
+            if not each.is_dir():
+                yield from _read_file(each) if each.suffix in _SUFFIXES else ()
+            elif each.name.startswith(".") or each.is_symlink():
+                continue
+            elif recursive:
+                yield from read_path(each, recursive=True)
+            elif any(inner.suffix in _SUFFIXES for inner in each.rglob("*")):
+                console.warning(f"{each} is skipped; use --recursive to read subdirectories")
+
+
+def build_kustomization(directory: Path) -> list[Document]:
+    """Return the objects of a kustomization, or raise ManifestError.
+
+    One that only lists local `resources` and sets `namespace` needs no other program. Any other is built by kustomize
+    or kubectl.
+    """
+    if _find_kustomization(directory) is None:
+        raise ManifestError(f"{directory}: not a directory with a kustomization.yaml; use --filename for plain files")
+    try:
+        return list(_build_plain(directory, ()))
+    except _NeedsKustomize as feature:
+        command = next((each for each in _BUILD_COMMANDS if shutil.which(each[0])), None)
+        if command is None:
+            raise ManifestError(f"{feature} needs kustomize or kubectl; install one of them") from None
+    name = " ".join((*command, str(directory)))
+    try:
+        built = subprocess.run([*command, directory.absolute()], capture_output=True, check=False)  # noqa: S603
+    except OSError as error:
+        raise ManifestError(f"{name}: {error.strerror}") from error
+    if built.returncode:
+        raise ManifestError(f"{name}: {built.stderr.decode(errors='replace')}")
+    return list(_objects(name, _parse(name, built.stdout)))
+
+
+def _find_kustomization(directory: Path) -> Path | None:
+    return next((directory / each for each in _KUSTOMIZATION_FILES if (directory / each).is_file()), None)
+
+
+def _build_plain(directory: Path, parents: tuple[Path, ...]) -> Iterator[Document]:
+    """Build a kustomization without kustomize. `parents` are the directories that include it."""
+    if (file := _find_kustomization(directory)) is None:
+        raise ManifestError(f"{directory}: kustomization.yaml not found")
+    if (root := directory.resolve()) in parents:
+        raise ManifestError(f"{file} includes itself; remove the cycle from resources")
+    fields = next(iter(_load(file)), None)
+    if not isinstance(fields, dict):
+        raise ManifestError(f"{file}: expected a kustomization")
+    if other := sorted(fields.keys() - _PLAIN_FIELDS):
+        raise _NeedsKustomize(f"{file}: the field {other[0]}")
+    resources, namespace = fields.get("resources") or [], fields.get("namespace") or ""
+    if not (isinstance(resources, list) and all(isinstance(each, str) for each in (*resources, namespace))):
+        raise ManifestError(f"{file}: resources must be a list of paths, and namespace must be a string")
+    for each in resources:
+        path = directory / each
+        if path.is_dir():
+            documents = _build_plain(path, (*parents, root))
+        elif ":" in each or each.startswith("github.com/") or not path.resolve().is_relative_to(root):
+            raise _NeedsKustomize(f"{file}: the resource {each}")
+        else:
+            documents = _read_file(path)
+        yield from ((source, _in_namespace(one, namespace) if namespace else one) for source, one in documents)
+
+
+def _in_namespace(manifest: dict[str, Any], namespace: str) -> dict[str, Any]:
+    """Apply the `namespace` of a kustomization, which replaces that of a manifest and renames a Namespace."""
+    metadata, kind = manifest.get("metadata"), manifest.get("kind")
+    if not isinstance(metadata, Mapping) or any(each.kind == kind and not each.path.namespaced for each in RESOURCES):
+        return manifest
+    return {**manifest, "metadata": {**metadata, "name" if kind == NAMESPACES.kind else "namespace": namespace}}
+
+
+def _read_file(file: Path) -> Iterator[Document]:
+    source, documents = "standard input" if str(file) == "-" else str(file), _load(file)
+    if str(file) == "-" and not documents:
+        # The command that feeds the pipe has probably failed.
+        raise ManifestError("standard input is empty")
+    return _objects(source, documents)
+
+
+def _load(file: Path) -> list[Any]:
+    try:
+        # Parse from a stream so that YAML errors include the file name.
+        with nullcontext(sys.stdin.buffer) if str(file) == "-" else file.open("rb") as stream:
+            return _parse(str(file), stream)
+    except OSError as error:
+        raise ManifestError(f"{file}: {error.strerror}") from error
+
+
+def _parse(source: str, stream: IO[bytes] | bytes) -> list[Any]:
+    try:
+        return [each for each in yaml.load_all(stream, _Loader) if each is not None]
+    except yaml.YAMLError as error:
+        raise ManifestError(str(error)) from error
+    except ValueError as error:
+        raise ManifestError(f"{source}: {error}") from error
+
+
+def _objects(source: str, documents: list[Any]) -> Iterator[Document]:
+    """Yield the documents, with each List replaced by its items."""
+    for each in documents:
+        if not isinstance(each, dict):
+            raise ManifestError(f"{source}: expected a manifest, got {type(each).__name__}")
+        api_version = str(each.get("apiVersion", _KUSTOMIZE_GROUP))
+        if each.get("kind") == "Kustomization" and api_version.startswith(_KUSTOMIZE_GROUP):
+            raise ManifestError(f"{source}: this is a kustomization; pass its directory with --kustomize")
+        if "items" in each and str(each.get("kind", "List")).endswith("List"):
+            yield from _objects(source, each["items"] if isinstance(each["items"], list) else [each["items"] or {}])
+        else:
+            yield source, each

@@ -1,0 +1,59 @@
+"""Lifecycles in which `freehold plan` must print the statements that each step then sends."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from freehold.api.annotations import RECONCILE_NOW
+from freehold.base.sql import MASK
+from freehold.cli.plan.manifests import check_crd
+from freehold.cli.plan.output import PlanAction, PlanEntry
+from tests.reliability.properties.generators import prerequisites
+from tests.reliability.properties.generators.prerequisites import SpecTree
+from tests.reliability.properties.lifecycles import Lifecycle
+
+_LABEL = "planned"
+_SECRET_VALUES = [value for data in prerequisites.SECRETS.values() for value in data.values()]
+
+
+class PlannedLifecycle(Lifecycle):
+    """A lifecycle that plans the creation, each edit and the deletion before it applies them."""
+
+    async def _reconcile(self, tree: SpecTree, **metadata: Any) -> tuple[str, list[str]]:
+        if RECONCILE_NOW in metadata["annotations"]:
+            return await super()._reconcile(tree, **metadata)
+        metadata["labels"] = {_LABEL: "true"}
+        entries = await self._plan(tree, metadata)
+        planned = [statement for each in entries for statement in each.statements]
+        self.history += [f"  plan: {each.title} {each.reason} {each.statements}" for each in entries]
+        problem, written = await super()._reconcile(tree, **metadata)
+        assert not any(f"'{value}'" in each for value in _SECRET_VALUES for each in planned), "a secret is shown"
+        if any(each.action is PlanAction.DENY for each in entries):
+            assert problem, "the plan denies a change that is applied"
+        elif problem:
+            # Only Snowflake can tell that it rejects a statement.
+            assert written, f"the plan does not predict: {problem}"
+            assert _is_same(planned[:1], written[:1]), "the plan starts with another statement"
+        else:
+            assert _is_same(planned, written), "the plan has other statements"
+            assert any(each.action.is_change for each in entries) or not written, "the plan has no change"
+        return problem, written
+
+    async def _plan(self, tree: SpecTree, metadata: dict[str, Any]) -> Sequence[PlanEntry]:
+        if "deletionTimestamp" in metadata:
+            return await self._env.plan([], prune_selector=f"{_LABEL}=true")
+        metadata = {"name": self._key.name, "namespace": self._key.namespace, **metadata}
+        manifest = {"kind": self._key.kind, "metadata": metadata, "spec": tree}
+        denial = check_crd(manifest, self._env.get(self._key))
+        assert denial is None, f"a valid manifest is rejected: {denial}"
+        return await self._env.plan([manifest])
+
+
+def _is_same(planned: Sequence[str], written: Sequence[str]) -> bool:
+    """Return True if the statements are equal and in the same order. A mask stands for any value."""
+    patterns = [".+".join(map(re.escape, each.split(MASK))) for each in planned]
+    return len(planned) == len(written) and all(
+        re.fullmatch(pattern, text, re.DOTALL) for pattern, text in zip(patterns, written, strict=True)
+    )

@@ -1,0 +1,33 @@
+"""`freehold plan` prints the statements that applying sends. `make fuzz` runs many more cases."""
+
+from __future__ import annotations
+
+import pytest
+
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.planner import simulate
+from tests.reliability.properties.environment import PropertyEnvironment
+from tests.reliability.properties.generators.schemas import spec_node
+from tests.reliability.properties.lifecycles import LifecycleRunner
+from tests.reliability.properties.plans import PlannedLifecycle
+
+MAX_LIFECYCLES = 30
+
+
+@pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
+async def test_plan_prints_the_statements_that_applying_sends(env: PropertyEnvironment, kind: Kind) -> None:
+    runner, fields = LifecycleRunner(lifecycle=PlannedLifecycle), list(spec_node(kind.name).fields)
+    for number in range(MAX_LIFECYCLES):
+        await runner.run(env, kind, f"plan/{kind.name}/{number}", fields[:: number + 1])
+        assert not runner.failures, runner.failures[0]
+        if runner.completed:
+            return
+    pytest.fail(f"no lifecycle is complete; rejected: {runner.rejected}")
+
+
+async def test_missing_statement_is_detected(env: PropertyEnvironment, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(simulate, "plan_create", lambda *_: [])
+    runner = LifecycleRunner(lifecycle=PlannedLifecycle)
+    await runner.run(env, KINDS["AccountRole"], "0", ["comment"])
+    assert "the plan has other statements" in runner.failures[0]

@@ -3,7 +3,7 @@
 Usage: `python -m tests.reliability.properties --cases 1000000 --seed 7`.
 
 In each round, every kind runs one lifecycle and has pairs of specs filled with hostile strings. A case is one statement
-that contains such strings. Lifecycles are counted separately, and compare each step with `freehold plan`.
+that contains such strings. Lifecycles are counted separately. A second one compares each step with `freehold plan`.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ _MAX_IDLE_ROUNDS = 20
 
 async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool:
     env, stats = PropertyEnvironment(), InjectionChecker()
-    records = {kind.name: LifecycleRunner(lifecycle=PlannedLifecycle) for kind in kinds}
+    records, plans = {kind.name: LifecycleRunner() for kind in kinds}, LifecycleRunner(lifecycle=PlannedLifecycle)
     await env.create_prerequisites()
     gc.freeze()
     number, last_productive, failures = first, first, 0
@@ -43,12 +43,13 @@ async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool
         for kind in kinds:
             record, fields = records[kind.name], list(spec_node(kind.name).fields)
             await record.run(env, kind, f"{seed}/{kind.name}/{number}", [fields[number % len(fields)]])
+            await plans.run(env, kind, f"{seed}/plan/{kind.name}/{number}", fields[number % 3 :: number % 5 + 1])
             for pair in range(_PAIRS):
                 stats.check(kind, f"{seed}/{kind.name}/{number}/{pair}", draws=_DRAWS)
-            for each in (*record.failures, *stats.failures):
+            for each in (*record.failures, *plans.failures, *stats.failures):
                 failures += 1
                 _print(f"{each}\nagain: --seed {seed} --kind {kind.name} --round {number} --cases 1\n")
-            record.failures, stats.failures = [], []
+            record.failures, plans.failures, stats.failures = [], [], []
         try:
             await run_sql_statement_lifecycle(env, f"{seed}/{number}")
         except AssertionError as error:
@@ -65,6 +66,7 @@ async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool
         "statements": stats.statements,
         "specPairs": stats.pairs,
         "completedLifecycles": sum(completed),
+        "plannedLifecycles": plans.completed,
         "minLifecyclesPerKind": min(completed),
         "rejectedLifecycles": sum((each.rejected for each in records.values()), Counter[str]()),
         "failures": failures,

@@ -6,32 +6,42 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from freehold.api.annotations import RECONCILE_NOW
+from freehold.admission.subject import Subject
+from freehold.admission.validate import spec_error
 from freehold.base.sql import MASK
 from freehold.cli.plan.manifests import check_crd
 from freehold.cli.plan.output import PlanAction, PlanEntry
+from freehold.kube.objects import Object
 from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree
 from tests.reliability.properties.lifecycles import Lifecycle
 
 _LABEL = "planned"
-_SECRET_VALUES = [value for data in prerequisites.SECRETS.values() for value in data.values()]
+_SECRET_VALUES = list(prerequisites.SECRETS["texts"].values())
 
 
 class PlannedLifecycle(Lifecycle):
     """A lifecycle that plans the creation, each edit and the deletion before it applies them."""
 
+    async def run(self, first: SpecTree, second: SpecTree, last: SpecTree) -> set[tuple[str, str]]:
+        """Run the lifecycle. It covers no field, because it checks only the plans."""
+        self._env.reset()
+        for tree in (first, second, last):
+            self.history.append(f"spec: {tree}")
+            await self._apply(tree)
+        await self._delete(last, [])
+        return set()
+
     async def _reconcile(self, tree: SpecTree, **metadata: Any) -> tuple[str, list[str]]:
-        if RECONCILE_NOW in metadata["annotations"]:
-            return await super()._reconcile(tree, **metadata)
         metadata["labels"] = {_LABEL: "true"}
         entries = await self._plan(tree, metadata)
         planned = [statement for each in entries for statement in each.statements]
         self.history += [f"  plan: {each.title} {each.reason} {each.statements}" for each in entries]
+        is_admitted = self._is_admitted(tree, metadata)
         problem, written = await super()._reconcile(tree, **metadata)
-        assert not any(f"'{value}'" in each for value in _SECRET_VALUES for each in planned), "a secret is shown"
+        assert not any(value[:15] in each for value in _SECRET_VALUES for each in planned), "a secret is shown"
         if any(each.action is PlanAction.DENY for each in entries):
-            assert problem, "the plan denies a change that is applied"
+            assert problem or not is_admitted, "the plan denies a change that is applied"
         elif problem:
             # Only Snowflake can tell that it rejects a statement.
             assert written, f"the plan does not predict: {problem}"
@@ -40,6 +50,12 @@ class PlannedLifecycle(Lifecycle):
             assert _is_same(planned, written), "the plan has other statements"
             assert any(each.action.is_change for each in entries) or not written, "the plan has no change"
         return problem, written
+
+    def _is_admitted(self, tree: SpecTree, metadata: dict[str, Any]) -> bool:
+        """Return False if the webhook, which this environment lacks, would deny the edit."""
+        resource = Object({"kind": self._key.kind, "metadata": metadata, "spec": tree})
+        subject = Subject(self._kind, resource, resource.parsed(self._kind.spec))
+        return spec_error(subject.replacing(self._env.get(self._key))) is None
 
     async def _plan(self, tree: SpecTree, metadata: dict[str, Any]) -> Sequence[PlanEntry]:
         if "deletionTimestamp" in metadata:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
 from typer.testing import CliRunner
 
 from freehold.cli.main import app
+from tests.harness.sample_manifests import load_sample
 
 RUNNER = CliRunner()
 
@@ -73,7 +75,7 @@ spec: {databaseName: D, schemaName: S, name: F, returns: FLOAT, body: "1", nullI
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _write_manifests(tmp_path, bad)])
     assert result.exit_code == 1
     assert "spec.logLevel: Input should be 'TRACE'" in result.stderr
-    assert "spec.nullInputBehavior: SQL functions are always called" in result.stderr
+    assert "spec.nullInputBehavior: NotSupported: SQL functions are always called" in result.stderr
 
 
 def test_kinds_lists_every_kind() -> None:
@@ -91,7 +93,7 @@ def test_plan_includes_post_create_statements(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("text", "message", "exit_code"),
     [
-        ("a: [", 'manifests.yaml", line 1', 1),
+        ("a: [}", 'manifests.yaml", line 1', 1),
         ("- a", "expected a manifest, got list", 1),
         ("kind: Database", "Database: metadata.name is required", 1),
         ("{kind: Database, metadata: {name: d}, spec: {name: D, nme: E}}", "spec.nme: unknown field", 1),
@@ -118,7 +120,7 @@ def test_plan_reads_directories_and_reports_empty_input(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("kind", ["FieldExport", "SQLStatement"])
 def test_plan_names_the_resources_that_it_does_not_plan(tmp_path: Path, kind: str) -> None:
-    text = f"{MANIFESTS}---\n{{kind: {kind}, metadata: {{name: extra}}}}"
+    text = f"{MANIFESTS}---\n{{kind: {kind}, metadata: {{name: extra}}, spec: {json.dumps(load_sample(kind)['spec'])}}}"
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _write_manifests(tmp_path, text)])
     assert result.exit_code == 0
     assert f"{kind} extra is not in the plan" in result.stderr

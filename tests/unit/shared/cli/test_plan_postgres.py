@@ -172,7 +172,8 @@ def test_database_owned_by_another_resource_is_denied(cluster: CliCluster, tmp_p
     [
         (postgres(postgresVersion="16"), "older than the class's 17"),
         (postgres(storage="10Gi"), "cannot be reduced from 50Gi to 10Gi"),
-        (manifest("PostgresCluster", "orders", {"class": "none"}), "PostgresClusterClass none not found"),
+        (manifest("PostgresCluster", "other", {"class": "none"}), "PostgresClusterClass none not found"),
+        (manifest("PostgresCluster", "orders", {"class": "none"}), "spec.class: class is immutable"),
         (postgres(instances="many"), "spec.instances"),
         (databases("postgres"), "is reserved by PostgreSQL"),
     ],

@@ -95,7 +95,7 @@ def test_first_pull_request_brings_its_namespace_secret_and_provider_config(
     forbid(rig, "secrets", "databases", "schemas", "users")
     entries, code = plan([SCHEMA, DATABASE, USER, PROVIDER, SECRET, NAMESPACE], namespace="new")
     assert ([each["action"] for each in entries.values()], code) == (["none", "create", "create", "create"], 2)
-    assert "logs in to account O.A as user U" in entries["default"]["message"]
+    assert "logs in to account FREEHOLD.DEVSTACK" in entries["default"]["message"]
     assert entries["u"]["statements"] == ["CREATE USER \"U\" PASSWORD = '***'"]
 
 
@@ -109,10 +109,11 @@ def test_new_provider_config_without_credentials_is_the_only_cause(monkeypatch: 
 
 
 def test_labels_of_a_new_namespace_select_a_shared_provider_config(rig: ReconcilerRig) -> None:
-    rig.apply_provider_config(allowedNamespaceSelector={"matchLabels": {"team": "data"}}, allowedDatabases=["*"])
+    selector = {"matchLabels": {"team": "data"}}
+    rig.apply_provider_config(allowedNamespaceSelector=selector, allowedDatabases=["*"], allowedSchemas=["*"])
     database = manifest("Database", "d", name="D", providerRef={"name": "default", "namespace": "n"})
     assert plan([database], namespace="new")[0]["d"]["action"] == "deny"
-    assert plan([NAMESPACE, database], namespace="new")[0]["d"]["message"] == ""
+    assert plan([NAMESPACE, database], namespace="new")[0]["d"]["action"] == "create"
 
 
 @pytest.mark.parametrize("name", ["a", "z"])
@@ -169,11 +170,13 @@ def test_changed_body_is_shown_without_the_current_one(rig: ReconcilerRig) -> No
     assert entry["fields"][0]["message"] == "sqlStatement differs"
 
 
-def test_new_sql_statement_is_a_change(rig: ReconcilerRig) -> None:
-    statement = manifest("SQLStatement", "x", execute="SELECT 1")
-    assert plan([statement])[1] == 2
+def test_sql_statement_counts_as_a_destructive_change(rig: ReconcilerRig) -> None:
+    statement = manifest("SQLStatement", "x", execute="SELECT 1", revert="SELECT 2")
+    entries, code = plan([statement])
+    assert (entries["x"]["destructive"], entries["x"]["manifest"]["spec"], code) == (True, statement["spec"], 2)
     rig.kube.put(SQL_STATEMENT.resource.path, "x", "n", spec=statement["spec"])
-    assert plan([statement])[1] == 0
+    assert plan([statement], "--prune")[1] == 0
+    assert actions([SECRET], "--prune") == {"x": "drop"}
 
 
 def test_requests_are_shared_and_concurrent(rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -230,13 +230,13 @@ def plan(
     try:
         documents = [each for path in files or () for each in read_path(path, recursive=recursive)]
         documents += (each for directory in kustomizations or () for each in build_kustomization(directory))
-        if not (documents or (prune and namespace)):
-            raise ManifestError("no manifests found; check the paths, or add --recursive")
         manifests = select_manifests(documents, *_READ_TYPES)
         set_namespaces(manifests, namespace or context_namespace(context), enforce=bool(namespace))
         manifests = _without_repetitions(manifests)
     except ManifestError as error:
         raise console.fail(str(error)) from error
+    if not (documents or (prune and namespace)):
+        raise console.fail("no manifests found; check the paths, or add --recursive")
     warnings = [] if can_evaluate_cel() else [_NO_CEL]
     _warn_of_omissions(manifests, warnings, offline=offline)
     if offline:
@@ -293,7 +293,7 @@ async def _plan_in_cluster(
     rejected = {each.resource for each in entries}
     valid = [each for each in manifests if manifest_key(each) not in rejected]
     if plan_snowflake:
-        entries += await plan_snowflake(kube, [each for each in valid if each["kind"] not in CUSTOM_KINDS], rejected)
+        entries += await plan_snowflake(kube, valid, rejected)
     entries += (
         plan_unread_kind(each, stored[manifest_key(each)]) for each in valid if each["kind"] in _UNPLANNED_KINDS
     )

@@ -19,11 +19,14 @@ from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
+from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 
 RESOURCES_BY_KIND = {each.kind: each for each in RESOURCES}
 
 BUILT_IN_TYPES = (NAMESPACES, SECRETS)
 """Types whose manifests get no entry in a plan, but affect other entries."""
+
+UNPREDICTABLE = "the effect of this kind cannot be planned; review its spec"
 
 _NEW_UID = "new"
 
@@ -96,8 +99,14 @@ def plan_unread_kind(manifest: Mapping[str, Any], stored: Object | None) -> Plan
     with suppress(ValidationError):
         if stored and model.model_validate(stored.spec) == model.model_validate(manifest["spec"]):
             return PlanEntry(key, "", PlanAction.NONE)
-    reason = "the effect of this kind is not planned; review the manifest"
-    return PlanEntry(key, "", PlanAction.ALTER if stored else PlanAction.CREATE, reason=reason)
+    return PlanEntry(
+        key,
+        "",
+        PlanAction.ALTER if stored else PlanAction.CREATE,
+        reason=UNPREDICTABLE,
+        manifest={"spec": manifest["spec"]},
+        runs_script=key.kind == SQL_STATEMENT.name,
+    )
 
 
 async def check_admission(

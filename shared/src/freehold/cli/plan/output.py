@@ -73,6 +73,7 @@ class PlanEntry:
         statements: Statements to send, as `Sql.for_review` gives them.
         reason: Reason that the resource is denied or the object is left unchanged.
         manifest: The Kubernetes object to create, if any.
+        runs_script: The resource may run any SQL.
     """
 
     resource: Key
@@ -83,11 +84,12 @@ class PlanEntry:
     reason: str = ""
     notes: tuple[str, ...] = ()
     manifest: Mapping[str, Any] | None = None
+    runs_script: bool = False
 
     @property
     def is_destructive(self) -> bool:
-        """True if the change removes an object, data, a privilege or a policy, or needs a confirmation."""
-        if self.action in (PlanAction.DROP, PlanAction.RECREATE):
+        """True if the change may remove an object, data, a privilege or a policy, or needs a confirmation."""
+        if self.runs_script or self.action in (PlanAction.DROP, PlanAction.RECREATE):
             return True
         if not self.statements or (self.action is PlanAction.CREATE and self.statements[0].startswith("CREATE")):
             return False

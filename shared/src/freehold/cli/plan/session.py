@@ -14,7 +14,7 @@ from freehold.catalog.resolve import Provider
 from freehold.cli.login.progress import show_progress
 from freehold.cli.manifests import apply_manifest, manifest_key
 from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
-from freehold.cli.plan.manifests import RESOURCES_BY_KIND, overlay_built_ins, overlay_manifests
+from freehold.cli.plan.manifests import RESOURCES_BY_KIND, UNPREDICTABLE, overlay_built_ins, overlay_manifests
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.snowflake import SnowflakePlanner
 from freehold.kube.client import KubeClient, live_getter
@@ -23,6 +23,7 @@ from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.kube.snapshot import ClusterSnapshot
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SecretNotFound, SnowflakeError
+from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.observer.privileged_roles import HierarchyError, find_privileged_roles
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, is_shared
@@ -45,7 +46,7 @@ async def plan_snowflake(
     """Plan the manifests of Snowflake kinds, showing progress on standard error.
 
     Args:
-        manifests: May include ProviderConfigs, Namespaces and Secrets, which need not exist yet.
+        manifests: May include new ProviderConfigs, Namespaces and Secrets. Custom kinds are skipped.
         prune: Also plan the deletion of undeclared resources that match the label `selector`, in `namespace` and in
             the namespaces of the manifests.
         rejected: Further resources that are declared, but whose manifests are invalid.
@@ -73,12 +74,19 @@ async def plan_snowflake(
         keys = {*declared, *rejected}
         namespaces = {*filter(None, [namespace]), *_namespaces(keys)} if prune else ()
         undeclared = await _list_undeclared(kube, namespaces, keys, selector)
+        scripts = [each for each in undeclared if each.kind not in KINDS]
+        undeclared = [each for each in undeclared if each.kind in KINDS]
         with show_progress() as progress:
             progress.add(_RESOURCES, len(resources))
             entries += await planner.plan(partial(progress.advance, _RESOURCES))
             progress.add(_DELETIONS, len(undeclared))
             entries += await planner.prune(undeclared, partial(progress.advance, _DELETIONS))
-    return entries
+    return [*entries, *(_plan_revert(each) for each in scripts if each.spec.get("revert"))]
+
+
+def _plan_revert(statement: Object) -> PlanEntry:
+    shown = {"spec": {"revert": statement.spec["revert"]}}
+    return PlanEntry(statement.key, "", PlanAction.DROP, reason=UNPREDICTABLE, manifest=shown, runs_script=True)
 
 
 async def _verify(snowflake: SnowflakeClient, logins: LoginResolver, config: Object) -> tuple[Object, PlanEntry]:
@@ -133,5 +141,6 @@ async def _list_undeclared(
             return await kube.list_all(path, namespace, label_selector=selector)
         return ()
 
-    reads = [partial(list_kind, kind.resource.path, each) for kind in KINDS.values() for each in sorted(namespaces)]
+    paths = [kind.resource.path for kind in (*KINDS.values(), SQL_STATEMENT)]
+    reads = [partial(list_kind, path, each) for path in paths for each in sorted(namespaces)]
     return [each for listed in await run_concurrently(reads) for each in listed if each.key not in declared]

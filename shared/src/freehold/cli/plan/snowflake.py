@@ -157,7 +157,7 @@ class SnowflakePlanner:
         rejected: Resources that are denied before planning, and that are not in `manifests`.
         dependencies: For each resource, the resources that it references or that contain its objects.
         resources: The resources that manage each identity. `observers` are those that only observe one.
-        dropped: Class and name of each object that the deletions so far would drop.
+        dropped: The name parts and creation time of each object that the deletions so far would drop.
         drops: Number of planned drops of objects that hold data, by ProviderConfig.
         claimants: The resource that holds or gets each claim, by the claim's name.
         removed: For each resource, its claims that are no longer in its spec.
@@ -173,7 +173,7 @@ class SnowflakePlanner:
     identities: dict[Key, tuple[Identity, ...]] = field(default_factory=dict)
     resources: dict[Identity, set[Key]] = field(default_factory=dict)
     observers: set[Key] = field(default_factory=set)
-    dropped: set[tuple[str, tuple[str, ...]]] = field(default_factory=set)
+    dropped: dict[tuple[str, ...], set[datetime]] = field(default_factory=dict)
     reserved: dict[str, list[Key]] = field(default_factory=dict)
     entries: dict[Key, tuple[PlanEntry, ...]] = field(default_factory=dict)
     drops: Counter[Key] = field(default_factory=Counter)
@@ -318,11 +318,8 @@ class SnowflakePlanner:
         if not isinstance(resolved, Resolved) or resolved.identities is None:
             # The finding that stopped the admission checks is the last note. The others are warnings.
             raise ResourceDenied(notes.pop() if notes else "")
-        if key not in self.observers:
-            self._check_manifest_conflicts(key, resolved.identities)
-        elif pending := self._pending_manager(resolved.identities):
-            target = kind.target_for(resolved.identities[0].name)
-            yield PlanEntry(key, str(target), PlanAction.NONE, reason=f"observes the object of {pending}")
+        if entry := self._check_other_manifests(key, resolved.identities):
+            yield entry
             return
         takeover = await self._check_registry(resource, spec, resolved, notes)
         self._check_reserved(resource, stored, spec)
@@ -344,12 +341,7 @@ class SnowflakePlanner:
         identities = expanded.identities
         stale = find_stale_claims([each for each in held if each.name not in expanded.left_alone], identities)
         if stale.pinned:
-            if not column_renames.differs_in_column(stale.pinned[0].spec.identity.identity, identities[0]):
-                raise ResourceDenied(identity_changed_message(stale.pinned[0], identities[0]))
-            # The admission checks have found the rename in the table's resource.
-            changed = hashes.changed_fields(tracked or {}, prepared.field_hashes) - {"usingColumns"}
-            action = PlanAction.ALTER if changed else PlanAction.NONE
-            yield PlanEntry(key, str(kind.target_for(identities[0].name)), action, reason="follows its renamed column")
+            yield _plan_identity_change(key, stale.pinned[0], identities[0], tracked or {}, prepared)
             return
         for identity in identities:
             # Statements for an object follow the renames. A binding is shown under the names that it is observed by.
@@ -525,22 +517,21 @@ class SnowflakePlanner:
                 login,
                 claim_store(self.kube, self.get),
                 force=force,
-                ignore=self._is_dropped,
+                ignore=partial(self._is_dropped, target),
             ):
-                identity = claim.spec.identity.identity
-                if entry.action is PlanAction.DROP and identity.parts:
-                    self.dropped.add((identity.namespace_class, identity.parts))
+                if entry.action is PlanAction.DROP and target.binding is None and (proof := claim.spec.ownership):
+                    self.dropped.setdefault(target.parts, set()).add(proof.created_on)
                 yield await self._apply_drop_limit(kind, entry, resolved.provider)
 
-    def _is_dropped(self, blocker: DropBlocker, row: Row) -> bool:
-        """Return True if the plan has already dropped the object of a row, or its schema."""
+    def _is_dropped(self, target: Target, blocker: DropBlocker, row: Row) -> bool:
+        """Return True if the plan has already dropped the object of a row that blocks the DROP of `target`."""
         with suppress(*PARSE_ERRORS):
             if blocker.object:
-                object_type, parts = blocker.object(RequiredCells(row))
-                identity = retained.object_identity("", object_type, Name(parts))
-                return any(
-                    (each.namespace_class, each.parts) in self.dropped for each in (identity, *containers_of("", parts))
-                )
+                return blocker.object(RequiredCells(row))[1] in self.dropped
+            schema = (target.parts[0], str(row["schema_name"])) if row.get("schema_name") else None
+            parts = (*(schema or target.parts[:1]), str(row["name"]))
+            # Objects of different types can have the same name.
+            return schema in self.dropped or row["created_on"] in self.dropped.get(parts, ())
         return False
 
     async def _apply_drop_limit(self, kind: Kind, entry: PlanEntry, provider: Provider) -> PlanEntry:
@@ -564,20 +555,22 @@ class SnowflakePlanner:
             if each in self.rejected or any(entry.action is PlanAction.DENY for entry in self.entries.get(each, ())):
                 raise ResourceDenied(f"depends on {each}, which is denied")
 
-    def _pending_manager(self, identities: Sequence[Identity]) -> Key | None:
-        """Return a resource of the plan that has yet to give one of the objects its name, or None."""
-        for key in sorted(self._managers_of(identities)):
-            is_created = any(each.action is PlanAction.CREATE for each in self.entries.get(key, ()))
-            if is_created or key in self.renames.changes:
-                return key
-        return None
+    def _check_other_manifests(self, key: Key, identities: Sequence[Identity]) -> PlanEntry | None:
+        """Return the entry of an observer whose object the plan has yet to create or rename, or None.
 
-    def _check_manifest_conflicts(self, key: Key, identities: Sequence[Identity]) -> None:
-        """Raise ResourceDenied if another manifest declares the same object. A stored resource has precedence."""
-        for identity in identities:
-            first = min(self.resources.get(identity, {key}), key=lambda each: (not self.manifests[each].uid, each))
-            if first != key:
+        Raises:
+            ResourceDenied: Another manifest manages the same object. A stored resource has precedence.
+        """
+        for identity in (each for each in identities if each in self.resources):
+            first = min(self.resources[identity], key=lambda each: (not self.manifests[each].uid, each))
+            if key in self.observers:
+                is_created = any(each.action is PlanAction.CREATE for each in self.entries.get(first, ()))
+                if is_created or first in self.renames.changes:
+                    target = KINDS[key.kind].target_for(identity.name)
+                    return PlanEntry(key, str(target), PlanAction.NONE, reason=f"observes the object of {first}")
+            elif first != key:
                 raise ResourceDenied(f"{identity.fqn} is also declared by {first}; remove one of the two")
+        return None
 
     def _check_reserved(self, resource: Object, stored: Object | None, spec: SnowflakeSpec) -> None:
         """Raise ResourceDenied if a field of another manifest sets the binding of a new resource."""
@@ -686,6 +679,18 @@ def _field_value(resource: Object, tracked_name: str) -> object:
 
 async def _for_each(operation: Callable[[T], Awaitable[None]], items: Iterable[T]) -> None:
     await run_concurrently([partial(operation, each) for each in items], limit=MAX_CONCURRENT_RESOURCES)
+
+
+def _plan_identity_change(
+    key: Key, held: Claim, identity: Identity, tracked: Mapping[str, str], prepared: PreparedSpec
+) -> PlanEntry:
+    """Return the entry of a binding that follows its renamed column. Raise ResourceDenied for any other change."""
+    if not column_renames.differs_in_column(held.spec.identity.identity, identity):
+        raise ResourceDenied(identity_changed_message(held, identity))
+    # The admission checks have found the rename in the table's resource.
+    changed = hashes.changed_fields(tracked, prepared.field_hashes) - {"usingColumns"}
+    action = PlanAction.ALTER if changed else PlanAction.NONE
+    return PlanEntry(key, str(KINDS[key.kind].target_for(identity.name)), action, reason="follows its renamed column")
 
 
 def _query_tag(resource: Object) -> QueryTag:

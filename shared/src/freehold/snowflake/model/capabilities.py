@@ -331,6 +331,8 @@ class CreateOptions(Part, Generic[S_contra]):
         before_properties: Keywords that precede the properties if there are any, such as `WITH`.
         post_create: Returns steps to run right after CREATE. They are not retried in a later reconcile.
         initial_row: SHOW columns of a new object, as needed to plan the fields that CREATE cannot set.
+        initial_values: The canonical value that each field has right after CREATE, if the SHOW row cannot give it or
+            the field's clause takes effect only with a later ALTER.
         unique_fields: Fields other than the name that must be unique, so they can also cause "already exists".
     """
 
@@ -339,9 +341,11 @@ class CreateOptions(Part, Generic[S_contra]):
     before_properties: str = ""
     post_create: Callable[[Target, S_contra], tuple[Step, ...]] | None = None
     initial_row: Row = field(default_factory=dict)
+    initial_values: Mapping[str, object] = field(default_factory=dict)
     unique_fields: tuple[str, ...] = ()
 
     def errors(self, declared: Declared) -> Iterator[str]:
+        yield from declared.check_fields("initial_values", self.initial_values)
         yield from declared.check_fields("unique_fields", self.unique_fields)
 
 

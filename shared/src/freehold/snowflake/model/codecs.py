@@ -67,6 +67,10 @@ class Codec:
         """Return a spec value without the nested values that CREATE OR ALTER rejects."""
         return value
 
+    def after_create_or_alter(self, _value: Any, observed: Any, /) -> Any:
+        """Return the canonical value that CREATE OR ALTER leaves. Only for items with a `create_or_alter_clause`."""
+        return observed
+
     def observable_forms(self, canonical: Any, /) -> tuple[Any, ...]:
         """Return the forms in which an applied value may be observed. A shared field tracks each of them."""
         return (canonical,)

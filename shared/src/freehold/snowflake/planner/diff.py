@@ -166,17 +166,20 @@ def diff_fields(
     observation: Observation,
     tracked: Collection[str],
     unsent: Collection[str] = (),
+    *,
+    predicted: Mapping[str, Any] | None = None,
 ) -> tuple[FieldDiff, ...]:
     """Return the diffs of all managed fields.
 
     A value that cannot be observed differs only while it is `unsent`. Fields in `tracked` that are no longer in the
-    spec are reset. See `ReconcileInput` for `tracked` and `unsent`.
+    spec are reset. See `ReconcileInput` for `tracked` and `unsent`. In a dry run, `predicted` has canonical values by
+    field name, which replace the observed ones.
     """
     diffs: list[FieldDiff] = []
     managed = (field for field in kind.fields if field.property.managed)
     for field, value in (pair for parent in managed for pair in values_to_compare(parent, spec, tracked)):
         prop = field.property
-        observed = prop.read(observation)
+        observed = predicted[field.name] if predicted and field.name in predicted else prop.read(observation)
         if prop.diff is not None:
             if not isinstance(observed, Unknown) and (value is not None or field.name in tracked):
                 items = (FieldDiff.from_item(field, item) for item in prop.diff(spec, observed, tracked))

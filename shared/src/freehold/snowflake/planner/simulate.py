@@ -10,10 +10,10 @@ from freehold.base.sql import Sql
 from freehold.claims.model import OwnershipProof
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Unknown
-from freehold.snowflake.model.property import Change, Target
+from freehold.snowflake.model.property import Change, Phase, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.planner import hashes, statements
+from freehold.snowflake.planner import diff, hashes, statements
 from freehold.snowflake.planner.decide import decide, promotion_field
 from freehold.snowflake.planner.state import (
     Absence,
@@ -79,6 +79,8 @@ def plan_statements(
         case Update() as update, Observation() as observation:
             if statement := create_or_alter_statement(kind, target, spec, observation, update):
                 steps = statements.build_redefinition(kind, target, observation, update.diffs, statement)
+                remaining = tuple(_diffs_after_create_or_alter(subject, observation, update))
+                steps += statements.build_alter(kind, target, spec, observation, remaining)
             else:
                 steps = statements.build_alter(kind, target, spec, observation, update.diffs)
             return [each.statement for each in steps if not each.undo]
@@ -104,14 +106,40 @@ def plan_create(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql
 def _diffs_after_create(kind: Kind, spec: SnowflakeSpec, new_object: Observation) -> Iterator[FieldDiff]:
     for field in kind.fields:
         prop, value = field.property, field.value(spec)
-        if value is None or not prop.managed or prop.allowed_in_create():
+        initial = kind.create.initial_values
+        if value is None or not prop.managed or (prop.allowed_in_create() and field.name not in initial):
             continue
-        desired, observed = prop.canonical(value), prop.read(new_object)
+        desired, observed = prop.canonical(value), initial.get(field.name, prop.read(new_object))
         if prop.diff is None:
             if isinstance(observed, Unknown) or not prop.codec.matches(desired, observed):
                 yield FieldDiff("", desired, observed, prop.change, field=field)
         elif not isinstance(observed, Unknown):
             yield from (FieldDiff.from_item(field, item) for item in prop.diff(spec, observed, ()))
+
+
+def _diffs_after_create_or_alter(subject: ReconcileInput, before: Observation, update: Update) -> Iterator[FieldDiff]:
+    """Yield the diffs that the reconciler finds after CREATE OR ALTER, and corrects with ALTER."""
+    kind, spec, predicted, remaining = subject.kind, subject.spec, {}, set()
+    if not statements.requires_create_or_alter(update.diffs):
+        return
+    for field in {each.field.name: each.field for each in update.diffs}.values():
+        prop, value = field.property, field.value(spec)
+        if prop.items and prop.items.create_or_alter_clause:
+            predicted[field.name] = prop.codec.after_create_or_alter(value, prop.read(before))
+        elif prop.allowed_in_create(or_alter=True):
+            if value is not None or prop.diff:
+                continue
+            default = prop.canonical(prop.effective_value(None))
+            predicted[field.name] = False if default is None and isinstance(prop.read(before), bool) else default
+        remaining.add(field.name)
+    tracked = {
+        *hashes.field_hashes(kind, spec),
+        *statements.tracked_after_create_or_alter(update.diffs, subject.tracked),
+    }
+    for each in diff.diff_fields(kind, spec, before, tracked, predicted=predicted):
+        if each.field.name in remaining and each.change is Change.ALTER:
+            # The actions of the first phase precede CREATE OR ALTER, unless they wait for its rejection.
+            yield replace(each, actions=tuple(one for one in each.actions if one.phase is not Phase.FIRST or one.undo))
 
 
 def create_or_alter_statement(

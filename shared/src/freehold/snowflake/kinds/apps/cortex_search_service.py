@@ -24,6 +24,7 @@ from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     DESCRIBE,
     AlterOptions,
+    CreateOptions,
     Health,
     ObjectType,
     Pending,
@@ -205,6 +206,7 @@ CORTEX_SEARCH_SERVICE = ObjectKind(
     statement_timeout=timedelta(minutes=5),
     write_only={"refreshMode": (lambda spec: spec.refresh_mode, "INCREMENTAL")},
     queries=(DESCRIBE,),
+    create=CreateOptions(initial_values={"suspended": (False, False)}),
     status=StatusOptions(
         volatile={"definition", "data_timestamp", "source_data_num_rows", "indexing_state", "serving_state"},
         compared={"definition"},

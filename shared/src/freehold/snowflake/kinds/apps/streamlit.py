@@ -17,7 +17,7 @@ from freehold.base.identifiers import InvalidName, split, split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.kinds.common import handlers
-from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, StatusOptions
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, Query, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Comment, Identifier
 from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -203,6 +203,7 @@ STREAMLIT = ObjectKind(
     short_names=("slt",),
     write_only={"from": (lambda spec: spec.from_ and handlers.format_stage_path(_parse_directory(spec.from_)), None)},
     queries=(Query(DESCRIBE_QUERY, Target.describe),),
+    create=CreateOptions(initial_values={"from": False}),
     status=StatusOptions(outputs={"urlID": lambda observation: observation.row.get("url_id")}),
     alter=AlterOptions(
         separator=" ",

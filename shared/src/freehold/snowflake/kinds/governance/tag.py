@@ -16,7 +16,14 @@ from freehold.base.identifiers import duplicate_names, split_exact, split_in_sch
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
-from freehold.snowflake.model.capabilities import AlterOptions, Detach, DropOptions, ObjectType, ShowOptions
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    CreateOptions,
+    Detach,
+    DropOptions,
+    ObjectType,
+    ShowOptions,
+)
 from freehold.snowflake.model.codecs import Choice, Codec
 from freehold.snowflake.model.fields import comment, diffed, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -321,6 +328,7 @@ TAG = ObjectKind(
     privileges={"APPLY TAG": "propagate", "APPLY MASKING POLICY": "maskingPolicies"},
     queries=(column_policies.QUERY,),
     show=ShowOptions(paginated=False),
+    create=CreateOptions(initial_values={"noAllowedValues": (_PLACEHOLDER,)}),
     alter=AlterOptions(rewrite=_unset_on_conflict_first),
     drop=DropOptions(detach=Detach(field=_POLICIES_FIELD, query=column_policies.QUERY, plan=_detach_policies)),
     rules=(

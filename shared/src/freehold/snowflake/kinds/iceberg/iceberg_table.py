@@ -386,7 +386,7 @@ ICEBERG_TABLE = ObjectKind(
         volatile={"auto_refresh_status"},
         compared={"auto_refresh_status"},
     ),
-    create=TABLE.create,
+    create=replace(TABLE.create, initial_values={"autoRefresh": False}),
     alter=replace(TABLE.alter, separator=" "),
     drop=TABLE.drop,
     adoption=Adoption(check=_adoption_blocker, queries=(TABLE_ROW,)),

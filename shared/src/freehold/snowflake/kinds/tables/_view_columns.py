@@ -83,6 +83,19 @@ class ViewColumnsCodec(Codec):
     def read(self, raw: object) -> object:
         return raw
 
+    def after_create_or_alter(
+        self, value: Sequence[ViewColumn] | None, observed: Sequence[ObservedColumn], /
+    ) -> tuple[ObservedColumn, ...]:
+        """Return the declared columns, with the policies that the existing ones have."""
+        if value is None:
+            return tuple(replace(each, comment="") for each in observed)
+        policies = {each.name: (each.masking, each.projection) for each in observed}
+        return tuple(
+            replace(each, masking=masking, projection=projection)
+            for each in self.canonical(value)
+            for masking, projection in [policies.get(each.name, (None, None))]
+        )
+
     def matches(self, desired: object, observed: Sequence[ObservedColumn] | Unknown) -> bool:
         return not desired and not isinstance(observed, Unknown) and not any(each.comment for each in observed)
 

@@ -7,6 +7,11 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
 
+import pytest
+from typer.testing import CliRunner, Result
+
+from freehold.cli.login import session
+from freehold.cli.main import app
 from freehold.importing.reader import AccountReader
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.emulated_account import ACCOUNT_FACTS
@@ -44,3 +49,16 @@ async def account_reader(estate: Estate) -> AsyncIterator[AccountReader]:
     """Open a login with the estate's role."""
     async with estate.client() as client:
         yield AccountReader(client, replace(SETTINGS, role=estate.role), replace(ACCOUNT_FACTS, role=estate.role))
+
+
+def run_cli(estate: Estate, *arguments: str, has_cluster: bool = True) -> Result:
+    """Run a command that logs in to the estate's account."""
+
+    @asynccontextmanager
+    async def open_login(*_: object, **__: object) -> AsyncIterator[session.Login]:
+        async with account_reader(estate) as reader:
+            yield session.Login(reader, None, estate.kube if has_cluster else None)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(session, "open_login", open_login)
+        return CliRunner().invoke(app, arguments, catch_exceptions=False)

@@ -10,11 +10,13 @@ import typer
 from typer.main import get_command
 
 from freehold.cli import claims, import_terraform, kinds, role_script, whoowns
+from freehold.cli.access.command import access
 from freehold.cli.doctor.command import doctor
 from freehold.cli.plan.command import PlanCommand, plan
 
 # The rich help format shows a type, <bool>, after every flag.
 app = typer.Typer(no_args_is_help=True, rich_markup_mode=None)
+app.command()(access)
 app.command()(doctor)
 app.command()(import_terraform.import_terraform)
 app.command()(kinds.kinds)

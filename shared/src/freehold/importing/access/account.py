@@ -37,7 +37,7 @@ def with_imported_privileges(grants: Iterable[HeldGrant], shared: Collection[str
 
     def correct(held: HeldGrant) -> HeldGrant:
         grant = held.grant
-        if grant.type == "DATABASE" and grant.privilege == "USAGE":
+        if grant.type == "DATABASE" and grant.privilege == "USAGE" and not held.built_in:
             return held._replace(grant=grant._replace(privilege=IMPORTED_PRIVILEGES))
         return held._replace(built_in=True) if grant.parts[1:] and not grant.is_membership else held
 

@@ -14,9 +14,11 @@ from functools import cached_property
 from freehold.base.identifiers import qualified_as_needed
 from freehold.importing.access.account import AccountGrants, with_imported_privileges
 from freehold.importing.access.held import IMPORTED_PRIVILEGES, OWNERSHIP, PUBLIC, HeldGrant, Principal
+from freehold.importing.inventory import is_system_database
 from freehold.snowflake.kinds.grants.access_grants import Grant
 
 _CONTAINER_TYPES = ("DATABASE", "SCHEMA")
+_HAVE_PUBLIC = ("ROLE", "USER")
 _STEP = "Reading grants"
 
 Edges = Mapping[Principal, Sequence[HeldGrant]]
@@ -90,16 +92,17 @@ class Readers:
         return {parts: self.heirs(grants) for parts, grants in self.on_containers.items()}
 
     def missing_containers(self, principal: Principal) -> list[str]:
-        """Return the database and the schema on which a grantee has no privilege. A share does not have PUBLIC."""
+        """Return the database and the schema on which a grantee has no privilege."""
         own = {principal} if principal.type == "SHARE" else {principal, PUBLIC}
         return [_describe_container(parts) for parts, heirs in self._with_container.items() if heirs.isdisjoint(own)]
 
     @cached_property
     def edges(self) -> Edges:
         """`members`, and the implicit grant of PUBLIC to the roles that have a container which PUBLIC lacks."""
-        lacking = (grants for parts, grants in self.on_containers.items() if PUBLIC not in self._with_container[parts])
-        grantees = {each.grantee for grants in lacking for each in grants if each.grantee.type != "SHARE"}
-        return {**self.members, PUBLIC: [_public_grant(each) for each in sorted(grantees)]}
+        heirs = (each for found in self._with_container.values() if PUBLIC not in found for each in found)
+        with_public = {each for each in heirs if each.type in _HAVE_PUBLIC}
+        below = {each.grantee for role in with_public for each in self.members.get(role, ()) if role.type == "ROLE"}
+        return {**self.members, PUBLIC: [_public_grant(each) for each in sorted(with_public - below)]}
 
     @cached_property
     def with_privilege(self) -> set[Principal]:
@@ -131,8 +134,11 @@ async def read_reach(account: AccountGrants, subject: Principal) -> Reach:
     """Read the hierarchy below a user or role. Raises as `GrantReader` does."""
 
     async def read(grantee: Principal) -> list[HeldGrant]:
+        if grantee != subject and grantee.parts[1:] and is_system_database(grantee.parts[0]):
+            # Snowflake defines these roles, and PUBLIC has many of them.
+            return []
         grants = [each for each in await account.reader.grants_to(grantee) if each.granted_role != PUBLIC]
-        has_public = grantee == subject != PUBLIC and subject.type in ("ROLE", "USER")
+        has_public = grantee == subject != PUBLIC and subject.type in _HAVE_PUBLIC
         return [*grants, _public_grant(subject)] if has_public else grants
 
     grants = await _walk(account, [subject], read, lambda each: each.granted_role)

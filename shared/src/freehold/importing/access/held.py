@@ -131,6 +131,8 @@ def parse_held(grantee: Principal, row: Row) -> HeldGrant:
     elif grantee.type == "USER" and row.get("role"):
         grant = Grant("USAGE", "ROLE", (unquote(str(row["role"])),))
     elif (privilege, name) == ("USAGE", _SYSTEM_DATABASE) and shown_type in ("APPLICATION", "DATABASE"):
+        if grantee.type == "DATABASE ROLE":
+            return _held(grantee, Grant(privilege, "DATABASE", (name,)), row)
         # This grant never has a grantor, and can be revoked.
         return HeldGrant(grantee, Grant(IMPORTED_PRIVILEGES, "DATABASE", (name,)))
     else:

@@ -193,6 +193,8 @@ roles:
   - {sql: SHOW GRANTS ON ROLE supplier, rows: [{privilege: USAGE, grantee_name: R2}, {privilege: OWNERSHIP, grantee_name: USERADMIN}]}
   - {sql: GRANT ROLE r2 TO ROLE supplier, error: '999999', text: roles would form a cycle}
   - {sql: GRANT ROLE r2 TO ROLE r2, error: '999999', text: roles would form a cycle}
+  - {sql: GRANT ROLE r2 TO ROLE public, effect: [grant USAGE ON ROLE R2 TO ROLE PUBLIC BY USERADMIN]}
+  - REVOKE ROLE r2 FROM ROLE public
   - {sql: GRANT ROLE supplier TO USER u WITH GRANT OPTION, error: '001003', sqlstate: '42000', text: unexpected 'WITH'}
   - {sql: GRANT ROLE supplier TO r2, error: '001003', sqlstate: '42000', text: unexpected 'r2'}
   - {sql: GRANT ROLE supplier TO SHARE s, error: '001003', sqlstate: '42000', text: unexpected 'SHARE'}

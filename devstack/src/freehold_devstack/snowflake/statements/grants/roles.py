@@ -52,7 +52,7 @@ class GrantRole:
 
     def _check(self, context: Context, role: CatalogObject, grantee: CatalogObject) -> None:
         name, grantee_name = context.format_path(role), context.format_path(grantee)
-        if grantee.id == role.id or grantee.id in context.catalog.inherited_roles(role.id):
+        if grantee.id in _with_granted_roles(context, role.id):
             raise errors.unnumbered(f"Role '{name}' cannot be granted to '{grantee_name}': roles would form a cycle.")
         if grantee.kind == SHARE:
             shares.check_role(context, grantee, role)
@@ -94,3 +94,12 @@ class RevokeRole:
         if counts.skipped:
             raise errors.dependents_skipped(counts.revoked, counts.skipped)
         return DONE
+
+
+def _with_granted_roles(context: Context, role: int) -> set[int]:
+    """Return the IDs of a role and of those granted to it at any depth. The implicit PUBLIC closes no cycle."""
+    found, latest = set[int](), {role}
+    while latest:
+        found |= latest
+        latest = {granted for each in latest for granted in context.catalog.granted_roles(each)} - found
+    return found

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 
 from freehold.claims.model import Claim
 from freehold.importing.access.account import AccountGrants
@@ -29,19 +29,31 @@ GRANT_KINDS = (
 _INCOMPLETE_NOTE = "The role may have more grants, because they could not all be read. Do not set undeclared: Revoke."
 
 
-def why_left_alone(held: HeldGrant) -> str:
-    """Return the reason that a grant is not meant to be managed, or an empty string."""
+def why_left_alone(held: HeldGrant, excluded: Mapping[Principal, str]) -> str:
+    """Return the reason that a grant is not meant to be managed, or an empty string.
+
+    `excluded` has the reason for each role or user whose access Freehold itself depends on.
+    """
     if held.built_in:
         return "built-in grant"
     if held.grant.privilege == OWNERSHIP:
         return "ownership is not imported as a grant"
-    return "role granted by SCIM" if held.granted_role and held.grantor in SCIM_PROVISIONER_ROLES else ""
+    if (role := held.granted_role) and held.grantor in SCIM_PROVISIONER_ROLES:
+        return "role granted by SCIM"
+    return excluded.get(held.grantee) or (excluded.get(role, "") if role else "")
 
 
 async def read_access(
-    reader: AccountReader, selection: Selection, inventory: Inventory, progress: Progress, claims: Iterable[Claim] = ()
+    reader: AccountReader,
+    selection: Selection,
+    inventory: Inventory,
+    progress: Progress,
+    claims: Iterable[Claim] = (),
+    excluded: Mapping[Principal, str] | None = None,
 ) -> ImportResult:
     """Return resources for the access of the selected roles and shares, except for what the account's `claims` cover.
+
+    `excluded` is as for `why_left_alone`.
 
     Raises:
         SnowflakeError: The login failed, or Snowflake is unavailable.
@@ -60,7 +72,7 @@ async def read_access(
             hidden.append(
                 "objects without a privilege for the role, so grants are listed one by one; grant RESOLVE ALL"
             )
-    result = _convert(grants, set(grantees), objects, Coverage(claims), listing.incomplete)
+    result = _convert(grants, set(grantees), objects, Coverage(claims), listing.incomplete, excluded or {})
     skipped = [Skipped(subject, reason, is_failure=True) for subject, reason in sorted(listing.failed.items())]
     if not (selection.is_whole_account or selection.roles):
         skipped.append(Skipped("grants to account roles", "no account role is selected; add --role"))
@@ -77,6 +89,7 @@ def _convert(
     objects: Objects,
     coverage: Coverage,
     incomplete: Collection[Principal],
+    excluded: Mapping[Principal, str],
 ) -> ImportResult:
     by_role: defaultdict[Principal, list[HeldGrant]] = defaultdict(list)
     implied: defaultdict[Principal, list[Grant]] = defaultdict(list)
@@ -84,7 +97,7 @@ def _convert(
     for held in grants:
         if held.grant.type == "DATABASE" and held.grant.privilege == "USAGE":
             implied[held.grantee].append(held.grant)
-        if reason := why_left_alone(held) or (coverage.holders(held, objects.inventory) and "already claimed"):
+        if reason := why_left_alone(held, excluded) or (coverage.holders(held, objects.inventory) and "already claimed"):
             skipped.append(Skipped(str(held), reason))
         elif reason := why_not_importable(held):
             skipped.append(Skipped(str(held), reason, is_failure=True))

@@ -97,7 +97,9 @@ def _convert(
     for held in grants:
         if held.grant.type == "DATABASE" and held.grant.privilege == "USAGE":
             implied[held.grantee].append(held.grant)
-        if reason := why_left_alone(held, excluded) or (coverage.holders(held, objects.inventory) and "already claimed"):
+        if reason := why_left_alone(held, excluded) or (
+            coverage.holders(held, objects.inventory) and "already claimed"
+        ):
             skipped.append(Skipped(str(held), reason))
         elif reason := why_not_importable(held):
             skipped.append(Skipped(str(held), reason, is_failure=True))

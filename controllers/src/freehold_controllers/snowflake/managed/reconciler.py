@@ -658,7 +658,7 @@ async def _converge(
             case RecordOwnership(origin=origin), Observation() as observed:
                 # Adopt the object, or finish a CREATE that a crash interrupted. An ALTER requires this proof.
                 await take_ownership(managed, client, handle, writer, origin, observed)
-                inputs = replace(inputs, changed=all_fields, edited=frozenset(), unsent=all_fields, digests={})
+                inputs = diff.with_new_ownership(inputs, origin, all_fields)
                 state = await client.observe_or_absence("deep", handle.spec.ownership)
             case Update() as change, Observation() as observed:
                 inputs = await writer.start_overlap(inputs, change)

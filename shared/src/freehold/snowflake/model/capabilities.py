@@ -62,12 +62,16 @@ class Query:
 
     `name` is the key of the result in `Observation.details`. Fields list this name in their `details`.
     `empty_after_create` returns True for a spec whose CREATE leaves the result empty, which saves the query.
+    An import saves it if `empty_for` returns True for the SHOW row, or if the account has no object of the types in
+    `requires`, which are the words after SHOW.
     """
 
     name: str
     build: Callable[[Target], Sql]
     listing: DetailListing | None = None
     empty_after_create: Callable[[Any], bool] = lambda _spec: False
+    empty_for: Callable[[Row], bool] = lambda _row: False
+    requires: tuple[str, ...] = ()
 
     def rows(self, observation: Observation) -> tuple[Row, ...]:
         """Return the result, which is empty if the query was not run."""
@@ -208,6 +212,51 @@ class Lockout:
 
     review: Callable[[Target, Any, tuple[FieldDiff, ...], CurrentLogin], LoginReview] | None = None
     breaks_login: Callable[[FieldDiff, CurrentLogin], bool] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class FoundBinding:
+    """An existing binding: the identifying fields of its spec, and the object that has it. None is the account."""
+
+    values: Mapping[str, object]
+    holder: Target | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class BindingSearch:
+    """A query that finds existing bindings.
+
+    Attributes:
+        types: The types of the objects for which the query runs, as in GRANT. ACCOUNT stands for the account.
+        requires: A type without whose objects there is no binding, such as TAG. It may be the one in `types`.
+        query: Builds the query for an object. It also receives a database that has an object of the type `requires`.
+        read: Yields the bindings in one row. It also receives the object of the query.
+    """
+
+    types: Collection[str]
+    requires: str = ""
+    query: Callable[[Target, str], Sql]
+    read: Callable[[Target, Row], Iterable[FoundBinding]]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportOptions:
+    """Options for `freehold import`, which otherwise writes each field as its codec's `spec_value`.
+
+    Attributes:
+        adjust: Returns the fields that depend on others, by manifest name. None removes a field. It receives the
+            observation and the values so far. It raises ValueError with the reason if no spec describes the object.
+        queries: Queries that only `adjust` reads.
+        is_system: Returns True for the SHOW row of an object that Snowflake itself creates.
+        searches: Find the bindings of a binding kind.
+        on_request: The kind is imported only if it is named. This is implied for tables and views.
+    """
+
+    adjust: Callable[[Observation, Mapping[str, Any]], Mapping[str, object]] = lambda _observation, _values: {}
+    queries: tuple[Query, ...] = ()
+    is_system: Callable[[Row], bool] = lambda _row: False
+    searches: tuple[BindingSearch, ...] = ()
+    on_request: bool = False
 
 
 # --- Parts of an object kind ---

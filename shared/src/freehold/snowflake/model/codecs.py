@@ -8,7 +8,15 @@ from dataclasses import dataclass, field
 from typing import Any, Self
 
 from freehold.base import schedules, sql
-from freehold.base.identifiers import needs_quotes, qualified, split, split_exact, split_name_list, unquote
+from freehold.base.identifiers import (
+    needs_quotes,
+    qualified,
+    qualified_as_needed,
+    split,
+    split_exact,
+    split_name_list,
+    unquote,
+)
 from freehold.base.sql import Sql
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.sql import datatypes, lexer
@@ -30,6 +38,11 @@ class CanonicalSql(str):
         value = cls(canonical)
         value._written = written
         return value
+
+    @property
+    def written(self) -> str:
+        """The SQL as it was written."""
+        return self._written
 
     @property
     def readable(self) -> str:
@@ -54,6 +67,14 @@ class Codec:
         It may raise one of `PARSE_ERRORS` for an unexpected form, which makes the field unobservable.
         """
         return None if raw is None else self.canonical(str(raw))
+
+    def spec_value(self, observed: Any, /) -> object:
+        """Return a result of `read` as a manifest writes it, or None if no value of the field describes it."""
+        if isinstance(observed, CanonicalSql):
+            return observed.written.strip()
+        if isinstance(observed, frozenset):
+            return sorted(observed)
+        return list(observed) if isinstance(observed, tuple) else observed
 
     def matches(self, desired: Any, observed: Any) -> bool:
         """Return True if the observed value satisfies the desired value. Both are canonical."""
@@ -148,6 +169,9 @@ class DataTypeCodec(Codec):
     def matches(self, desired: DataType, observed: DataType) -> bool:
         return datatypes.matches(desired, observed)
 
+    def spec_value(self, observed: DataType, /) -> object:
+        return observed.short
+
 
 class Identifier(Codec):
     """The name of another object, returned with or without quotes. `absent` is the column's placeholder for unset."""
@@ -183,6 +207,9 @@ class QualifiedName(Codec):
     def read(self, raw: object) -> str | None:
         return qualified(split(str(raw))) if raw else None
 
+    def spec_value(self, observed: str, /) -> object:
+        return qualified_as_needed(split_exact(observed))
+
 
 class QualifiedNameSet(Codec):
     """A set of fully qualified names, returned comma-separated with or without brackets."""
@@ -196,6 +223,9 @@ class QualifiedNameSet(Codec):
     def read(self, raw: object) -> frozenset[str]:
         names = split_name_list(str(raw or "").removeprefix("[").removesuffix("]"))
         return frozenset(qualified(split(name)) for name in names)
+
+    def spec_value(self, observed: frozenset[str], /) -> object:
+        return sorted(qualified_as_needed(split_exact(each)) for each in observed)
 
 
 class IntegrationLiteral(IdentifierLiteral):

@@ -55,6 +55,7 @@ class PropertyGroup(Codec):
 
     def __init__(self, model: type[Model]) -> None:
         self._fields = {each.property.sql: each for each in spec_fields(model) if each.property.sql}
+        self._declared = model.model_fields
 
     def canonical(self, value: Any) -> Mapping[str, Any]:
         return {field.property.sql: field.property.codec.canonical(part) for field, part in self._set_fields(value)}
@@ -69,6 +70,15 @@ class PropertyGroup(Codec):
 
     def read(self, raw: object) -> object:
         return raw
+
+    def spec_value(self, observed: Mapping[str, object], /) -> object:
+        values = {}
+        for keyword, field in self._fields.items():
+            prop, raw, declared = field.property, observed.get(keyword), self._declared[field.attribute]
+            if raw is not None and raw is not UNKNOWN and not prop.secret:
+                value = prop.spec_value(prop.codec.read(raw), keep_default=declared.is_required())
+                values |= {} if value in (None, declared.default) else {field.name: value}
+        return values
 
     def matches(self, desired: Mapping[str, Any], observed: Mapping[str, object] | None) -> bool:
         return observed is not None and next(self._diff(desired, observed), None) is None

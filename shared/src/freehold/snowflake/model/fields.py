@@ -71,6 +71,7 @@ class Options(Constraints, total=False):
     reset: Reset
     change: Change
     server_default: Any
+    initial: Any
     is_default: Callable[[Observation], bool]
     create: bool
     or_alter: bool | None

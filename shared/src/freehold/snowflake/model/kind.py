@@ -45,6 +45,7 @@ from freehold.snowflake.model.capabilities import (
     DropOptions,
     Failover,
     Health,
+    ImportOptions,
     ListQuery,
     Lockout,
     NeededIf,
@@ -128,6 +129,7 @@ class Kind(ABC):
             only if it can read something else.
         orphan_by_default: An unset deletionPolicy means Orphan, although the kind holds no data. Set it if recreation
             loses state, such as a generated identity, or if a binding protects something.
+        imports: The exceptions for `freehold import`.
 
     Raises:
         InvalidKind: A member names an unknown field or query, or requires another member.
@@ -149,6 +151,7 @@ class Kind(ABC):
     operation_if: Callable[[Any], bool] | None = None
     only_expressions: bool = False
     orphan_by_default: bool = False
+    imports: ImportOptions = field(default_factory=ImportOptions)
 
     has_bindings: ClassVar[bool] = False
     """True if a resource manages bindings instead of one object."""

@@ -331,6 +331,8 @@ class Property:
         reset: Strategy to apply when the field is removed from the spec.
         change: The operation needed to change the field.
         server_default: Value of an object created without the field, if that is certain.
+        initial: Value of most objects that were created without the field, as a manifest writes it. An import omits it.
+            It is needed only if it is not empty, and neither `reset` nor `server_default` has it.
         is_default: Returns True if omitting the field from CREATE OR ALTER changes nothing. It is needed only if
             `server_default` cannot describe that state.
         create: Allowed in CREATE. If False, the field is altered right after creation.
@@ -374,6 +376,7 @@ class Property:
     reset: Reset = UNSET
     change: Change = Change.ALTER
     server_default: Any = None
+    initial: Any = None
     is_default: Callable[[Observation], bool] | None = None
     create: bool = True
     or_alter: bool | None = None
@@ -464,6 +467,15 @@ class Property:
             return raw if isinstance(raw, Unknown) else self.codec.read(raw)
         except PARSE_ERRORS:
             return UNKNOWN
+
+    def spec_value(self, observed: Any, *, keep_default: bool = False) -> object:
+        """Return a result of `read` as a manifest writes it. None means unset, unknown, or the default."""
+        value = None if observed is None or observed is UNKNOWN else self.codec.spec_value(observed)
+        default = self.effective_value(None) if self.initial is None else self.initial
+        is_default = (
+            not value if default is None else value == (list(default) if isinstance(default, tuple) else default)
+        )
+        return None if is_default and not keep_default else value
 
     def format_value(self, value: object) -> str:
         """Format a spec value or canonical value for display. Secret values are masked."""

@@ -22,6 +22,10 @@ class ManagementPolicies(Model):
     """Action to take if the object already exists and is not managed by this resource. adopt takes ownership of it.
     fail-if-exists leaves it unchanged and reports an error.
     """
+    assume_applied: bool = False
+    """If true, values that Snowflake does not return, such as secrets, are not sent when the object is adopted. They
+    are sent when they change.
+    """
     drift_policy: Literal["correct", "detect-only"] = "correct"
     """Action to take if the object was changed outside Freehold. correct reverts the change. detect-only only reports
     it.

@@ -392,11 +392,21 @@ def with_spec_changes(
     # A takeover must not reset passwords or restart anything, so what cannot be observed counts as applied.
     proof = subject.claim.ownership if subject.claim else None
     taken_over = proof is not None and subject.takeover is not None and proof.time <= subject.takeover
-    resend_all = tracked is None and not taken_over and subject.spec.management_policies.drift_policy == "correct"
+    policies = subject.spec.management_policies
+    assumed = taken_over or (policies.assume_applied and (proof is None or proof.origin == "adopted"))
+    resend_all = tracked is None and not assumed and policies.drift_policy == "correct"
     return replace(
         subject,
         tracked=tracked or {},
         changed=changed,
         edited=frozenset(name for name in changed if (tracked or {}).get(name) != ""),
         unsent=frozenset(applied) if resend_all else changed,
+    )
+
+
+def with_new_ownership(subject: ReconcileInput, origin: str, all_fields: frozenset[str]) -> ReconcileInput:
+    """Return the reconcile input right after the proof of ownership is recorded. No diff then counts as drift."""
+    assumed = origin == "adopted" and subject.spec.management_policies.assume_applied
+    return replace(
+        subject, changed=all_fields, edited=frozenset(), unsent=frozenset() if assumed else all_fields, digests={}
     )

@@ -15,6 +15,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import diff, hashes, statements
 from freehold.snowflake.planner.decide import decide, promotion_field
+from freehold.snowflake.planner.diff import with_new_ownership
 from freehold.snowflake.planner.state import (
     Absence,
     ClearIntent,
@@ -42,13 +43,9 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
             origin=decision.origin, created_on=observed.created_on, role=subject.role, time=observed.created_on
         )
         owned_claim = claim.model_copy(update={"ownership": proof, "create_attempt": None, "intent": None})
-        # As in a real reconcile, no diff counts as drift right after adoption.
         all_fields = frozenset({*subject.tracked, *hashes.field_hashes(subject.kind, subject.spec)})
         all_fields -= {promotion_field(subject)}
-        return simulate(
-            replace(subject, claim=owned_claim, changed=all_fields, edited=frozenset(), unsent=all_fields, digests={}),
-            observed,
-        )
+        return simulate(with_new_ownership(replace(subject, claim=owned_claim), decision.origin, all_fields), observed)
     if isinstance(decision, Observe | RecordOwnership | ClearIntent):
         raise TypeError(f"unexpected decision {decision} for {subject}, which is already observed and claimed")
     return subject, decision

@@ -77,6 +77,11 @@ class DataType:
         return str(self)
 
     @property
+    def short(self) -> str:
+        """The type as DDL, without a length that is the default in every account or less."""
+        return self.base if self.arguments in _DEFAULT_LENGTHS.get(self.base, ())[:1] else self.ddl
+
+    @property
     def has_default_length(self) -> bool:
         """True if the length is unspecified and depends on the account."""
         return not self.explicit and self.arguments in _DEFAULT_LENGTHS.get(self.base, ())

@@ -113,3 +113,6 @@ class _FlagsCodec(Codec):
 
     def read(self, raw: object) -> object:
         return raw
+
+    def spec_value(self, observed: tuple[bool, ...], /) -> object:
+        return all(observed) if len(set(observed)) == 1 else None

@@ -6,8 +6,8 @@ Sources: CREATE SERVICE, ALTER SERVICE, DROP SERVICE, SHOW SERVICES and SHOW END
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from typing import Annotated
+from collections.abc import Iterator, Mapping
+from typing import Annotated, Any
 
 import orjson
 from pydantic import Field
@@ -22,12 +22,14 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.model.capabilities import (
+    DESCRIBE,
     Adoption,
     AlterOptions,
     Broken,
     CreateOptions,
     DropOptions,
     Health,
+    ImportOptions,
     NeededIf,
     ObjectType,
     Pending,
@@ -190,7 +192,7 @@ class ServiceSpec(InSchemaSpec):
     """External access integrations that allow the service to reach hosts outside Snowflake."""
     external_access_integration_refs: list[Reference] | None = _fields.integration_refs()
     """References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations."""
-    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume")
+    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume", initial=True)
     """Resumes a suspended service when it receives a request. Defaults to true."""
     min_instances: int | None = prop("MIN_INSTANCES", show="min_instances", reset=set_to(1), ge=0, le=_MAX_INSTANCES)
     """Minimum number of instances. Defaults to 1."""
@@ -263,6 +265,17 @@ def _may_have_public_endpoint(spec: ServiceSpec) -> bool:
 
 _HAS_RELATIVE_PATH = " || ".join(f"has(self.{each}) && !self.{each}.startsWith('@')" for each in _SOURCES[1::2])
 
+
+def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    ready = values.get("minReadyInstances")
+    return {
+        "specification": next((row.get("spec") for row in DESCRIBE.rows(observation)), None),
+        "minReadyInstances": None if ready == values.get("minInstances", 1) else ready,
+        # A service that suspends itself is not meant to stay suspended.
+        "suspended": None if values.get("autoSuspendSecs") else values.get("suspended"),
+    }
+
+
 SERVICE = ObjectKind(
     spec=ServiceSpec,
     domain=Domain.SCHEMA,
@@ -319,4 +332,5 @@ SERVICE = ObjectKind(
         ),
     ),
     validate=_validate,
+    imports=ImportOptions(adjust=_imported, queries=(DESCRIBE,)),
 )

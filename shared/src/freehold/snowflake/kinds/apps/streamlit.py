@@ -13,7 +13,7 @@ from freehold.api.common import Reference
 from freehold.api.resource import Domain, Rule, at_most_one, only_when
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, split, split_exact
+from freehold.base.identifiers import InvalidName, qualified_as_needed, split, split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.kinds.common import handlers
@@ -52,6 +52,9 @@ class _DirectoryCodec(Codec):
     def read(self, raw: object) -> object:
         return None if raw is None else _parse_directory(str(raw), split)
 
+    def spec_value(self, observed: Any, /) -> object:
+        return handlers.format_stage_path(observed, qualified_as_needed)
+
 
 class _SourceDirectoryCodec(_DirectoryCodec):
     """Codec for the FROM directory, which Snowflake does not report after creation.
@@ -64,6 +67,9 @@ class _SourceDirectoryCodec(_DirectoryCodec):
 
     def matches(self, _desired: Any, observed: Any) -> bool:
         return observed is True
+
+    def spec_value(self, _observed: Any, /) -> object:
+        return None
 
 
 def _observe_root_location(observation: Observation) -> object:

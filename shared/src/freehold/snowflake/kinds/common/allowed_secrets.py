@@ -38,6 +38,9 @@ class AllowedSecretsCodec(QualifiedNameSet):
     def read(self, raw: object) -> frozenset[str]:
         return frozenset({ALL}) if str(raw).strip("[]").upper() == ALL else super().read(raw)
 
+    def spec_value(self, observed: frozenset[str], /) -> object:
+        return [ALL] if ALL in observed else super().spec_value(observed)
+
 
 def validate_allowed_secrets(spec: Any) -> Iterator[str]:
     """Yield an error if ALL is listed together with names."""

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Any
 
 from freehold.base.identifiers import needs_quotes, quote, unquote
-from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql import datatypes, lexer
 
 ExactNames = Callable[[str], Collection[str]]
 """Returns the names that a body refers to in their case-sensitive spelling."""
@@ -63,6 +63,23 @@ def described_types(signature: str, names: Iterable[str]) -> list[str] | None:
         position = _end_of_type(text, start)
         types.append(text[start:position].strip())
     return types if position == len(text) else None
+
+
+def described_arguments(signature: str) -> list[dict[str, str]]:
+    """Return the arguments in a described signature as a spec lists them. Raise ValueError if it is not recognized.
+
+    A name may be printed without quotes, so it ends at the first space that a known type follows.
+    """
+    text, start, arguments = signature.strip()[1:-1], 0, []
+    for space in (each.start() for each in re.finditer(" ", text)):
+        end = _end_of_type(text, space) if space > start else space
+        if space > start and (type_ := datatypes.parse_observed(text[space:end])).known:
+            name = unquote(text[start:space])
+            arguments.append({"name": quote(name) if needs_quotes(name) else name, "type": type_.short})
+            start = end + len(", ")
+    if start < len(text):
+        raise ValueError("the signature is not recognized")
+    return arguments
 
 
 def _end_of_type(text: str, start: int) -> int:

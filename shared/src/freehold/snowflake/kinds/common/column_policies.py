@@ -9,13 +9,14 @@ from operator import attrgetter
 from typing import Annotated, Any, ClassVar, Protocol
 
 from pydantic import ConfigDict, Field
+from pydantic.alias_generators import to_camel
 
 from freehold.api.common import PartName, Reference
 from freehold.api.model import Model
 from freehold.api.resource import exactly_one, with_cel_rules
 from freehold.api.text import Names
 from freehold.base import sql
-from freehold.base.identifiers import qualified, split_exact, split_in_schema
+from freehold.base.identifiers import qualified, qualified_as_needed, split_exact, split_in_schema
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.model.capabilities import Query, Reservation
@@ -45,7 +46,9 @@ def references_query(target: Target, function: str = "POLICY_REFERENCES") -> Sql
     )
 
 
-QUERY = Query(DETAIL, references_query)
+_POLICY_TYPES = ("MASKING", "ROW ACCESS", "AGGREGATION", "JOIN", "PROJECTION", "STORAGE LIFECYCLE")
+
+QUERY = Query(DETAIL, references_query, requires=tuple(f"{each} POLICIES" for each in _POLICY_TYPES))
 """Lists the policies that are attached to an object."""
 
 
@@ -67,6 +70,9 @@ class _BoundPolicyName(BoundName):
 
     def read(self, raw: object) -> tuple[str, ...]:
         return split_in_schema(str(raw))
+
+    def spec_value(self, observed: tuple[str, ...], /) -> object:
+        return qualified_as_needed(observed)
 
 
 def bound_policy_name(sql_type: str, observe: FieldReader) -> Any:
@@ -194,6 +200,11 @@ class AttachedPolicy:
     def __str__(self) -> str:
         name = sql.identifier(*self.parts).text
         return f"{name} ({', '.join(self.columns)})" if self.columns else name
+
+    def spec_value(self, columns_field: str = "") -> dict[str, object]:
+        """Return the policy as a manifest writes it. `columns_field` is the manifest name of its columns."""
+        columns = {columns_field: list(self.columns)} if columns_field and self.columns else {}
+        return {"policy": qualified_as_needed(self.parts), **columns}
 
 
 def from_spec(use: AnyPolicyUse, columns: Iterable[str] = ()) -> AttachedPolicy:
@@ -347,6 +358,9 @@ class PolicyType(PolicyCodec):
         return (
             sql.sql("{verb} {policy}", verb=sql.keywords("UNSET" if self.uses_set else "DROP"), policy=target_clause),
         )
+
+    def spec_value(self, observed: AttachedPolicy, /) -> object:
+        return observed.spec_value(to_camel(self.columns))
 
 
 ROW_ACCESS = PolicyType("ROW ACCESS POLICY", "columns", "ON", dropped_by_name=True, tracks_columns=True)

@@ -69,6 +69,9 @@ class StagedFilesCodec(Codec):
             any(path == other and parts == stage[-len(parts) :] for stage, other in observed) for parts, path in desired
         )
 
+    def spec_value(self, observed: Sequence[StagePath], /) -> object:
+        return [format_stage_path(each, qualified_as_needed) for each in observed]
+
 
 def parse_staged_file(text: str, split_name: NameParser = split_exact) -> StagePath:
     """Parse a location such as `@DB.SCHEMA.STAGE/lib/code.py`. Raise InvalidName if it is invalid or has no path."""
@@ -163,6 +166,9 @@ class SecretsCodec(Codec):
     @staticmethod
     def _sorted(uses: Iterable[tuple[str, tuple[str, ...]]]) -> tuple[tuple[str, str], ...]:
         return tuple(sorted({(variable, qualified(secret)) for variable, secret in uses}))
+
+    def spec_value(self, observed: Sequence[tuple[str, str]], /) -> object:
+        return [{"variableName": key, "secretName": qualified_as_needed(split(name))} for key, name in observed]
 
 
 def _secret_pairs(uses: Iterable[SecretUse | tuple[str, str]]) -> Iterator[tuple[str, str]]:

@@ -10,7 +10,7 @@ from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.property import Target
 
 
-def _references_query(target: Target) -> Sql:
+def policy_references_query(target: Target) -> Sql:
     return sql.sql(
         "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => {name}))",
         database=sql.identifier(target.parts[0]),
@@ -26,7 +26,7 @@ def _format_reference(row: Row) -> str:
 
 
 ATTACHMENT_BLOCKER = DropBlocker(
-    _references_query,
+    policy_references_query,
     name=_format_reference,
     remedy="detach the policy from these objects first",
     enforced_by_snowflake=True,

@@ -16,7 +16,14 @@ from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.base.text import pluralize
-from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    CreateOptions,
+    ImportOptions,
+    ObjectType,
+    ShowOptions,
+    StatusOptions,
+)
 from freehold.snowflake.model.codecs import Choice, Codec, Number
 from freehold.snowflake.model.fields import object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -67,6 +74,9 @@ class _TriggersCodec(Codec):
     def read(self, raw: object) -> object:
         return raw
 
+    def spec_value(self, observed: Sequence[Trigger], /) -> object:
+        return [each.model_dump(by_alias=True) for each in observed]
+
 
 def _observe_triggers(observation: Observation) -> object:
     if not observation.row.keys() >= set(_THRESHOLD_COLUMNS.values()):
@@ -87,6 +97,9 @@ class _CreditsCodec(Number):
     def read(self, raw: object) -> float | None:
         return float(str(raw)) if raw not in (None, "") else None
 
+    def spec_value(self, observed: float, /) -> object:
+        return int(observed)
+
 
 class _TimestampCodec(Codec):
     """Codec for IMMEDIATELY or a UTC timestamp with minute precision. SHOW prints it in the session time zone."""
@@ -106,6 +119,9 @@ class _TimestampCodec(Codec):
             return _parse_timestamp(re.sub(r" (?=[Z+-])", "", str(raw)))
         except ValueError:
             return UNKNOWN
+
+    def spec_value(self, observed: datetime, /) -> object:
+        return f"{observed:%Y-%m-%d %H:%M}"
 
 
 def _parse_timestamp(text: str) -> datetime:
@@ -204,6 +220,13 @@ def _warnings(spec: ResourceMonitorSpec) -> tuple[str, ...]:
     return ("spec.creditQuota has no effect without triggers; add spec.triggers",)
 
 
+def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    """Omit the schedule of a monitor that was created without one. It starts on the first day of that month."""
+    start = _TimestampCodec().read(observation.row.get("start_time"))
+    is_default = isinstance(start, datetime) and start.date() == observation.created_on.date().replace(day=1)
+    return {"frequency": None, "startTimestamp": None} if is_default and values.get("frequency") == "MONTHLY" else {}
+
+
 RESOURCE_MONITOR = ObjectKind(
     spec=ResourceMonitorSpec,
     domain=Domain.ACCOUNT,
@@ -249,4 +272,5 @@ RESOURCE_MONITOR = ObjectKind(
         ),
     ),
     warnings=_warnings,
+    imports=ImportOptions(adjust=_imported),
 )

@@ -7,7 +7,7 @@ Sources: "CREATE WAREHOUSE", "CREATE ADAPTIVE WAREHOUSE", "CREATE INTERACTIVE WA
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
@@ -18,7 +18,14 @@ from freehold.base import sql
 from freehold.base.identifiers import split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank, spellings
-from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    CreateOptions,
+    ImportOptions,
+    ObjectType,
+    ShowOptions,
+    StatusOptions,
+)
 from freehold.snowflake.model.codecs import Choice, Identifier, Number, QualifiedNameSet
 from freehold.snowflake.model.fields import comment, custom, object_name, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -78,6 +85,13 @@ _NOT_ADAPTIVE = (
     "resourceConstraint",
     "generation",
     "maxConcurrencyLevel",
+)
+_NOT_INTERACTIVE = (
+    "scalingPolicy",
+    "enableQueryAcceleration",
+    "queryAccelerationMaxScaleFactor",
+    "resourceConstraint",
+    "generation",
 )
 _ADAPTIVE_ONLY = ("maxQueryPerformanceLevel", "queryThroughputMultiplier")
 INAPPLICABLE_FIELDS: Mapping[str, tuple[str, ...]] = {
@@ -153,14 +167,7 @@ RULES = (
         "tables and fallbackWarehouse require warehouseType INTERACTIVE",
     ),
     _forbidden_for_type(ADAPTIVE, *_NOT_ADAPTIVE),
-    _forbidden_for_type(
-        INTERACTIVE,
-        "scalingPolicy",
-        "enableQueryAcceleration",
-        "queryAccelerationMaxScaleFactor",
-        "resourceConstraint",
-        "generation",
-    ),
+    _forbidden_for_type(INTERACTIVE, *_NOT_INTERACTIVE),
     Rule(
         f"!({_type_is(SNOWPARK)}) || !has(self.enableQueryAcceleration) || !self.enableQueryAcceleration",
         f"warehouseType {SNOWPARK} does not support enableQueryAcceleration: true; set it to false or remove it",
@@ -251,14 +258,28 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
     warehouse_size: Size | None = prop("WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP)
     """Size of the warehouse, in any spelling that Snowflake uses. Removing the field keeps the current size."""
     max_cluster_count: int | None = prop(
-        "MAX_CLUSTER_COUNT", show="max_cluster_count", missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS
+        "MAX_CLUSTER_COUNT",
+        show="max_cluster_count",
+        missing=1,
+        reset=_RESET_CLUSTER_COUNT,
+        ge=1,
+        le=MAX_CLUSTERS,
+        initial=1,
     )
     """Maximum number of clusters. Larger sizes allow fewer clusters. Requires Enterprise Edition."""
     min_cluster_count: int | None = prop(
-        "MIN_CLUSTER_COUNT", show="min_cluster_count", missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS
+        "MIN_CLUSTER_COUNT",
+        show="min_cluster_count",
+        missing=1,
+        reset=_RESET_CLUSTER_COUNT,
+        ge=1,
+        le=MAX_CLUSTERS,
+        initial=1,
     )
     """Minimum number of clusters while the warehouse is running. Requires Enterprise Edition."""
-    scaling_policy: Literal["STANDARD", "ECONOMY"] | None = prop("SCALING_POLICY", show="scaling_policy")
+    scaling_policy: Literal["STANDARD", "ECONOMY"] | None = prop(
+        "SCALING_POLICY", show="scaling_policy", initial="STANDARD"
+    )
     """Policy for starting clusters. STANDARD minimizes queuing, and ECONOMY keeps clusters fully loaded."""
     auto_suspend: int | None = prop(
         "AUTO_SUSPEND", show="auto_suspend", codec=Number(absent=0), reset=set_to(600), ge=0
@@ -266,7 +287,7 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
     """Seconds of inactivity after which the warehouse is suspended. 0 means never. An interactive warehouse requires 0
     or at least 86400.
     """
-    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume")
+    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume", initial=True)
     """Resumes a suspended warehouse when a query is submitted."""
     initially_suspended: bool | None = prop("INITIALLY_SUSPENDED", create_only=True)
     """Creates the warehouse in the suspended state. Has no effect after creation."""
@@ -281,7 +302,7 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
     enable_query_acceleration: bool | None = prop("ENABLE_QUERY_ACCELERATION", show="enable_query_acceleration")
     """Enables the query acceleration service, which runs parts of queries on shared compute."""
     query_acceleration_max_scale_factor: int | None = prop(
-        "QUERY_ACCELERATION_MAX_SCALE_FACTOR", show="query_acceleration_max_scale_factor", ge=0, le=100
+        "QUERY_ACCELERATION_MAX_SCALE_FACTOR", show="query_acceleration_max_scale_factor", ge=0, le=100, initial=8
     )
     """Maximum compute for query acceleration, as a multiple of the warehouse size. 0 means no limit."""
     resource_constraint: (
@@ -292,6 +313,7 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
         observe=_observe_constraint,
         reset=_RESET_CONSTRAINT,
         codec=Choice(case={f"MEMORY_{n}X_X86": f"MEMORY_{n}X_x86" for n in (1, 16, 64)}),
+        initial=DEFAULT_CONSTRAINT,
     )
     """Memory and CPU architecture of a Snowpark-optimized warehouse. Each value supports only certain sizes."""
     generation: Literal["1", "2"] | None = prop("GENERATION", show="generation", reset=_RESET_GENERATION)
@@ -348,6 +370,11 @@ def _warnings(spec: WarehouseSpec) -> Iterator[str]:
         )
 
 
+def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    type_ = values.get("warehouseType", "STANDARD")
+    return dict.fromkeys(_NOT_INTERACTIVE if type_ == INTERACTIVE else INAPPLICABLE_FIELDS.get(type_, ()))
+
+
 WAREHOUSE = ObjectKind(
     spec=WarehouseSpec,
     domain=Domain.ACCOUNT,
@@ -391,4 +418,5 @@ WAREHOUSE = ObjectKind(
     ),
     rules=RULES,
     warnings=_warnings,
+    imports=ImportOptions(adjust=_imported, is_system=lambda row: str(row["name"]).startswith("SYSTEM$")),
 )

@@ -76,6 +76,11 @@ class ReplicationCodec(Codec):
     def read(self, raw: object) -> object:
         return raw
 
+    def spec_value(self, observed: ReplicationAccounts, /) -> object:
+        replicated, failover = observed
+        targets = [{"accountIdentifier": each, "withFailover": each in failover} for each in sorted(replicated)]
+        return {"enableToAccounts": targets} if targets else None
+
 
 def _observe_replication(observation: Observation) -> object:
     """Observe the replication and failover accounts. The local account, which SHOW always lists, is excluded."""

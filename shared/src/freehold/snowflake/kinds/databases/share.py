@@ -38,6 +38,9 @@ class _AccountsCodec(Codec):
         listed = (each.strip() for each in str(raw[0] or "").split(",")) if isinstance(raw, tuple) else ()
         return self.canonical([each for each in listed if "." in each and " " not in each])
 
+    def spec_value(self, observed: frozenset[str] | str, /) -> object:
+        return None if isinstance(observed, str) else sorted(observed)
+
 
 def _observe_accounts(observation: Observation) -> object:
     row = observation.row
@@ -99,6 +102,7 @@ class ShareSpec(ObjectSpec):
         reset=KEEP,
         separate_statement=True,
         recreate_when=lambda old, new: old is False and new is not False,
+        initial=True,
     )
     """Allows only secure views in the share. Defaults to true. It cannot be changed back to true in place."""
     comment: Text | None = comment()

@@ -11,7 +11,7 @@ from freehold.api.common import OwnName
 from freehold.api.resource import Domain, exactly_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, split, split_exact
+from freehold.base.identifiers import InvalidName, qualified_as_needed, split, split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, CONTAINER_RULES, ContainerSpec
 from freehold.snowflake.model.capabilities import Adoption, AlterOptions, Health, ObjectType, Pending, ShowOptions
@@ -55,6 +55,9 @@ class _ShareCodec(Codec):
         if not isinstance(observed, tuple):
             return True
         return desired[-1:] == observed[-1:] if len(desired) != len(observed) else desired == observed
+
+    def spec_value(self, observed: tuple[str, ...], /) -> object:
+        return qualified_as_needed(observed)
 
 
 def _from_share_clause(value: str) -> Sql:

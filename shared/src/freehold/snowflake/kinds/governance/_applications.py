@@ -9,13 +9,16 @@ from typing import Annotated, Any, Literal
 from freehold.api.common import Reference, ResourceRef
 from freehold.api.resource import Rule, exactly_one
 from freehold.api.text import Names
-from freehold.base.identifiers import duplicate_names, split_exact, split_in_schema
+from freehold.base.identifiers import duplicate_names, qualified_as_needed, split_exact, split_in_schema
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
+from freehold.snowflake.kinds.common.policy_references import policy_references_query
+from freehold.snowflake.model.capabilities import BindingSearch, FoundBinding
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -90,3 +93,22 @@ def duplicate_errors(field: str, columns: Iterable[str]) -> Iterator[str]:
     """Yield a validation error if a column is passed twice."""
     if duplicates := duplicate_names(columns):
         yield f"spec.{field}: duplicate column {duplicates[0]}"
+
+
+def search(policy_type: str) -> BindingSearch:
+    """Return the search for the tables, views or columns that have a policy of this type, other than through a tag."""
+
+    def read(_policy: Target, row: Row) -> Iterator[FoundBinding]:
+        object_type = str(row["ref_entity_domain"]).replace("_", " ")
+        if object_type != "TAG" and not row.get("tag_name"):
+            parts = tuple(str(row[f"ref_{each}_name"]) for each in ("database", "schema", "entity"))
+            column = {"columnName": row["ref_column_name"]} if row.get("ref_column_name") else {}
+            values = {"objectType": object_type, "tableName": qualified_as_needed(parts), **column}
+            yield FoundBinding(values, Target(object_type, parts))
+
+    return BindingSearch(
+        types=(policy_type,),
+        requires=policy_type,
+        query=lambda policy, _database: policy_references_query(policy),
+        read=read,
+    )

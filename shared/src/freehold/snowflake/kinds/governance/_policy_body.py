@@ -13,7 +13,12 @@ from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.identifiers import needs_quotes, repeated
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common.argument_names import described_types, quoted_names, with_exact_names
+from freehold.snowflake.kinds.common.argument_names import (
+    described_arguments,
+    described_types,
+    quoted_names,
+    with_exact_names,
+)
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.codecs import Codec, DataTypeCodec
 from freehold.snowflake.model.fields import checked, clause
@@ -64,6 +69,9 @@ class _SignatureCodec(Codec):
 
     def matches(self, desired: Signature, observed: str) -> bool:
         return desired.matches_described(observed)
+
+    def spec_value(self, observed: str, /) -> object:
+        return described_arguments(observed)
 
 
 def _arguments(spec: HasSignature) -> list[Argument]:

@@ -15,7 +15,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
 from freehold.snowflake.kinds.governance import _applications
-from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Query
+from freehold.snowflake.model.capabilities import BindingStatements, ImportOptions, ListQuery, Query
 from freehold.snowflake.model.fields import identifying, prop, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, UnrecognizedRow, column
@@ -117,6 +117,10 @@ def _validate(spec: MaskingPolicyApplicationSpec) -> Iterator[str]:
     yield from _applications.duplicate_errors("usingColumns", spec.using_columns or ())
 
 
+def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    return {"usingColumns": None} if len(values.get("usingColumns", ())) == 1 else {}
+
+
 MASKING_POLICY_APPLICATION = BindingKind(
     spec=MaskingPolicyApplicationSpec,
     domain=Domain.SCHEMA,
@@ -136,4 +140,5 @@ MASKING_POLICY_APPLICATION = BindingKind(
     queries=(Query(column_policies.DETAIL, lambda target: _applications.references_query(target.binding)),),
     rules=_applications.RULES,
     validate=_validate,
+    imports=ImportOptions(adjust=_imported, searches=(_applications.search(_MASKING),)),
 )

@@ -15,7 +15,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import ROW_ACCESS, AttachedPolicy
 from freehold.snowflake.kinds.governance import _applications
-from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
+from freehold.snowflake.model.capabilities import BindingStatements, ImportOptions, ListQuery
 from freehold.snowflake.model.fields import prop, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN, Row
@@ -104,4 +104,5 @@ ROW_ACCESS_POLICY_APPLICATION = BindingKind(
     privileges={"APPLY ROW ACCESS POLICY": ""},
     rules=_applications.RULES,
     validate=_validate,
+    imports=ImportOptions(searches=(_applications.search(_TYPE),)),
 )

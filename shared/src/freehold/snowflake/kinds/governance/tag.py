@@ -12,7 +12,7 @@ from freehold.api.common import Reference
 from freehold.api.resource import Domain, Rule, at_most_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import duplicate_names, split_exact, split_in_schema
+from freehold.base.identifiers import duplicate_names, qualified_as_needed, split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
@@ -67,6 +67,9 @@ class _NoAllowedValuesCodec(_AllowedValuesCodec):
 
     def canonical(self, value: Any) -> Any:
         return value if isinstance(value, bool) else super().canonical(value)
+
+    def spec_value(self, observed: tuple[str, ...], /) -> object:
+        return not observed
 
 
 def _literal_list(values: Sequence[str]) -> Sql:
@@ -168,6 +171,9 @@ class _PoliciesCodec(Codec):
         # Track each policy by name to distinguish it from policies that others attached.
         return ((str(AttachedPolicy(split_exact(each))), each) for each in value)
 
+    def spec_value(self, observed: frozenset[AttachedPolicy], /) -> object:
+        return sorted(qualified_as_needed(each.parts) for each in observed)
+
 
 def _observe_policies(observation: Observation) -> object:
     rows = (observation.details or {}).get(column_policies.DETAIL)
@@ -252,6 +258,7 @@ class TagSpec(RenamableSpec, InSchemaSpec):
         observe=column("propagate"),
         source="show.propagate",
         clause=_propagate_clause,
+        initial=_NO_PROPAGATION,
     )
     """Controls whether the tag propagates to objects derived from a tagged object. Requires Enterprise Edition.
     Changing it does not remove tags that were already propagated.

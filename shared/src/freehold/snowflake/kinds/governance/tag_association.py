@@ -9,17 +9,30 @@ from freehold.api.common import PartName, Reference, ReferenceWithKind
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, split_exact, split_exact_signature, split_in_schema
+from freehold.base.identifiers import (
+    InvalidName,
+    qualified_as_needed,
+    split_exact,
+    split_exact_signature,
+    split_in_schema,
+)
 from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import object_references
 from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
-from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
+from freehold.snowflake.model.capabilities import (
+    BindingSearch,
+    BindingStatements,
+    FoundBinding,
+    ImportOptions,
+    ListQuery,
+)
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import identifying, prop, qualified_name, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
@@ -131,6 +144,7 @@ def _parse_holder(spec: TagAssociationSpec) -> BindingPart:
     return bindings.object_part(spec.object_type, *parts)
 
 
+_NOT_SET_ON_OBJECT = ("INHERITED", "PROPAGATED", "CLASSIFIED")
 _INHERITED_LEVELS = ("ACCOUNT", "DATABASE", "SCHEMA", "TABLE")
 """Levels from which an object or column can inherit a tag."""
 
@@ -157,7 +171,7 @@ def _matches(binding: Binding, row: Row) -> bool:
     """Return whether a row is this tag, set directly on the object. Inherited and propagated values are not managed."""
     tag_parts = tuple(row[each] for each in ("tag_database", "tag_schema", "tag_name"))
     method, level = row.get("apply_method"), row.get("level")
-    if tag_parts != bindings.parse_tag(binding).parts or method in ("INHERITED", "PROPAGATED", "CLASSIFIED"):
+    if tag_parts != bindings.parse_tag(binding).parts or method in _NOT_SET_ON_OBJECT:
         return False
     # Older records have the method NULL or NONE. Only their level shows that a value is inherited.
     return method == "MANUAL" or level not in _INHERITED_LEVELS or level == _domain(binding)
@@ -209,6 +223,40 @@ def _warnings(spec: TagAssociationSpec) -> Iterator[str]:
             yield f"spec.objectName: {spec.object_name!r} is ignored; the tag is set on the ProviderConfig's account"
 
 
+def _search_object(holder: Target, database: str) -> Sql:
+    part = (holder.object_type, Named(holder.parts, holder.arguments)) if holder.parts else bindings.ACCOUNT
+    return _list_query(bindings.tag_value((database, database, database), part)).query
+
+
+def _search_columns(holder: Target, database: str) -> Sql:
+    return sql.sql(
+        "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.TAG_REFERENCES_ALL_COLUMNS({name}, 'TABLE'))",
+        database=sql.identifier(database),
+        name=sql.literal(holder.name.text),
+    )
+
+
+def _found(holder: Target, row: Row) -> Iterator[FoundBinding]:
+    if row.get("apply_method") in _NOT_SET_ON_OBJECT:
+        return
+    tag = qualified_as_needed(str(row[each]) for each in ("tag_database", "tag_schema", "tag_name"))
+    values = {"tagName": tag, "objectType": holder.object_type}
+    if holder.parts:
+        arguments = "" if holder.arguments is None else f"({', '.join(holder.arguments)})"
+        values["objectName"] = qualified_as_needed(holder.parts) + arguments
+    if column := row.get("column_name"):
+        values["columnName"] = str(column)
+        values["objectType"] = holder.object_type if holder.object_type == "ICEBERG TABLE" else "COLUMN"
+    yield FoundBinding(values, holder if holder.parts else None)
+
+
+# No query that is always up to date lists the objects of a tag.
+_SEARCHES = (
+    BindingSearch(types=get_args(TaggableType), requires="TAG", query=_search_object, read=_found),
+    BindingSearch(types=_TABLE_TYPES, requires="TAG", query=_search_columns, read=_found),
+)
+
+
 TAG_ASSOCIATION = BindingKind(
     spec=TagAssociationSpec,
     domain=Domain.SCHEMA,
@@ -236,4 +284,5 @@ TAG_ASSOCIATION = BindingKind(
     ),
     validate=_validate,
     warnings=_warnings,
+    imports=ImportOptions(searches=_SEARCHES),
 )

@@ -212,6 +212,14 @@ def _canonical(location: StorageLocation) -> Location:
     return Location(location.name, _settings(values), location.storage_aws_external_id)
 
 
+def _spec_value(location: Location) -> dict[str, object]:
+    values = {str(StorageLocation.model_fields[_COMPARED[key]].alias): value for key, value in location.settings}
+    if location.external_id and not arns.is_generated_external_id(location.external_id):
+        values["storageAWSExternalID"] = location.external_id
+    credentials: dict[str, object] = {"credentials": {}} if values["storageProvider"] == "S3COMPAT" else {}
+    return {"name": location.name, **values, **credentials}
+
+
 class LocationsCodec(Codec):
     """Codec for the ordered locations of a volume."""
 
@@ -220,6 +228,9 @@ class LocationsCodec(Codec):
 
     def read(self, raw: object) -> object:
         return raw
+
+    def spec_value(self, observed: Sequence[Location], /) -> object:
+        return list(map(_spec_value, observed))
 
 
 def _described(observation: Observation) -> list[dict[str, Any]]:

@@ -140,6 +140,11 @@ class _AuthenticationCodec(PropertyGroup):
             if value and not each.property.secret and (part := each.value(value)) is not None
         }
 
+    def spec_value(self, observed: Mapping[str, object], /) -> object:
+        values = super().spec_value(observed)
+        secret_field = {"OAUTH": "oauthClientSecret", "BEARER": "bearerToken"}.get(str(observed.get("TYPE")))
+        return {**values, secret_field: {}} if secret_field and isinstance(values, dict) else values
+
 
 _AUTHENTICATION = _AuthenticationCodec(RestAuthentication)
 

@@ -30,6 +30,7 @@ from freehold.snowflake.kinds.tables.table import TABLE, TableSpec
 from freehold.snowflake.model.capabilities import (
     Adoption,
     Health,
+    ImportOptions,
     ObjectType,
     Pending,
     Query,
@@ -271,7 +272,7 @@ class IcebergTableSpec(TableSpec):
     """Polls the catalog for changes. The resource is not Ready while the refresh fails. Not for MANAGED."""
     error_logging: bool | None = prop("ERROR_LOGGING")
     """Logs the rows that a DML statement rejects. Snowflake does not report it, so drift is not detected."""
-    iceberg_version: int | None = _fixed("ICEBERG_VERSION", "iceberg_table_format_version", ge=2, le=3)
+    iceberg_version: int | None = _fixed("ICEBERG_VERSION", "iceberg_table_format_version", ge=2, le=3, initial=2)
     """Version of the Iceberg table format."""
     enable_iceberg_merge_on_read: bool | None = parameter("ENABLE_ICEBERG_MERGE_ON_READ")
     """Writes delete files instead of rewriting data files."""
@@ -334,6 +335,19 @@ def _only_for(types: tuple[str, ...], fields: str) -> Iterator[Rule]:
 
 _EXTERNAL = ("REST", "GLUE", "DELTA_FILES", "ICEBERG_FILES")
 
+_ONLY_FOR: Mapping[tuple[str, ...], str] = {
+    (
+        _MANAGED,
+    ): """catalogSync catalogSyncRef changeTracking clusterBy constraints dataRetentionTimeInDays droppedColumns
+        enableDataCompaction errorLogging icebergVersion maxDataExtensionTimeInDays partitionBy transient""",
+    (_MANAGED, "REST"): "enableIcebergMergeOnRead pathLayout storageSerializationPolicy targetFileSize",
+    (_MANAGED, "DELTA_FILES"): "baseLocation",
+    ("REST",): "icebergMergeOnReadBehavior",
+    ("REST", "GLUE"): "catalogNamespace",
+    _EXTERNAL: "autoRefresh catalogIntegrationRef logEventLevel replaceInvalidCharacters",
+}
+"""The fields that only some catalog types have."""
+
 _RULES = (
     *TABLE.rules,
     at_most_one("externalVolume", "externalVolumeRef"),
@@ -350,17 +364,21 @@ _RULES = (
         "catalog must be SNOWFLAKE for MANAGED, and a catalog integration otherwise",
     ),
     only_when(("changeTracking",), "self.changeTracking", "changeTracking cannot be false for an Iceberg table"),
-    *_only_for(
-        (_MANAGED,),
-        """catalogSync catalogSyncRef changeTracking clusterBy constraints dataRetentionTimeInDays droppedColumns
-        enableDataCompaction errorLogging icebergVersion maxDataExtensionTimeInDays partitionBy transient""",
-    ),
-    *_only_for((_MANAGED, "REST"), "enableIcebergMergeOnRead pathLayout storageSerializationPolicy targetFileSize"),
-    *_only_for((_MANAGED, "DELTA_FILES"), "baseLocation"),
-    *_only_for(("REST",), "icebergMergeOnReadBehavior"),
-    *_only_for(("REST", "GLUE"), "catalogNamespace"),
-    *_only_for(_EXTERNAL, "autoRefresh catalogIntegrationRef logEventLevel replaceInvalidCharacters"),
+    *(rule for types, fields in _ONLY_FOR.items() for rule in _only_for(types, fields)),
 )
+
+
+def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    """SHOW does not name the type of an external catalog. REST allows every field that GLUE does."""
+    if values.get("catalogType") == _MANAGED:
+        # Snowflake appends a random suffix to the base location.
+        return {"catalog": None, "baseLocation": None}
+    if "catalogTableName" not in values and "baseLocation" not in values:
+        raise ValueError("Snowflake does not return metadataFilePath")
+    catalog_type = "REST" if "catalogTableName" in values else "DELTA_FILES"
+    inapplicable = {name for types, names in _ONLY_FOR.items() if catalog_type not in types for name in names.split()}
+    return {**dict.fromkeys((*inapplicable, "columns")), "catalogType": catalog_type}
+
 
 ICEBERG_TABLE = ObjectKind(
     spec=IcebergTableSpec,
@@ -377,7 +395,10 @@ ICEBERG_TABLE = ObjectKind(
             table_columns.LISTING,
         ),
         # POLICY_REFERENCES has the domain TABLE for all types of tables.
-        Query(column_policies.DETAIL, lambda target: column_policies.QUERY.build(replace(target, object_type="TABLE"))),
+        replace(
+            column_policies.QUERY,
+            build=lambda target: column_policies.references_query(replace(target, object_type="TABLE")),
+        ),
         *(each for each in TABLE.queries if each.name not in (table_columns.DETAIL, column_policies.DETAIL)),
         TABLE_ROW,
     ),
@@ -394,4 +415,5 @@ ICEBERG_TABLE = ObjectKind(
     write_only={"pathLayout": (lambda spec: spec.path_layout, "FLAT")},
     rules=_RULES,
     validate=_validate,
+    imports=ImportOptions(adjust=_imported),
 )

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import operator
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Annotated, Any, Literal
@@ -99,6 +99,9 @@ class _NullIfCodec(Codec):
     def matches(self, desired: Any, observed: Any) -> bool:
         return bool(observed == (f"[{', '.join(desired)}]" if isinstance(observed, str) else desired))
 
+    def spec_value(self, observed: str | tuple[str, ...], /) -> object:
+        return list(filter(None, observed[1:-1].split(", ")) if isinstance(observed, str) else observed)
+
 
 @dataclass(frozen=True)
 class FormatOption(Property):
@@ -143,6 +146,8 @@ def _option(
         observe=_option_observer(keyword),
         source=f"show.format_options.{keyword}",
         reset=Reset(from_spec=default) if callable(default) else set_to(default),
+        # `inapplicable_options` removes a default that depends on the type.
+        initial=UNKNOWN if callable(default) else None,
         separate_statement=separate_statement,
         check=check,
     )
@@ -360,3 +365,11 @@ def delimiter_errors(options: FormatOptions) -> tuple[str, ...]:
     if "NONE" in (field, record) or not (field in record or record in field):
         return ()
     return (f"fieldDelimiter {field!r} and recordDelimiter {record!r} must not contain each other",)
+
+
+def inapplicable_options(values: Mapping[str, Any]) -> dict[str, None]:
+    """Return None for each imported option that the type lacks, or whose default depends on the type and is set."""
+    type_ = values.get("type")
+    names = [each.name for each in option_fields(FormatOptions) if type_ not in getattr(each.property, "types", ())]
+    null_if, default = values.get("nullIf", []), [r"\N"] if type_ == "CSV" else []
+    return {**dict.fromkeys(names), **({"nullIf": None} if null_if == default else {})}

@@ -15,7 +15,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, split, split_exact, split_in_schema
+from freehold.base.identifiers import InvalidName, qualified_as_needed, split, split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.loading import _format_options
 from freehold.snowflake.kinds.loading._format_options import FORMAT_RULES, FormatOptions, unescape_described
@@ -95,6 +95,15 @@ class _FileFormatCodec(PropertyGroup):
     def parts(self, value: FileFormatUse, /) -> Iterable[tuple[str, Any]]:
         return ((f"options.{name}", part) for name, part in super().parts(value.options)) if value.options else ()
 
+    def spec_value(self, observed: Mapping[str, object], /) -> object:
+        if name := observed.get(_FORMAT_NAME):
+            return {"formatName": qualified_as_needed(split(str(name)))}
+        options = super().spec_value(observed)
+        if not isinstance(options, dict):
+            return None
+        omitted = _format_options.inapplicable_options(options)
+        return {"options": {key: value for key, value in options.items() if key not in omitted}}
+
 
 def _format_name_parts(observed: Mapping[str, object]) -> object:
     """Return the name parts of the format in DESCRIBE output, None if it has no name, or UNKNOWN if unparsable."""
@@ -131,6 +140,7 @@ def file_format() -> Any:
         # There is no UNSET, so reset to the default of a new stage.
         reset=Reset(from_spec=lambda _spec: {"TYPE": "CSV"}),
         details=(DETAIL,),
+        initial={"options": {"type": "CSV"}},
     )
 
 
@@ -178,6 +188,7 @@ def directory(model: type[Directory]) -> Any:
         clause=lambda value: sql.sql("DIRECTORY = {group}", group=group.render(value)),
         details=(DETAIL,),
         recreate_when=group.requires_recreate if fixed_options else None,
+        initial={"enable": False},
     )
 
 

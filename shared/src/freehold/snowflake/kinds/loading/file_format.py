@@ -4,8 +4,13 @@ from __future__ import annotations
 
 from freehold.api.resource import Domain
 from freehold.api.text import Text
-from freehold.snowflake.kinds.loading._format_options import FORMAT_RULES, FormatOptions, delimiter_errors
-from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, ShowOptions
+from freehold.snowflake.kinds.loading._format_options import (
+    FORMAT_RULES,
+    FormatOptions,
+    delimiter_errors,
+    inapplicable_options,
+)
+from freehold.snowflake.model.capabilities import AlterOptions, ImportOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.fields import comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
@@ -40,4 +45,5 @@ FILE_FORMAT = ObjectKind(
     alter=AlterOptions(separator=" ", create_or_alter=True, rewrite=_order_parse_header),
     rules=(*IN_SCHEMA_RULES, *FORMAT_RULES),
     validate=delimiter_errors,
+    imports=ImportOptions(adjust=lambda _observation, values: inapplicable_options(values)),
 )

@@ -80,6 +80,7 @@ class InternalStageSpec(RenamableSpec, InSchemaSpec):
         reset=KEEP,
         is_default=lambda observation: observation.row.get("type") == "INTERNAL",
         recreate_when=_ENCRYPTION_CODEC.requires_recreate,
+        initial={"type": "SNOWFLAKE_FULL"},
     )
     """Encryption of the files. Cannot be changed in place, and recreating the stage loses its files."""
     directory: InternalDirectory | None = directory(InternalDirectory)

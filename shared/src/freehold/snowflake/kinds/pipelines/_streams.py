@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Annotated, Any, Literal, TypeVar, Unpack
 
 from pydantic import AwareDatetime, ConfigDict, Field
@@ -18,6 +18,7 @@ from freehold.snowflake.model.capabilities import (
     Adoption,
     Broken,
     Health,
+    ImportOptions,
     ObjectType,
     Prerequisite,
     StatusOptions,
@@ -76,6 +77,9 @@ class _SourceCodec(Codec):
 
     def read(self, raw: object) -> object:
         return raw
+
+    def spec_value(self, observed: tuple[str, ...], /) -> object:
+        return observed[-1]
 
 
 def _observe_source(observation: Observation) -> object:
@@ -187,6 +191,16 @@ _WRITE_ONLY: dict[str, tuple[Callable[[Any], object], object]] = {
 }
 
 
+def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    """Name the schema of a source that is not in the stream's own."""
+    parts = _observe_source(observation)
+    if not isinstance(parts, tuple):
+        raise ValueError("Snowflake does not return its source")  # noqa: TRY004
+    if parts[0] != values["databaseName"]:
+        return {"sourceDatabaseName": parts[0], "sourceSchemaName": parts[1]}
+    return {"sourceSchemaName": None if parts[1] == values["schemaName"] else parts[1]}
+
+
 def stream_kind(
     spec: type[S],
     *,
@@ -235,4 +249,5 @@ def stream_kind(
             ),
             *rules,
         ),
+        imports=ImportOptions(adjust=_imported),
     )

@@ -193,10 +193,16 @@ class _TaskNameCodec(Codec):
     def read(self, raw: object) -> object:
         return raw
 
+    def spec_value(self, observed: Any, /) -> object:
+        return observed[-1]
+
 
 class _TaskSetCodec(_TaskNameCodec):
     def canonical(self, value: Any) -> tuple[TaskName, ...]:
         return tuple(sorted(set(value)))
+
+    def spec_value(self, observed: Any, /) -> object:
+        return [{"name": each[-1]} for each in observed]
 
 
 def _in_same_schema(spec: Any, name: str | None) -> TaskName | None:
@@ -270,6 +276,10 @@ class _StateCodec(Codec):
     def canonical(self, value: Any) -> str:
         return {True: "suspended", False: "started"}.get(value, str(value).lower())
 
+    def spec_value(self, observed: str, /) -> object:
+        # A task that Snowflake has suspended is not meant to stay so.
+        return {"suspended": True, "started": False}.get(observed)
+
 
 def _observe_state(observation: Observation) -> object:
     state = str(observation.row.get("state") or "")
@@ -313,4 +323,6 @@ def _diff_suspend(spec: Any, observed: str, _tracked: Collection[str]) -> Iterat
 
 def suspend_field() -> Any:
     """Declare the suspend field."""
-    return diffed(_diff_suspend, codec=_StateCodec(), observe=_observe_state, source="show.state", reset=KEEP)
+    return diffed(
+        _diff_suspend, codec=_StateCodec(), observe=_observe_state, source="show.state", reset=KEEP, initial=True
+    )

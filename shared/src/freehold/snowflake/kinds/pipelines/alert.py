@@ -108,6 +108,7 @@ class AlertSpec(InSchemaSpec):
         source="show.state",
         codec=Boolean(),
         reset=KEEP,
+        initial=True,
     )
     """Suspends the alert. A new alert is suspended and runs only once this is false. A started alert is briefly
     suspended for any change except to its comment, which restarts its interval.

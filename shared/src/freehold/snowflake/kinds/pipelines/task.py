@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Annotated, Any, Literal
 
@@ -27,7 +27,14 @@ from freehold.snowflake.kinds.pipelines._task_graph import (
     suspend_field,
 )
 from freehold.snowflake.model import composite_fields
-from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, ShowOptions, StatusOptions
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    CreateOptions,
+    ImportOptions,
+    ObjectType,
+    ShowOptions,
+    StatusOptions,
+)
 from freehold.snowflake.model.codecs import Choice, Codec, Identifier, ScheduleCodec
 from freehold.snowflake.model.composite_fields import (
     PARAMETER_NAMES,
@@ -38,7 +45,7 @@ from freehold.snowflake.model.composite_fields import (
 )
 from freehold.snowflake.model.fields import comment, custom, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.observation import Observation, column
 from freehold.snowflake.model.property import Reset, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
@@ -264,6 +271,10 @@ def _warnings(spec: TaskSpec) -> tuple[str, ...]:
     return tuple(warnings)
 
 
+def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    return {"allowOverlappingExecution": None} if "overlapPolicy" in values else {}
+
+
 TASK = ObjectKind(
     spec=TaskSpec,
     domain=Domain.SCHEMA,
@@ -323,4 +334,5 @@ TASK = ObjectKind(
     ),
     validate=_validate,
     warnings=_warnings,
+    imports=ImportOptions(adjust=_imported),
 )

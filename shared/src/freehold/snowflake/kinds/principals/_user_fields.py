@@ -12,7 +12,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Rule, with_cel_rules
 from freehold.api.text import Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, printed_forms, qualified, split_exact, unquote
+from freehold.base.identifiers import InvalidName, printed_forms, qualified, qualified_as_needed, split_exact, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.observation import UNKNOWN, Observation
@@ -53,6 +53,10 @@ class DefaultNamespaceCodec(Codec):
         if observed is None or len(parts) > 1:
             return observed in printed_forms(*parts)
         return unquote(observed).upper() == parts[0].upper()
+
+    def spec_value(self, observed: str, /) -> object:
+        # Snowflake stores the text as it was written.
+        return qualified_as_needed(split_exact(observed))
 
 
 def check_namespace(text: str) -> None:
@@ -121,6 +125,13 @@ class WorkloadIdentityCodec(Codec):
         return all(
             _comparable(observed.get(key)) == _comparable(value) for key, value in _expected_info(desired).items()
         )
+
+    def spec_value(self, observed: Mapping[str, object], /) -> object:
+        values = {key: observed.get(key) for key in ("type", "issuer", "subject")}
+        values["oidcAudienceList"] = observed.get("audienceList")
+        if "awsAccount" in observed:
+            values["arn"] = "arn:{awsPartition}:iam::{awsAccount}:role/{iamRole}".format_map(observed)
+        return {key: value for key, value in values.items() if value}
 
 
 def workload_identity_query(target: Target) -> Sql:

@@ -6,7 +6,14 @@ from freehold.api.common import OwnName
 from freehold.api.resource import Domain, Rule
 from freehold.api.text import Text
 from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
-from freehold.snowflake.model.capabilities import Adoption, AlterOptions, DropOptions, ObjectType, StatusOptions
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    AlterOptions,
+    DropOptions,
+    ImportOptions,
+    ObjectType,
+    StatusOptions,
+)
 from freehold.snowflake.model.fields import comment, object_name
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
@@ -48,4 +55,5 @@ ACCOUNT_ROLE = ObjectKind(
             "name",
         ),
     ),
+    imports=ImportOptions(is_system=lambda row: row["name"] in SYSTEM_ROLES),
 )

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import timedelta
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
 from freehold.api.common import Name, OwnName, Reference, SecretKeyReference
 from freehold.api.resource import Domain, Rule, at_most_one, duration_within, only_when
@@ -28,6 +29,7 @@ from freehold.snowflake.model.capabilities import (
     CurrentLogin,
     Disabling,
     DropOptions,
+    ImportOptions,
     Lockout,
     LoginReview,
     ObjectType,
@@ -176,7 +178,7 @@ class UserSpec(RenamableSpec, ObjectSpec):
     default_role_ref: Reference | None = ref("AccountRole", resolves_to="default_role", weak=True)
     """Reference to an AccountRole resource, which does not have to be ready. Alternative to defaultRole."""
     default_secondary_roles: Literal["ALL", "NONE"] | None = prop(
-        "DEFAULT_SECONDARY_ROLES", show="default_secondary_roles", codec=SecondaryRolesCodec()
+        "DEFAULT_SECONDARY_ROLES", show="default_secondary_roles", codec=SecondaryRolesCodec(), initial="ALL"
     )
     """Secondary roles that are active in new sessions: ALL of the user's other roles, or NONE."""
     mins_to_bypass_mfa: int | None = prop("MINS_TO_BYPASS_MFA", ge=0, le=1440, alias="minsToBypassMFA")
@@ -222,7 +224,7 @@ class UserSpec(RenamableSpec, ObjectSpec):
     default, the previous key stops working at once.
     """
     type: Literal["PERSON", "SERVICE", "LEGACY_SERVICE"] | None = prop(
-        "TYPE", observe=_observe_type, codec=Choice(quoted=False), separate_statement=True
+        "TYPE", observe=_observe_type, codec=Choice(quoted=False), separate_statement=True, initial="PERSON"
     )
     """Type of the user. Defaults to PERSON. Use SERVICE for applications. A SERVICE user has no password."""
     workload_identity: WorkloadIdentity | None = prop(
@@ -322,6 +324,12 @@ _NETWORK_POLICY = Reservation.of_field(
     lambda user: bindings.attachment("NETWORK POLICY", bindings.object_part(TYPE, *user.parts)),
 )
 
+
+def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    defaults = {"loginName": values["name"].upper(), "displayName": values["name"]}
+    return {key: None for key, default in defaults.items() if values.get(key) == default}
+
+
 USER = ObjectKind(
     spec=UserSpec,
     domain=Domain.ACCOUNT,
@@ -336,7 +344,11 @@ USER = ObjectKind(
     },
     queries=(
         Query(DESCRIBE_QUERY, Target.describe),
-        Query(_user_fields.WORKLOAD_IDENTITY_DETAIL, _user_fields.workload_identity_query),
+        Query(
+            _user_fields.WORKLOAD_IDENTITY_DETAIL,
+            _user_fields.workload_identity_query,
+            empty_for=lambda row: Boolean().read(row.get("has_workload_identity")) is False,
+        ),
     ),
     show=ShowOptions(parameters=True, required_columns={"login_name", "owner"}),
     status=StatusOptions(
@@ -389,4 +401,5 @@ USER = ObjectKind(
         known_parameters_rule("parameters", USER_PARAMETERS),
     ),
     warnings=_warnings,
+    imports=ImportOptions(adjust=_imported, is_system=lambda row: row["name"] == "SNOWFLAKE"),
 )

@@ -74,6 +74,9 @@ class _RoleCodec(Codec):
     def read(self, raw: object) -> object:
         return raw
 
+    def spec_value(self, _observed: Any, /) -> object:
+        return None
+
 
 def _diff_promotion(spec: Any, observed: object, _tracked: object) -> Iterator[ItemDiff]:
     # Between two specs, the observed value is the earlier one of the field.

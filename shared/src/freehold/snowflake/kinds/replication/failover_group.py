@@ -10,7 +10,7 @@ the refreshes of such a group in its own account.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Annotated, Any, Literal
 
 from freehold.api.access import Operation
@@ -37,6 +37,7 @@ from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
     CurrentLogin,
+    ImportOptions,
     Lockout,
     LoginReview,
     ObjectType,
@@ -369,6 +370,14 @@ _PRIMARY_FIELDS = (
     "comment",
 )
 
+
+def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    """A secondary group shows the settings of its primary."""
+    if "asReplicaOf" not in values:
+        return {"suspended": None}
+    return {name: None for name in values if name not in ("name", "asReplicaOf", "suspended")}
+
+
 FAILOVER_GROUP = ObjectKind(
     spec=FailoverGroupSpec,
     operation=Operation.MANAGE_REPLICATION,
@@ -410,4 +419,5 @@ FAILOVER_GROUP = ObjectKind(
         only_when(("suspended",), "has(self.asReplicaOf)", "suspended requires asReplicaOf"),
         only_when(_PRIMARY_FIELDS, "!has(self.asReplicaOf)", "asReplicaOf allows only name, suspended and promote"),
     ),
+    imports=ImportOptions(adjust=_imported),
 )

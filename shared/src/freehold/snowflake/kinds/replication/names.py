@@ -9,7 +9,7 @@ from pydantic import StringConstraints
 
 from freehold.api.text import Names
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, qualified, split, split_exact
+from freehold.base.identifiers import InvalidName, qualified, qualified_as_needed, split, split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.observation import UNKNOWN
@@ -61,6 +61,9 @@ class PrimaryCodec(Codec):
             return UNKNOWN if raw is None else parse_primary(qualified(split(str(raw))))
         except InvalidName:
             return UNKNOWN
+
+    def spec_value(self, observed: tuple[str, ...], /) -> object:
+        return qualified_as_needed(observed)
 
 
 def replica_clause(value: str) -> Sql:

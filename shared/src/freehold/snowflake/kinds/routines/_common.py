@@ -18,9 +18,14 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule
 from freehold.api.text import SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import repeated
+from freehold.base.identifiers import qualified_as_needed, repeated
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common.argument_names import described_types, quoted_names, with_exact_names
+from freehold.snowflake.kinds.common.argument_names import (
+    described_arguments,
+    described_types,
+    quoted_names,
+    with_exact_names,
+)
 from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, LogLevel
 from freehold.snowflake.model.capabilities import (
     DESCRIBE,
@@ -112,6 +117,9 @@ class ArgumentsCodec(Codec):
             datatypes.parse_observed(each).signature for each in types
         ]
 
+    def spec_value(self, observed: ObservedArguments, /) -> object:
+        return described_arguments(observed.signature)
+
 
 def _observe_arguments(observation: Observation) -> object:
     """Observe the signature from DESCRIBE and the optional flags from SHOW. Return None if there are no arguments."""
@@ -148,6 +156,13 @@ class ReturnTypeCodec(Codec):
 
     def matches(self, desired: Any, observed: Any) -> bool:
         return matches(desired, observed)
+
+    def spec_value(self, observed: ReturnType, /) -> object:
+        if observed.type:
+            return observed.type.short
+        return (
+            f"TABLE ({', '.join(f'{qualified_as_needed([name])} {type_.short}' for name, type_ in observed.columns)})"
+        )
 
 
 _MAX_BODY_LENGTH = 1_000_000

@@ -87,6 +87,11 @@ class PackageSet(StringSet):
             version in ("", versions[name]) for name, version in desired
         )
 
+    def spec_value(self, observed: frozenset[tuple[str, str]], /) -> object:
+        return [
+            f"{name}:{version or 'latest'}" if ":" in name else name + version for name, version in sorted(observed)
+        ]
+
 
 def _is_procedure(spec: RoutineSpec) -> bool:
     return isinstance(spec, ProcedureSpec)
@@ -193,6 +198,9 @@ class _StagedFileCodec(handlers.StagedFilesCodec):
 
     def canonical(self, value: Any) -> tuple[handlers.StagePath, ...]:
         return super().canonical([value])
+
+    def spec_value(self, observed: Any, /) -> object:
+        return handlers.stage_path_sql(observed[0]) if observed else None
 
 
 # --- Fields ---

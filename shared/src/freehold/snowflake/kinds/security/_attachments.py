@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Annotated, Literal, TypeVar
 
 from freehold.api.access import Operation
@@ -12,9 +12,18 @@ from freehold.api.text import Names
 from freehold.base import sql
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import BindingStatements, Lockout, NeededIf
+from freehold.snowflake.model.capabilities import (
+    BindingSearch,
+    BindingStatements,
+    FoundBinding,
+    ImportOptions,
+    Lockout,
+    NeededIf,
+)
 from freehold.snowflake.model.fields import identifying, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
@@ -44,6 +53,30 @@ def target_clause(binding: Binding) -> Sql:
     holder = bindings.parse_attachment_target(binding)
     keyword = sql.keywords(holder.type)
     return sql.join((keyword, sql.name_sql(holder.name))) if holder.name else keyword
+
+
+def _search(spec: type[S], policy_type: str, statements: BindingStatements[S]) -> BindingSearch:
+    """Return the search that runs the kind's own query on the account and on each user."""
+
+    def binding(holder: Target, user_type: str = "") -> Binding:
+        part = bindings.object_part("USER", *holder.parts) if holder.parts else bindings.ACCOUNT
+        return bindings.attachment(f"{policy_type} FOR ALL {user_type} USERS" if user_type else policy_type, part)
+
+    def read(holder: Target, row: Row) -> Iterator[FoundBinding]:
+        by_type = "user_type" in spec.model_fields and not holder.parts and "target_scopes" in str(row.get("options"))
+        for user_type in ("", "PERSON", "SERVICE") if by_type else ("",):
+            if statements.matches(binding(holder, user_type), row):
+                values = {"targetType": holder.object_type, "targetName": "".join(holder.parts), "userType": user_type}
+                yield FoundBinding(
+                    {key: value for key, value in values.items() if value}, holder if holder.parts else None
+                )
+
+    return BindingSearch(
+        types=("ACCOUNT", "USER"),
+        requires=policy_type,
+        query=lambda holder, _database: statements.list_query(binding(holder)).query,
+        read=read,
+    )
 
 
 def attachment_kind(
@@ -87,4 +120,5 @@ def attachment_kind(
         warnings=warnings,
         lockout=lockout,
         operation=Operation.MANAGE_SECURITY_POLICIES,
+        imports=ImportOptions(searches=(_search(spec, policy_type, statements),)),
     )

@@ -18,7 +18,16 @@ from freehold.base.identifiers import InvalidName, quote, split, split_in_schema
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import sizes
-from freehold.snowflake.model.capabilities import BindingStatements, CurrentLogin, ListQuery, Lockout, LoginReview
+from freehold.snowflake.model.capabilities import (
+    BindingSearch,
+    BindingStatements,
+    CurrentLogin,
+    FoundBinding,
+    ImportOptions,
+    ListQuery,
+    Lockout,
+    LoginReview,
+)
 from freehold.snowflake.model.codecs import Choice, Codec, Identifier, IdentifierLiteral, QualifiedName
 from freehold.snowflake.model.composite_fields import BOOLEAN, MAX_PARAMETER_LENGTH, NUMBER, SESSION_PARAMETERS, STRING
 from freehold.snowflake.model.fields import identifying, prop
@@ -281,6 +290,14 @@ def _review(target: Target, spec: Any, _diffs: tuple[FieldDiff, ...], login: Cur
     return f"{key} would block the privileged roles for its OAuth token. Change the ProviderConfig's login first"
 
 
+def _found(_account: Target, row: Row) -> Iterator[FoundBinding]:
+    if row.get("level") == "ACCOUNT" and row["key"] not in REFUSED:
+        yield FoundBinding({"key": row["key"]})
+
+
+_SEARCH = BindingSearch(types=("ACCOUNT",), query=lambda *_: sql.keywords("SHOW PARAMETERS IN ACCOUNT"), read=_found)
+
+
 ACCOUNT_PARAMETER = BindingKind(
     spec=AccountParameterSpec,
     domain=Domain.ACCOUNT,
@@ -302,4 +319,5 @@ ACCOUNT_PARAMETER = BindingKind(
     validate=_validate,
     lockout=Lockout(review=_review),
     operation=Operation.SET_ACCOUNT_PARAMETERS,
+    imports=ImportOptions(searches=(_SEARCH,)),
 )

@@ -76,6 +76,10 @@ class _GroupCodec(Codec):
         values = {name: each.property.codec.read(entries[each.property.sql]) for name, each in self._fields.items()}
         return UNKNOWN if UNKNOWN in values.values() else values
 
+    def spec_value(self, observed: Mapping[str, object], /) -> object:
+        values = {name: self._fields[name].property.spec_value(part) for name, part in observed.items()}
+        return {name: value for name, value in values.items() if value is not None} or None
+
 
 class _ClientPolicyCodec(Codec):
     """Codec for the minimum versions. The canonical form maps each driver to its version."""
@@ -93,10 +97,16 @@ class _ClientPolicyCodec(Codec):
     def read(self, raw: object) -> Mapping[str, str]:
         return {name: _parse_group(each)["MINIMUM_VERSION"] for name, each in _parse_group(raw).items()}
 
+    def spec_value(self, observed: Mapping[str, str], /) -> object:
+        return {name: {"minimumVersion": version} for name, version in observed.items()}
+
 
 class _EnrollmentCodec(Choice):
     def matches(self, desired: Any, observed: Any) -> bool:
         return bool(desired == observed or (desired, observed) == ("OPTIONAL", _UI_ONLY))
+
+    def spec_value(self, observed: str, /) -> object:
+        return None if observed == _UI_ONLY else observed
 
 
 def _group(keyword: str, model: type[Model]) -> Any:

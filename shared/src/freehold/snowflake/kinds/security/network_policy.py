@@ -15,7 +15,7 @@ from freehold.api.common import OwnName, Reference
 from freehold.api.resource import Domain, at_most_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split, split_exact, split_in_schema, split_name_list
+from freehold.base.identifiers import qualified_as_needed, split, split_exact, split_in_schema, split_name_list
 from freehold.base.sql import Sql
 from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, ShowOptions
 from freehold.snowflake.model.codecs import Codec, StringSet
@@ -82,6 +82,9 @@ class _RulesCodec(Codec):
         if all(len(each) > 1 for each in observed):
             return bool(desired == observed)
         return sorted(each[-1] for each in desired) == sorted(each[-1] for each in observed)
+
+    def spec_value(self, observed: frozenset[tuple[str, ...]], /) -> object:
+        return sorted(map(qualified_as_needed, observed))
 
 
 def _addresses_field(prefix: str, check: Callable[[str], object]) -> Any:

@@ -54,6 +54,9 @@ class _BlockedRoles(_Roles):
     def matches(self, desired: Any, observed: Any) -> bool:
         return self.pieces(desired) <= set(observed) <= self.pieces(desired) | PRIVILEGED_ROLES
 
+    def spec_value(self, observed: Any, /) -> object:
+        return sorted(set(observed) - PRIVILEGED_ROLES)
+
 
 def roles(keyword: str) -> Any:
     """Declare a list of roles."""

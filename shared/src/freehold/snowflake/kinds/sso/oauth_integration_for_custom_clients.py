@@ -34,6 +34,9 @@ class _FingerprintedKey(PublicKeyCodec):
     def matches(self, desired: Any, observed: Any) -> bool:
         return bool(public_key_fingerprint(desired) == observed)
 
+    def spec_value(self, _observed: Any, /) -> object:
+        return None
+
 
 def _public_key(keyword: str, alias: str) -> Any:
     observe = describe_property(f"{keyword}_FP", missing="")

@@ -22,7 +22,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names, SqlText
 from freehold.base import sql
-from freehold.base.identifiers import duplicate_names, repeated, split_exact, split_in_schema
+from freehold.base.identifiers import duplicate_names, qualified_as_needed, repeated, split_exact, split_in_schema
 from freehold.base.identity import Binding, digest
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables.table_columns import expression_hash
@@ -157,6 +157,14 @@ class CanonicalConstraint:
         return f"{self.type} {sql.identifier_list(self.columns)}{target}"
 
 
+def _spec_value(key: CanonicalConstraint) -> dict[str, object]:
+    name = {} if key.name.startswith("SYS_CONSTRAINT_") else {"name": key.name}
+    target = (
+        {"foreignKey": {"table": qualified_as_needed(key.table), "columns": [*key.referenced]}} if key.table else {}
+    )
+    return {**name, "type": key.type, "columns": list(key.columns), **target}
+
+
 class ConstraintsCodec(Codec):
     """Codec for the constraints of a table. The canonical value holds only the keys, like the observed one."""
 
@@ -168,6 +176,9 @@ class ConstraintsCodec(Codec):
 
     def parts(self, value: Sequence[Constraint], /) -> Iterator[tuple[str, str]]:
         return ((str(canonical_constraint(each)), each.name or "") for each in value)
+
+    def spec_value(self, observed: Sequence[CanonicalConstraint], /) -> object:
+        return list(map(_spec_value, observed))
 
 
 def canonical_constraint(constraint: Constraint) -> CanonicalConstraint:

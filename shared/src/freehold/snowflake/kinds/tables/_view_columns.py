@@ -5,9 +5,11 @@ Source: "ALTER VIEW" and "DATA_METRIC_FUNCTION_REFERENCES" in the Snowflake SQL 
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import pairwise
 from typing import Annotated, Any, Protocol, Unpack
 
 import orjson
@@ -17,7 +19,7 @@ from freehold.api.common import PartName
 from freehold.api.model import Model
 from freehold.api.text import Names, Text
 from freehold.base import schedules, sql
-from freehold.base.identifiers import split_exact, split_in_schema, unquote
+from freehold.base.identifiers import qualified_as_needed, split, split_exact, split_in_schema, split_name_list, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import (
@@ -43,6 +45,7 @@ from freehold.snowflake.model.fields import Options, attribute, checked, custom,
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
 from freehold.snowflake.model.property import AlterAction, Change, DiffFunction, ItemDiff, Phase, Target
 from freehold.snowflake.model.steps import FieldDiff, Step
+from freehold.snowflake.sql import lexer
 from freehold.snowflake.sql.datatypes import DataType
 
 _PLACEHOLDER_TYPE = DataType("VARIANT")
@@ -98,6 +101,17 @@ class ViewColumnsCodec(Codec):
 
     def matches(self, desired: object, observed: Sequence[ObservedColumn] | Unknown) -> bool:
         return not desired and not isinstance(observed, Unknown) and not any(each.comment for each in observed)
+
+    def spec_value(self, observed: Sequence[ObservedColumn], /) -> object:
+        return [{"name": each.name, **each.comment_and_policies} for each in observed]
+
+
+def imported_columns(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    """Omit the columns if the statement has no column list, and none has a comment or a policy."""
+    tokens = lexer.canonical_tokens(str(observation.row.get("text")))
+    header = tokens[: tokens.index("AS")] if "AS" in tokens else ()
+    is_listed = any(each == "(" and unquote(name) == values["name"] for name, each in pairwise(header))
+    return {} if is_listed or any(len(each) > 1 for each in values.get("columns", ())) else {"columns": None}
 
 
 class HasViewColumns(Protocol):
@@ -278,6 +292,9 @@ class DataMetric(Model):
     """Suspends the function. A newly added function is started by default."""
 
 
+_CALL = re.compile(r'((?:"[^"]*"|\.)++) ON \((.*)\)', re.DOTALL)
+
+
 def _metric_call(function: Sequence[str], columns: Sequence[str]) -> Sql:
     """Build `"DB"."S"."F" ON ("A", "B")`, which identifies a data metric on a view."""
     return sql.sql("{function} ON {columns}", function=sql.identifier(*function), columns=sql.identifier_list(columns))
@@ -303,6 +320,18 @@ class _DataMetricsCodec(Codec):
 
     def parts(self, value: Sequence[DataMetric], /) -> Iterator[tuple[str, Any]]:
         return ((_declared_call(each).text, each) for each in value)
+
+    def spec_value(self, observed: Mapping[Sql, bool], /) -> object:
+        calls = ((_CALL.fullmatch(call.text), suspended) for call, suspended in sorted(observed.items(), key=str))
+        return [
+            {
+                "function": qualified_as_needed(split(call[1])),
+                "columns": list(map(unquote, split_name_list(call[2]))),
+                **({"suspend": True} if suspended else {}),
+            }
+            for call, suspended in calls
+            if call
+        ]
 
 
 def _metric_action(verb: str, *clause: Sql) -> AlterAction:

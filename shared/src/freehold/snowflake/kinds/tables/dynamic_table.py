@@ -6,7 +6,7 @@ Sources: CREATE DYNAMIC TABLE, ALTER DYNAMIC TABLE and SHOW DYNAMIC TABLES in th
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Annotated, Any, Literal
@@ -27,6 +27,7 @@ from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
+    ImportOptions,
     ObjectType,
     Query,
     ShowOptions,
@@ -282,6 +283,12 @@ class DynamicTableSpec(RenamableSpec, InSchemaSpec):
 
 _SCHEDULER_DISABLED = "(has(self.scheduler) && self.scheduler == 'DISABLE')"
 
+
+def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    mode = {"refreshMode": None} if _has_automatic_mode(observation) else {}
+    return {**_view_columns.imported_columns(observation, values), **mode}
+
+
 DYNAMIC_TABLE = ObjectKind(
     spec=DynamicTableSpec,
     domain=Domain.SCHEMA,
@@ -323,4 +330,5 @@ DYNAMIC_TABLE = ObjectKind(
         ),
     ),
     validate=lambda spec: column_policies.masking_errors(spec.columns or ()),
+    imports=ImportOptions(adjust=_imported),
 )

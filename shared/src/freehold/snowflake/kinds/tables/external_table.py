@@ -18,7 +18,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, at_most_one, exactly_one, only_when
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, split_exact, split_in_schema
+from freehold.base.identifiers import InvalidName, qualified_as_needed, split, split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import arns, column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse
@@ -28,6 +28,7 @@ from freehold.snowflake.kinds.tables.table_columns import ObservedColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     Health,
+    ImportOptions,
     ObjectType,
     Query,
     StatusOptions,
@@ -110,6 +111,14 @@ class _ColumnsCodec(Codec):
 
     def read(self, raw: object) -> object:
         return raw
+
+    def spec_value(self, observed: Sequence[ObservedColumn], /) -> object:
+        return [
+            {"name": each.name, "type": each.type.short, "as": each.expression}
+            | ({} if each.nullable else {"notNull": True})
+            for each in observed
+            if each.name != _VALUE
+        ]
 
 
 def _diff_columns(spec: Any, observed: Sequence[ObservedColumn], tracked: Collection[str]) -> Iterator[ItemDiff]:
@@ -202,6 +211,9 @@ class _LocationCodec(Codec):
         (stage, path), (name, url) = _parse_location(desired), observed
         return _is_same_name(stage, name.removeprefix("@")) and url.rstrip("/").endswith(path.rstrip("/"))
 
+    def spec_value(self, observed: tuple[str, str], /) -> object:
+        return f"@{qualified_as_needed(split(observed[0].removeprefix('@')))}"
+
 
 def _observe_location(observation: Observation) -> object:
     stage, url = observation.row.get("stage"), observation.row.get("location")
@@ -235,6 +247,9 @@ class _FileFormatCodec(composite_fields.SqlFragment):
     def matches(self, desired: str, observed: str) -> bool:
         return _format_type(desired) in (None, observed)
 
+    def spec_value(self, observed: str, /) -> object:
+        return f"TYPE = {observed}"
+
 
 class _FormatNameCodec(OptionalString):
     def render(self, value: Any) -> Sql:
@@ -242,6 +257,9 @@ class _FormatNameCodec(OptionalString):
 
     def matches(self, desired: str, observed: str | None) -> bool:
         return observed is not None and _is_same_name(split_exact(desired), observed)
+
+    def spec_value(self, observed: str, /) -> object:
+        return qualified_as_needed(split(observed))
 
 
 # --- The kind ---
@@ -384,6 +402,22 @@ def _validate(spec: ExternalTableSpec) -> Iterator[str]:
         yield f"spec.rowAccessPolicy.columns: must be [{_VALUE}], because the other columns are virtual"
 
 
+_STAGES = Query("stages", lambda _table: sql.keywords("SHOW STAGES IN ACCOUNT"))
+
+
+def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    """SHOW prints the location as a URL, which starts with that of the stage."""
+    stage, url = _parse_location(values["location"])[0], str(observation.row["location"])
+    stages = {(row["database_name"], row["schema_name"], row["name"]): row for row in _STAGES.rows(observation)}
+    if stage not in stages or not url.startswith(prefix := str(stages[stage]["url"]).rstrip("/")):
+        raise ValueError("its stage is not visible, so the path in its location is unknown")
+    return {
+        "location": format_stage_path((stage, url.removeprefix(prefix).lstrip("/")), qualified_as_needed),
+        **({"fileFormat": None} if "fileFormatName" in values else {}),
+        **({"autoRefresh": False, "refreshOnCreate": False} if "tableFormat" in values else {}),
+    }
+
+
 EXTERNAL_TABLE = ObjectKind(
     spec=ExternalTableSpec,
     only_expressions=True,
@@ -434,4 +468,5 @@ EXTERNAL_TABLE = ObjectKind(
         ),
     ),
     validate=_validate,
+    imports=ImportOptions(adjust=_imported, queries=(_STAGES,)),
 )

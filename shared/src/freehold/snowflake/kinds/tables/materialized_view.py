@@ -26,6 +26,7 @@ from freehold.snowflake.model.capabilities import (
     Broken,
     CreateOptions,
     Health,
+    ImportOptions,
     ObjectType,
     Query,
     ShowOptions,
@@ -96,7 +97,11 @@ class MaterializedViewSpec(RenamableSpec, InSchemaSpec):
     cluster_by: ClusteringKey | None = clustering_key()
     """Columns or expressions of the clustering key."""
     automatic_clustering: bool | None = custom(
-        alter=_alter_reclustering, observe=_observe_reclustering, source="show.automatic_clustering", codec=Boolean()
+        alter=_alter_reclustering,
+        observe=_observe_reclustering,
+        source="show.automatic_clustering",
+        codec=Boolean(),
+        initial=True,
     )
     """Reclusters the view automatically. Requires clusterBy. Defaults to true."""
     suspended: bool | None = suspended(_observe_suspended, "show.invalid_reason")
@@ -135,4 +140,5 @@ MATERIALIZED_VIEW = ObjectKind(
         only_when(("automaticClustering",), "has(self.clusterBy)", "automaticClustering requires clusterBy"),
     ),
     validate=lambda spec: column_policies.masking_errors(spec.columns or ()),
+    imports=ImportOptions(adjust=_view_columns.imported_columns),
 )

@@ -256,7 +256,11 @@ TABLE = ObjectKind(
     queries=(
         Query(table_columns.DETAIL, table_columns.columns_query, table_columns.LISTING),
         column_policies.QUERY,
-        Query(_search_optimization.DETAIL, _search_optimization.describe),
+        Query(
+            _search_optimization.DETAIL,
+            _search_optimization.describe,
+            empty_for=lambda row: row.get("search_optimization") == "OFF",
+        ),
         *_constraints.KEY_QUERIES.values(),
     ),
     show=ShowOptions(history=True, parameters=True),

@@ -23,7 +23,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Rule, at_most_one, with_cel_rules
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import qualified, split, split_exact, split_in_schema
+from freehold.base.identifiers import qualified, qualified_as_needed, split, split_exact, split_in_schema
 from freehold.base.identity import digest
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
@@ -38,6 +38,7 @@ from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import attribute, checked, ref
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, RequiredCells, Row, Unknown
 from freehold.snowflake.model.property import KEEP, Change, Target
+from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
 
@@ -242,6 +243,30 @@ class ObservedColumn:
     policy_argument: bool = False
     masked: bool = False
 
+    @property
+    def comment_and_policies(self) -> dict[str, object]:
+        """The comment and the policies, as a manifest writes them."""
+        values: dict[str, object] = {"comment": self.comment} if self.comment else {}
+        if isinstance(self.masking, AttachedPolicy):
+            using = (self.name, *self.masking.columns) if self.masking.columns else ()
+            values["maskingPolicy"] = AttachedPolicy(self.masking.parts, using).spec_value("using")
+        if isinstance(self.projection, AttachedPolicy):
+            values["projectionPolicy"] = self.projection.spec_value()
+        return values
+
+
+def _definition_values(column: ObservedColumn) -> dict[str, object]:
+    values: dict[str, object] = {"collate": column.type.collation, "expression": column.expression}
+    if identity := parse_identity(column.default):
+        values["identity"] = identity.model_dump(by_alias=True, exclude_defaults=True)
+    elif column.default:
+        values["default"] = column.default
+        with suppress(ValueError):
+            if is_sequence_default(column.default) and len(parts := split(column.default)[:-1]) == Scope.SCHEMA.value:
+                values |= {"default": None, "sequence": qualified_as_needed(parts)}
+    nullable = {} if column.nullable or column.key else {"nullable": False}
+    return nullable | {key: value for key, value in values.items() if value is not None}
+
 
 class ColumnsCodec(Codec):
     """Codec for the columns of a table."""
@@ -264,6 +289,12 @@ class ColumnsCodec(Codec):
     def read(self, raw: object) -> object:
         return raw
 
+    def spec_value(self, observed: Sequence[ObservedColumn], /) -> object:
+        return [
+            {"name": each.name, "type": each.type.short, **_definition_values(each), **each.comment_and_policies}
+            for each in observed
+        ]
+
 
 class DroppedColumns(ColumnsCodec):
     """Codec for droppedColumns."""
@@ -271,6 +302,9 @@ class DroppedColumns(ColumnsCodec):
     def canonical(self, _value: Sequence[object]) -> tuple[ObservedColumn, ...]:
         """Return no columns, because listing a column as dropped does not imply that it exists."""
         return ()
+
+    def spec_value(self, _observed: object, /) -> object:
+        return None
 
 
 def observe_columns(observation: Observation) -> object:

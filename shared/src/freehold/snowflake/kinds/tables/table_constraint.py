@@ -15,11 +15,20 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.base.identifiers import qualified_as_needed, split_exact, split_in_schema
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables._constraints import RESERVATION, duplicate_column_errors, key_binding
-from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Prerequisite, Reservation
+from freehold.snowflake.model.capabilities import (
+    BindingSearch,
+    BindingStatements,
+    DetailListing,
+    FoundBinding,
+    ImportOptions,
+    ListQuery,
+    Prerequisite,
+    Reservation,
+)
 from freehold.snowflake.model.codecs import Boolean, Codec, Comment
 from freehold.snowflake.model.fields import (
     attribute,
@@ -124,6 +133,11 @@ class _ForeignKeyCodec(Codec):
     def read(self, raw: object) -> object:
         return raw
 
+    def spec_value(self, observed: _ForeignKeyTarget, /) -> object:
+        rules = {"onUpdate": observed.on_update, "onDelete": observed.on_delete}
+        target = {"referencesTableName": qualified_as_needed(observed.table), "referencesColumns": [*observed.columns]}
+        return target | {name: rule for name, rule in rules.items() if rule != _NO_ACTION}
+
 
 def _observe_foreign_key(observation: Observation) -> object:
     row = RequiredCells(observation.row)
@@ -147,6 +161,9 @@ class _PropertiesCodec(Codec):
 
     def read(self, raw: object) -> object:
         return raw
+
+    def spec_value(self, observed: bool, /) -> object:
+        return {"rely": True} if observed else None
 
 
 def _diff_properties(spec: Any, observed: bool | None, tracked: Collection[str]) -> Iterator[ItemDiff]:
@@ -321,6 +338,18 @@ def _warnings(spec: TableConstraintSpec) -> Iterator[str]:
         yield "spec.properties.rely: Snowflake does not enforce the constraint; violations cause incorrect results"
 
 
+def _search(type_: str) -> BindingSearch:
+    prefix, name = ("fk_", "fk_name") if type_ == "FOREIGN KEY" else ("", "constraint_name")
+
+    def read(_schema: Target, row: Row) -> Iterator[FoundBinding]:
+        parts = tuple(str(row[f"{prefix}{each}_name"]) for each in ("database", "schema", "table"))
+        values = {"name": row[name], "type": type_, "tableName": qualified_as_needed(parts)}
+        yield FoundBinding(values, Target("TABLE", parts))
+
+    listing = DetailListing(_SHOW_KEYWORDS[type_], name)
+    return BindingSearch(types=("SCHEMA",), query=lambda schema, _database: listing.build(schema.parts), read=read)
+
+
 TABLE_CONSTRAINT = BindingKind(
     spec=TableConstraintSpec,
     domain=Domain.SCHEMA,
@@ -365,4 +394,5 @@ TABLE_CONSTRAINT = BindingKind(
     ),
     validate=_validate,
     warnings=_warnings,
+    imports=ImportOptions(searches=tuple(map(_search, _SHOW_KEYWORDS)), on_request=True),
 )

@@ -20,6 +20,7 @@ from freehold.snowflake.model.capabilities import (
     AlterOptions,
     Broken,
     Health,
+    ImportOptions,
     ObjectType,
     Query,
     StatusOptions,
@@ -180,4 +181,5 @@ VIEW = ObjectKind(
     ),
     validate=_validate,
     warnings=_warnings,
+    imports=ImportOptions(adjust=_view_columns.imported_columns),
 )

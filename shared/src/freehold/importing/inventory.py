@@ -115,8 +115,7 @@ class Inventory:
         except SnowflakeError as error:
             if not is_rejection(error):
                 raise
-            # Some types cannot be listed for the whole account.
-            if not is_innermost and (error.number in _TOO_MANY_ROWS or not within):
+            if not is_innermost and (error.number in _TOO_MANY_ROWS or await self._needs_database(listed, within)):
                 return await self._list_each_container(listed, within)
             self._fail(listed, within, str(error))
             return []
@@ -134,6 +133,13 @@ class Inventory:
                 # Inbound and outbound shares can have the same name, and a page can repeat the last row.
                 objects[name.parts, name.arguments or (), "" if listed.scope.value > 1 else repr(row)] = name, row
         return [ListedObject(*objects[key]) for key in sorted(objects)]
+
+    async def _needs_database(self, listed: ListedType, within: tuple[str, ...]) -> bool:
+        """Return True if a type that cannot be listed for the account can be listed for a database."""
+        databases = () if within else await self.databases()
+        if first := next((each.parts for each in databases if each.parts[0] not in _SYSTEM_DATABASES), None):
+            await self.objects(listed, first)
+        return first is not None and listed.keywords not in self.failures
 
     async def _list_each_container(self, listed: ListedType, within: tuple[str, ...]) -> list[ListedObject]:
         containers = await (self.schemas(within) if within else self.databases())

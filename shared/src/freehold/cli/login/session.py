@@ -22,7 +22,7 @@ from freehold.cli import console
 from freehold.cli.cluster import context_namespace
 from freehold.cli.login.connections import ConnectionNotFound, exact_name, load_connection
 from freehold.cli.login.options import LoginOptions
-from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
+from freehold.cli.plan.login import ROLE_VARIABLE, USER_VARIABLE, LoginResolver
 from freehold.importing.reader import AccountReader
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.configuration import ConfigException
@@ -54,11 +54,14 @@ class Login:
     Attributes:
         provider: The ProviderConfig that gave the login. None for a connection of Snowflake's tools.
         cluster: The cluster of the kubeconfig. None if there is none, it is unreachable or it lacks Freehold.
+        provider_role, provider_user: The role and the user of that ProviderConfig. None if they are not known.
     """
 
     reader: AccountReader
     provider: Provider | None
     cluster: KubeClient | None
+    provider_role: str | None = None
+    provider_user: str | None = None
 
 
 @asynccontextmanager
@@ -93,7 +96,13 @@ async def open_login(options: LoginOptions, provider_config: str | None, namespa
             [provider and provider.spec.rate_limit, RateLimitSettings(per_account=RATE_LIMIT)]
         )
         limiter.set_limits(session.key, RateLimits(per_account=configured.per_account))
-        yield Login(AccountReader(client, replace(settings, account_key=session.key), session), provider, cluster)
+        reader = AccountReader(client, replace(settings, account_key=session.key), session)
+        user = session.user if provider and USER_VARIABLE not in os.environ else None
+        is_default_role = user and not (options.login_role or os.environ.get(ROLE_VARIABLE))
+        role = (provider and provider.role) or (session.role if is_default_role else None)
+        yield Login(
+            reader, provider, cluster, role, user or (config.status.get("user") if provider and config else None)
+        )
 
 
 async def _open_cluster(

@@ -50,7 +50,13 @@ from freehold.snowflake.client.session import (
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.model.capabilities import CreationTime, ListQuery
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import UNKNOWN, Depth, Observation, Parameter, Row, UnrecognizedRow
+from freehold.snowflake.model.observation import (
+    Depth,
+    Observation,
+    Row,
+    UnrecognizedRow,
+    parse_parameters,
+)
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.sql.query_tag import QueryTag, session_tag
 
@@ -445,11 +451,7 @@ class SnowflakeClient:
                 broken = f"Snowflake error {error}"
         return replace(
             observation,
-            parameters={
-                str(each.get("key")): Parameter(str(each["value"]), str(each.get("level", UNKNOWN) or ""))
-                for each in parameters
-                if each.get("value") is not None
-            },
+            parameters=parse_parameters(parameters),
             details=results,
             broken=broken,
         )

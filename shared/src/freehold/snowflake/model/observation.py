@@ -78,6 +78,15 @@ class Parameter:
         return self.level != own_level and self.level in _INHERITED_LEVELS
 
 
+def parse_parameters(rows: Iterable[Row]) -> dict[str, Parameter]:
+    """Return the rows of SHOW PARAMETERS by key."""
+    return {
+        str(each.get("key")): Parameter(str(each["value"]), str(each.get("level", UNKNOWN) or ""))
+        for each in rows
+        if each.get("value") is not None
+    }
+
+
 @dataclass(frozen=True, slots=True)
 class Observation:
     """The state of one object, as visible to our role.

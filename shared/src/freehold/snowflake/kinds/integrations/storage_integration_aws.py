@@ -25,6 +25,11 @@ S3Location = Annotated[Text, Field(min_length=1, max_length=1024, pattern=r"^(\*
 """An S3 location. It cannot contain commas, because DESCRIBE uses them as separators."""
 
 
+class _ExternalID(OptionalString):
+    def spec_value(self, observed: str, /) -> object:
+        return None if arns.is_generated_external_id(observed) else observed
+
+
 class StorageIntegrationAWSSpec(IntegrationSpec):
     """A Snowflake storage integration for Amazon S3. It lets stages access buckets through an IAM role that trusts
     Snowflake, without credentials.
@@ -52,7 +57,7 @@ class StorageIntegrationAWSSpec(IntegrationSpec):
     """
     storage_aws_external_id: Text | None = described(
         "STORAGE_AWS_EXTERNAL_ID",
-        codec=OptionalString(),
+        codec=_ExternalID(),
         alias="storageAWSExternalID",
         min_length=1,
         max_length=1224,

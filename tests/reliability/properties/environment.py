@@ -14,9 +14,10 @@ from typing import Any
 from unittest.mock import patch
 
 from freehold.base.sql import Sql, keywords
-from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.claims.model import CLAIM, Claim, ClaimSpec
 from freehold.cli.plan import session
 from freehold.cli.plan.output import PlanEntry
+from freehold.importing.reader import AccountReader
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Key, Object
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
@@ -38,6 +39,7 @@ from freehold_devstack.snowflake.engine.journal import Journal
 from freehold_devstack.snowflake.engine.queries import QueryHistory
 from freehold_devstack.snowflake.engine.state import StateLine
 from tests.harness.fakes.emulated_account import (
+    ACCOUNT_FACTS,
     OUR_ROLE,
     DirectConnection,
     InProcessAccount,
@@ -161,7 +163,7 @@ class PropertyEnvironment:
             self._configure(provider)
         # Each clock read advances one second, so the rate limiter never waits.
         clock = itertools.count(0.0).__next__
-        secrets = {name: (name, data) for name, data in prerequisites.SECRETS.items()}
+        self._secrets = secrets = {name: (name, data) for name, data in prerequisites.SECRETS.items()}
         deps = build_dependencies(
             self._kube, InterceptedClient(self.accounts, self._execute, clock), clock, [], secrets=secrets
         )
@@ -219,6 +221,20 @@ class PropertyEnvironment:
     def _claims(self) -> list[Object]:
         new = sorted(self._kube.objects.keys() - self._saved[0].keys())
         return [Object(self._kube.objects[key]) for key in new if key[0] == CLAIM.path.plural]
+
+    async def all_claims(self) -> list[Claim]:
+        """Return the claims of all resources, including the prerequisites."""
+        return [each async for page in self._deps.store.pages() for each in page]
+
+    def reader(self) -> AccountReader:
+        """Return the login of `freehold import`."""
+        return AccountReader(self._deps.snowflake, SETTINGS, ACCOUNT_FACTS)
+
+    def add_secret(self, name: str, data: dict[str, str]) -> None:
+        """Create a Secret until the next `reset`."""
+        self._secrets[name] = name, data
+        encoded = {key: base64.b64encode(value.encode()).decode() for key, value in data.items()}
+        self._kube.put(SECRETS, name, NAMESPACE, metadata={"uid": name}, data=encoded)
 
     def claimed(self, kind: Kind) -> list[Target]:
         """Return the targets of the existing claims that were created since the last `reset`.

@@ -120,6 +120,11 @@ class Lifecycle:
             *(("removed", name) for name in (*first, *second) if name not in last),
         }
 
+    async def create(self, tree: SpecTree) -> ObservedValues:
+        """Create the object and return its observed values. Raises like `run`."""
+        await self._apply(tree)
+        return await self._observe()
+
     async def _converge(self, tree: SpecTree) -> ObservedValues:
         """Assert that one reconcile applies the spec and that the next one changes nothing."""
         self.history.append(f"spec: {tree}")

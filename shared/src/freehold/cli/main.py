@@ -12,6 +12,7 @@ from typer.main import get_command
 from freehold.cli import claims, import_terraform, kinds, role_script, whoowns
 from freehold.cli.access.command import access
 from freehold.cli.doctor.command import doctor
+from freehold.cli.importing import command as import_command
 from freehold.cli.plan.command import PlanCommand, plan
 
 # The rich help format shows a type, <bool>, after every flag.
@@ -24,6 +25,7 @@ app.command(cls=PlanCommand)(plan)
 app.command()(role_script.role_script)
 app.command()(whoowns.whoowns)
 app.add_typer(claims.app)
+app.add_typer(import_command.app)
 
 
 def _print_version(requested: bool) -> None:

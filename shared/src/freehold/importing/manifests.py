@@ -52,14 +52,14 @@ class RenderOptions:
     provider_config: str | None = None
     observe: bool = False
 
-    @property
-    def shared_values(self) -> dict[str, Any]:
-        """The fields that every spec gets."""
+    def values_for(self, spec: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the fields that every spec gets. An adoption keeps the spec's other management policies."""
         namespace, _, name = (self.provider_config or "default").rpartition("/")
         provider = {"providerRef": {"name": name, "namespace": namespace or None}}
         if self.observe:
             return provider | {"managementPolicies": {"observeOnly": True}}
-        return provider | {"deletionPolicy": "Orphan", "managementPolicies": {"adoptionPolicy": "adopt"}}
+        policies = {**spec.get("managementPolicies", {}), "adoptionPolicy": "adopt"}
+        return provider | {"deletionPolicy": "Orphan", "managementPolicies": policies}
 
 
 @dataclass(frozen=True)
@@ -164,7 +164,7 @@ def _entry(resource: ImportedResource, options: RenderOptions) -> _Entry:
         raise ValueError(f"its spec is larger than {_MAX_SPEC_BYTES:,} bytes")
     secret = f"{_object_name(resource.name)}.{names.readable_name([kind.object_class])}"
     spec = specs.parse_spec(
-        kind, specs.with_secret_references(kind.spec, resource.spec, secret) | options.shared_values
+        kind, specs.with_secret_references(kind.spec, resource.spec, secret) | options.values_for(resource.spec)
     )
     request = AccessRequest(kind, "", specs.managed_names(kind, spec), spec.use_role, touched_objects(spec, {}), spec)
     return _Entry(resource, kind, spec, request)

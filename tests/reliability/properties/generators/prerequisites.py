@@ -130,7 +130,15 @@ def may_differ(difference: str) -> bool:
 
 def expected_rejection(message: str) -> str | None:
     """Return the known reason why a valid spec was rejected, or None if the rejection is unexpected."""
-    known: Mapping[str, list[str]] = _DATA["rejections"]
+    return _known_reason(_DATA["rejections"], message)
+
+
+def expected_omission(message: str) -> str | None:
+    """Return the known reason why an import differs from the spec that created the object, or None."""
+    return _known_reason(_DATA["imports"], message)
+
+
+def _known_reason(known: Mapping[str, list[str]], message: str) -> str | None:
     return next(
         (reason for reason, patterns in known.items() for each in patterns if re.search(each, message, re.DOTALL)), None
     )

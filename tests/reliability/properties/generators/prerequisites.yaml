@@ -614,3 +614,7 @@ rejections:
     - ^NetworkRule .* Snowflake error 001435.* 'COMPUTE_POOL'
     - TARGET_COMPLETION_INTERVAL is required for serverless triggered tasks
     - ^Task .* Snowflake error 091453
+
+# Expected differences between a spec and the import of its object: patterns by reason.
+imports:
+  placeholder: [NOTHING]

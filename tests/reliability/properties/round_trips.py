@@ -1,0 +1,176 @@
+"""The round trip of one resource: create its object, import it, plan the manifests and apply them."""
+
+from __future__ import annotations
+
+import random
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+import yaml
+from freehold.catalog.crd_rules import find_violations
+
+from freehold.api.annotations import RECONCILE_NOW
+from freehold.importing.account.claimed import Claimed
+from freehold.importing.account.read import read_account
+from freehold.importing.account.scope import ImportScope
+from freehold.importing.grants import GRANT_KINDS
+from freehold.importing.inventory import Inventory
+from freehold.importing.manifests import KUSTOMIZATION, RenderOptions, render_folder
+from freehold.importing.reader import Progress
+from freehold.importing.result import ImportedResource, ImportResult
+from freehold.importing.selection import Selection
+from freehold.kube.objects import Key
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.references import find_references
+from tests.harness.fakes.emulated_account import OUR_ROLE
+from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
+from tests.reliability.properties.generators import prerequisites
+from tests.reliability.properties.generators.edits import SpecEditor
+from tests.reliability.properties.generators.prerequisites import SpecTree
+from tests.reliability.properties.lifecycles import ExpectedRejection, Lifecycle
+
+IMPORTED_KINDS = tuple(each for each in KINDS.values() if not each.transfer)
+"""Ownership is imported as useRole, not as a GrantOwnership."""
+
+
+async def import_account(env: PropertyEnvironment, selection: Selection) -> ImportResult:
+    """Import the part of the account that no resource in the environment has claimed. It must write nothing."""
+    reader, before, claims = env.reader(), len(env.written), await env.all_claims()
+    claimed = Claimed(claims, frozenset(each.name for each in claims))
+    result = await read_account(
+        ImportScope(reader, selection, Inventory(reader, Progress()), Progress(), claimed, OUR_ROLE)
+    )
+    assert len(env.written) == before, "the import has written"
+    return result
+
+
+async def assert_adopted_unchanged(env: PropertyEnvironment, resources: Sequence[ImportedResource]) -> None:
+    """Assert that the manifests are valid, that their plan has only adoptions, and that applying them only reads."""
+    folder = render_folder(ImportResult(tuple(resources)), RenderOptions(NAMESPACE))
+    assert not folder.result.failures, folder.result.failures
+    texts = (text for path, text in folder.files.items() if path != KUSTOMIZATION)
+    manifests = [each for text in texts for each in yaml.load_all(text, yaml.CSafeLoader)]
+    violations = [(each, found) for each in manifests if (found := find_violations(each))]
+    assert not violations, violations
+    for name, keys in folder.secrets.items():
+        env.add_secret(name, dict.fromkeys(keys, "Not-The-Current-Value-1"))
+    changes = [
+        each for each in await env.plan(manifests) if each.action.value not in ("adopt", "none") or each.statements
+    ]
+    assert not changes, changes
+    before, problems = len(env.written), dict[Key, str]()
+    for marks in ({}, {RECONCILE_NOW: "1"}):
+        for each in _in_order(manifests):
+            key = Key(each["kind"], NAMESPACE, each["metadata"]["name"])
+            problems[key] = await env.apply(key, each["spec"], annotations=marks)
+    assert env.written[before:] == [], f"the adoption has written {env.written[before:]}"
+    assert not any(problems.values()), {key: each for key, each in problems.items() if each}
+
+
+def _in_order(manifests: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    """Return the manifests with each after those that it refers to."""
+    pending = {(each["kind"], each["metadata"]["name"]): each for each in manifests}
+    ordered: list[Mapping[str, Any]] = []
+
+    def add(key: tuple[str, str]) -> None:
+        if manifest := pending.pop(key, None):
+            for each in find_references(KINDS[key[0]].spec.model_validate(manifest["spec"]), NAMESPACE):
+                add((each.kind, each.name))
+            ordered.append(manifest)
+
+    while pending:
+        add(next(iter(pending)))
+    return ordered
+
+
+@dataclass
+class RoundTripRunner:
+    """Runs round trips and counts their results. See `LifecycleRunner` for the attributes."""
+
+    completed: int = 0
+    rejected: Counter[str] = field(default_factory=Counter)
+    failures: list[str] = field(default_factory=list)
+    _existing: dict[frozenset[str], ImportResult] = field(default_factory=dict)
+
+    async def run_sample(self, env: PropertyEnvironment, kind: Kind) -> None:
+        """Run the round trip of a kind's sample. An object that other samples refer to gets another name."""
+        tree = prerequisites.sample_fields(kind.name)
+        if kind.name in prerequisites.referenced_kinds():
+            tree = {name: each for name, each in tree.items() if name not in kind.create.unique_fields}
+            tree["name"] += "_COPY"
+        await self._run(env, kind, tree, "the sample")
+
+    async def run_random(self, env: PropertyEnvironment, kind: Kind, seed: str, wanted: Sequence[str]) -> None:
+        """Run the round trip of a random spec. The same arguments produce the same spec."""
+        editor = SpecEditor(kind, random.Random(seed))  # noqa: S311  # not for cryptography
+        await self._run(env, kind, editor.initial_spec(wanted), f"seed {seed}")
+
+    async def _run(self, env: PropertyEnvironment, kind: Kind, tree: SpecTree, title: str) -> None:
+        history = [f"spec: {tree}"]
+        try:
+            await self._round_trip(env, kind, tree, history)
+        except ExpectedRejection as rejection:
+            self.rejected[str(rejection)] += 1
+        except Exception as error:
+            self.failures.append("\n".join((f"{kind.name}, round trip of {title}: {error!r}", *history)))
+        else:
+            self.completed += 1
+
+    async def _round_trip(self, env: PropertyEnvironment, kind: Kind, tree: SpecTree, history: list[str]) -> None:
+        selection = Selection(kinds=frozenset(GRANT_KINDS if kind.name in GRANT_KINDS else [kind.name]))
+        env.reset()
+        if selection.kinds not in self._existing:
+            self._existing[selection.kinds] = await import_account(env, selection)
+        existing = self._existing[selection.kinds]
+        observed = await Lifecycle(env, kind).create(tree)
+        if not env.written:
+            raise ExpectedRejection("it exists already")
+        created = env.accounts.snapshot()
+        env.reset()
+        env.accounts.restore(created)
+        result = await import_account(env, selection)
+        resources = [each for each in result.resources if each not in existing.resources]
+        history += (f"imported: {each.spec} {each.notes}" for each in resources)
+        skipped = [each for each in result.skipped if each not in existing.skipped]
+        for each in skipped:
+            if reason := prerequisites.expected_omission(f"{kind.name}: {each.reason} in {tree}"):
+                raise ExpectedRejection(reason)
+        assert not any(each.is_failure for each in skipped), skipped
+        assert resources or kind.name in GRANT_KINDS, f"not imported: {skipped} {result.not_visible}"
+        await assert_adopted_unchanged(env, resources)
+        if len(resources) == 1 and kind.name not in GRANT_KINDS:
+            _assert_no_defaults(kind, tree, resources[0])
+            _assert_complete(kind, tree, resources[0], observed)
+
+
+def _assert_no_defaults(kind: Kind, tree: SpecTree, imported: ImportedResource) -> None:
+    """Assert that the import has only fields that the original spec has set, by value or by reference."""
+    spec = prerequisites.resolve_references(kind, kind.spec.model_validate(tree))
+    extra = (each.name for each in kind.fields if each.name in imported.spec and each.value(spec) is None)
+    unexpected = [
+        name for name in extra if not prerequisites.expected_omission(f"{kind.name}.{name} is added in {tree}")
+    ]
+    assert not unexpected, f"fields that were never set: {unexpected}"
+
+
+def _assert_complete(
+    kind: Kind, tree: SpecTree, imported: ImportedResource, observed: Mapping[Target, Mapping[str, Any]]
+) -> None:
+    """Assert that each field that was set and can be observed is imported, is the default, or has a note."""
+    spec = prerequisites.resolve_references(kind, kind.spec.model_validate(tree))
+    (values,) = observed.values()
+    missing = [
+        each.name
+        for each in kind.fields
+        if each.name in values
+        and each.value(spec) is not None
+        and each.name not in imported.spec
+        and each.property.spec_value(values[each.name]) is not None
+        and not (each.property.secret and any(note.startswith(each.name) for note in imported.notes))
+        and not prerequisites.expected_omission(f"{kind.name}.{each.name} is omitted in {tree}")
+    ]
+    assert not missing, f"fields that were set and are not imported: {missing}"

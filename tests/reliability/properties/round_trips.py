@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 import yaml
@@ -50,7 +50,9 @@ async def import_account(env: PropertyEnvironment, selection: Selection) -> Impo
 
 async def assert_adopted_unchanged(env: PropertyEnvironment, resources: Sequence[ImportedResource]) -> None:
     """Assert that the manifests are valid, that their plan has only adoptions, and that applying them only reads."""
-    folder = render_folder(ImportResult(tuple(resources)), RenderOptions(NAMESPACE))
+    # Every session of the environment has the same role.
+    with_our_role = (replace(each, spec={**each.spec, "useRole": None}) for each in resources)
+    folder = render_folder(ImportResult(tuple(with_our_role)), RenderOptions(NAMESPACE))
     assert not folder.result.failures, folder.result.failures
     texts = (text for path, text in folder.files.items() if path != KUSTOMIZATION)
     manifests = [each for text in texts for each in yaml.load_all(text, yaml.CSafeLoader)]
@@ -100,8 +102,9 @@ class RoundTripRunner:
         """Run the round trip of a kind's sample. An object that other samples refer to gets another name."""
         tree = prerequisites.sample_fields(kind.name)
         if kind.name in prerequisites.referenced_kinds():
-            tree = {name: each for name, each in tree.items() if name not in kind.create.unique_fields}
-            tree["name"] += "_COPY"
+            # A base spec has other values for the fields that must be unique.
+            other = prerequisites.base_specs(kind.name, ["name"])[0] if kind.create.unique_fields else tree
+            tree = {**other, "name": f"{tree['name']}_COPY"}
         await self._run(env, kind, tree, "the sample")
 
     async def run_random(self, env: PropertyEnvironment, kind: Kind, seed: str, wanted: Sequence[str]) -> None:

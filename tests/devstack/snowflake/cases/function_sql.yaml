@@ -385,3 +385,11 @@ tags:
   - {sql: ALTER FUNCTION f(INT) SET TAG t = 'v', effect: ["alter FUNCTION D.PUBLIC.F(NUMBER) {tag D.PUBLIC.T: None -> 'v'}"]}
   - {sql: ALTER FUNCTION f(INT) UNSET TAG t, effect: ["alter FUNCTION D.PUBLIC.F(NUMBER) {tag D.PUBLIC.T: 'v' -> None}"]}
   - {sql: ALTER FUNCTION f(INT) SET TAG nope = 'v', error: '002003', sqlstate: '02000', text: Tag 'D.PUBLIC.NOPE' does not exist}
+
+# https://docs.snowflake.com/en/sql-reference/functions/get_ddl
+GET_DDL has the full types and the defaults of the arguments:
+  - CREATE DATABASE d
+  - CREATE FUNCTION f(x NUMBER(4,2) DEFAULT 0.5) RETURNS FLOAT AS '1::FLOAT'
+  - sql: SELECT GET_DDL('FUNCTION', 'f(NUMBER)') AS ddl
+    rows: [{DDL: "CREATE OR REPLACE FUNCTION \"F\"(\"X\" NUMBER(4,2) DEFAULT 0.5)\nRETURNS FLOAT\nLANGUAGE SQL\nAS '1::FLOAT';"}]
+  - {sql: "SELECT GET_DDL('FUNCTION', 'f()')", error: '002003', sqlstate: '02000', text: does not exist}

@@ -617,4 +617,19 @@ rejections:
 
 # Expected differences between a spec and the import of its object: patterns by reason.
 imports:
-  placeholder: [NOTHING]
+  the default depends on the account or on other fields:
+    - AuthenticationPolicy.mfaEnrollment is added
+    - CatalogIntegration.glueRegion is added
+    - SAML2Integration.snowflake(Issuer|ACS)URL is added
+    - Warehouse.(enableQueryAcceleration|queryAccelerationMaxScaleFactor) is added
+  a public key is written as a value:
+    - User.rsaPublicKey2?Value is added in .*'rsaPublicKey2?'
+  Snowflake does not return a required value:
+    - 'FailoverGroup: Snowflake does not return allowedExternalVolumes'
+    - 'IcebergTable: Snowflake does not return metadataFilePath'
+  the name is invalid, and was not checked because a reference gave it:
+    - 'Service: .*Snowpark Container Services does not support the name'
+  the value is the default, given the other fields:
+    - MaskingPolicy.returnDataType is omitted
+    - MaskingPolicyApplication.usingColumns is omitted in .*'usingColumns'. \['[^']*'\]
+    - IcebergTable.catalog is omitted in .*'MANAGED'

@@ -12,6 +12,7 @@ from freehold.importing.account.scope import ImportScope, describe
 from freehold.importing.account.values import NotConvertible, ObservedSpec, matching_spec, observed_spec
 from freehold.importing.inventory import ListedObject, ListedType, is_system_database
 from freehold.importing.result import ImportedResource, ImportResult, Skipped
+from freehold.importing.specs import managed_names
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import Broken, Unmanageable
 from freehold.snowflake.model.kind import SESSION_COLUMNS, Kind
@@ -99,6 +100,7 @@ class ObjectImporter:
             observation = await self.details.add(kind, target, observation, kind.adoption.queries, errors)
         denials = {kind: kind.adoption.check(observation) for kind in kinds}
         accepted = [kind for kind, denial in denials.items() if denial is None]
+        accepted = [each for each in accepted if each.imports.is_preferred(listed.row)] or accepted
         if len(accepted) > 1 or (errors and not accepted):
             return hidden(errors[0] if errors else "only its owner can read its definition")
         if not accepted:
@@ -140,6 +142,8 @@ class ObjectImporter:
         except NotConvertible as error:
             skipped = () if errors else (Skipped(source, str(error), is_failure=True),)
             return ImportResult(skipped=skipped, not_visible=not_visible)
+        if managed_names(kind, found.spec) != (name,):
+            return ImportResult(not_visible=not_visible or (f"{source}: its arguments cannot be read",))
         if name.parts[-1] in kind.adoption.builtin_names and found.values == identity:
             return ImportResult(skipped=(Skipped(source, SYSTEM_OBJECT),))
         self.reserved.update(reserved_hashes(self.scope, kind, target, found.spec))

@@ -17,7 +17,7 @@ from freehold.api.text import Content, declarations
 from freehold.importing import specs
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation
-from freehold.snowflake.model.property import SpecField
+from freehold.snowflake.model.property import ClausePosition, SpecField
 from freehold.snowflake.model.references import find_secret_references
 from freehold.snowflake.model.secrets import SecretCodec
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -100,6 +100,10 @@ def _confidential_notes(field: SpecField, observation: Observation) -> Iterator[
 def matching_spec(kind: Kind, values: Mapping[str, Any], observation: Observation, notes: list[str]) -> ObservedSpec:
     """Return the spec without the optional fields that are invalid or differ from the observation."""
     required = {info.alias for info in kind.spec.model_fields.values() if info.is_required()}
+    # Without its arguments, the spec would name another function or procedure.
+    required |= {
+        each.name for each in kind.fields if kind.signature and each.property.position is ClausePosition.ELEMENTS
+    }
     optional = {each.name for each in kind.fields if each.property.observe} - required
     while True:
         spec, problems = _check(kind, values, observation)

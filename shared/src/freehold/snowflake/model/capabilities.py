@@ -248,6 +248,7 @@ class ImportOptions:
             observation and the values so far. It raises ValueError with the reason if no spec describes the object.
         queries: Queries that only `adjust` reads.
         is_system: Returns True for the SHOW row of an object that Snowflake itself creates.
+        is_preferred: Returns False for a SHOW row that the kind can adopt, but that another kind describes better.
         searches: Find the bindings of a binding kind.
         on_request: The kind is imported only if it is named. This is implied for tables and views.
     """
@@ -255,6 +256,7 @@ class ImportOptions:
     adjust: Callable[[Observation, Mapping[str, Any]], Mapping[str, object]] = lambda _observation, _values: {}
     queries: tuple[Query, ...] = ()
     is_system: Callable[[Row], bool] = lambda _row: False
+    is_preferred: Callable[[Row], bool] = lambda _row: True
     searches: tuple[BindingSearch, ...] = ()
     on_request: bool = False
 

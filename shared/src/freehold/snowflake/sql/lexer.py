@@ -423,3 +423,20 @@ class _BlockTracker:
             return last in _BLOCK_PREDECESSORS and following not in _TRANSACTION_MARKERS
         begins_body = last == "AS" and first in ("CREATE", "ALTER")
         return (not last or begins_body) and following not in _TRANSACTION_MARKERS
+
+
+_LIST_TOKEN = re.compile(r""""[^"]*+"?|'(?:[^'\\]|\\.)*+'?|[(),]""", re.DOTALL)
+
+
+def split_list(text: str) -> list[str]:
+    """Split SQL that Snowflake has printed at the commas outside quotes and parentheses, up to an unmatched `)`."""
+    items, depth, start, end = [], 0, 0, len(text)
+    for token in _LIST_TOKEN.finditer(text):
+        depth += (token[0] == "(") - (token[0] == ")")
+        if depth < 0:
+            end = token.start()
+            break
+        if token[0] == "," and not depth:
+            items.append(text[start : token.start()].strip())
+            start = token.end()
+    return [*items, *filter(None, [text[start:end].strip()])]

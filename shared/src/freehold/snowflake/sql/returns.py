@@ -44,7 +44,7 @@ def parse(text: str) -> ReturnType:
     table = _TABLE.fullmatch(text)
     if table is None:
         return ReturnType(datatypes.parse_without_collation(text))
-    columns = tuple(_parse_column(each) for each in split_list(table[1]))
+    columns = tuple(_parse_column(each) for each in _split_list(table[1]))
     for _, duplicate in repeated(name for name, _ in columns):
         raise InvalidDataType(f"duplicate column {duplicate!r} in {text!r}")
     return ReturnType(None, columns)
@@ -66,7 +66,7 @@ def parse_observed(text: str) -> ReturnType | None:
     table = _TABLE.fullmatch(text)
     if table is None:
         return ReturnType(datatypes.parse_observed(text))
-    columns = tuple(_parse_observed_column(each.strip()) for each in split_list(table[1]))
+    columns = tuple(_parse_observed_column(each.strip()) for each in _split_list(table[1]))
     known = tuple(each for each in columns if each is not None)
     return ReturnType(None, known) if len(known) == len(columns) else None
 
@@ -94,7 +94,7 @@ def matches(desired: ReturnType, observed: ReturnType) -> bool:
     )
 
 
-def split_list(text: str) -> Iterator[str]:
+def _split_list(text: str) -> Iterator[str]:
     """Split at commas that are outside quotes and parentheses."""
     start, depth = 0, 0
     for part in _LIST_TOKEN.finditer(text):

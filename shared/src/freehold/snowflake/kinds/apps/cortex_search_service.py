@@ -140,7 +140,13 @@ class CortexSearchServiceSpec(InSchemaSpec):
     )
     """Maximum time that the index lags behind its sources, such as 1 hour. At least 1 minute."""
     embedding_model: Text | None = _fields.column_prop(
-        "EMBEDDING_MODEL", codec=CaseInsensitive(), change=Change.RECREATE, reset=KEEP, min_length=1, max_length=255
+        "EMBEDDING_MODEL",
+        codec=CaseInsensitive(),
+        change=Change.RECREATE,
+        reset=KEEP,
+        min_length=1,
+        max_length=255,
+        initial="snowflake-arctic-embed-m-v1.5",
     )
     """Model that computes the embeddings. Defaults to snowflake-arctic-embed-m-v1.5."""
     refresh_mode: Literal["FULL", "INCREMENTAL"] | None = prop(

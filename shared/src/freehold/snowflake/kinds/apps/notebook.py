@@ -104,7 +104,12 @@ class NotebookSpec(RenamableSpec, InSchemaSpec):
     """Seconds of inactivity after which a session ends. Defaults to 1800."""
     # Snowflake does not unset both warehouses in one statement.
     warehouse: _fields.WarehouseName | None = prop(
-        "WAREHOUSE", show="code_warehouse", codec=Identifier(), check=_fields.check_uppercase, separate_statement=True
+        "WAREHOUSE",
+        show="code_warehouse",
+        codec=Identifier(),
+        check=_fields.check_uppercase,
+        separate_statement=True,
+        initial="SYSTEM$STREAMLIT_NOTEBOOK_WH",
     )
     """Warehouse that runs the Python code. The name must be uppercase. Defaults to SYSTEM$STREAMLIT_NOTEBOOK_WH."""
     warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse")
@@ -120,7 +125,7 @@ class NotebookSpec(RenamableSpec, InSchemaSpec):
     external_access_integration_refs: list[Reference] | None = _fields.integration_refs()
     """References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations."""
     runtime_environment_version: Text | None = _fields.column_prop(
-        "RUNTIME_ENVIRONMENT_VERSION", min_length=1, max_length=256
+        "RUNTIME_ENVIRONMENT_VERSION", min_length=1, max_length=256, initial="WH-RUNTIME-2.0"
     )
     """Version of the warehouse runtime, such as WH-RUNTIME-2.0."""
     default_version: Text | None = _fields.column_prop(

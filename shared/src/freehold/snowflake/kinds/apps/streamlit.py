@@ -158,7 +158,9 @@ class StreamlitSpec(RenamableSpec, InSchemaSpec):
     """Runtime of the app: SYSTEM$WAREHOUSE_RUNTIME (the default) or a container runtime such as
     SYSTEM$ST_CONTAINER_RUNTIME_PY3_11.
     """
-    compute_pool: _fields.PoolName | None = _fields.column_prop("COMPUTE_POOL", codec=Identifier(), reset=KEEP)
+    compute_pool: _fields.PoolName | None = _fields.column_prop(
+        "COMPUTE_POOL", codec=Identifier(), reset=KEEP, initial="SYSTEM_COMPUTE_POOL_CPU"
+    )
     """Compute pool that runs the app's container."""
     compute_pool_ref: Reference | None = ref("ComputePool", resolves_to="compute_pool")
     """Reference to a ComputePool resource. Alternative to computePool."""

@@ -16,6 +16,8 @@ from freehold.snowflake.sql import datatypes, lexer
 ExactNames = Callable[[str], Collection[str]]
 """Returns the names that a body refers to in their case-sensitive spelling."""
 
+_DDL_HEADER = re.compile(r'(?:"[^"]*+"|[^"(])*+\(')
+_DDL_ARGUMENT = re.compile(r'("(?:[^"]|"")++" (?:(?! DEFAULT ).)++)(?: DEFAULT (.+))?', re.DOTALL)
 _TYPE_DELIMITER = re.compile(r'"[^"]*"|[(),]')
 
 
@@ -79,6 +81,18 @@ def described_arguments(signature: str) -> list[dict[str, str]]:
             start = end + len(", ")
     if start < len(text):
         raise ValueError("the signature is not recognized")
+    return arguments
+
+
+def declared_arguments(ddl: str) -> list[dict[str, str]]:
+    """Like `described_arguments` for a result of GET_DDL, which also has the full types and the default values."""
+    header, arguments = _DDL_HEADER.match(ddl), []
+    parts = [_DDL_ARGUMENT.fullmatch(each) for each in lexer.split_list(ddl[header.end() :])] if header else [None]
+    for each in parts:
+        if each is None:
+            raise ValueError("the signature is not recognized")
+        (argument,) = described_arguments(f"({each[1]})")
+        arguments.append(argument | ({"defaultValue": each[2]} if each[2] else {}))
     return arguments
 
 

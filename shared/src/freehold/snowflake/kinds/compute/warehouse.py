@@ -316,7 +316,7 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
         initial=DEFAULT_CONSTRAINT,
     )
     """Memory and CPU architecture of a Snowpark-optimized warehouse. Each value supports only certain sizes."""
-    generation: Literal["1", "2"] | None = prop("GENERATION", show="generation", reset=_RESET_GENERATION)
+    generation: Literal["1", "2"] | None = prop("GENERATION", show="generation", reset=_RESET_GENERATION, initial="1")
     """Hardware generation of a standard warehouse."""
     max_concurrency_level: int | None = parameter("MAX_CONCURRENCY_LEVEL", ge=1)
     """Number of statements that a cluster runs concurrently before it queues further statements."""
@@ -372,7 +372,9 @@ def _warnings(spec: WarehouseSpec) -> Iterator[str]:
 
 def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
     type_ = values.get("warehouseType", "STANDARD")
-    return dict.fromkeys(_NOT_INTERACTIVE if type_ == INTERACTIVE else INAPPLICABLE_FIELDS.get(type_, ()))
+    omitted = _NOT_INTERACTIVE if type_ == INTERACTIVE else INAPPLICABLE_FIELDS.get(type_, ())
+    has_default_size = type_ == "STANDARD" and values.get("warehouseSize") == "XSMALL"
+    return dict.fromkeys((*omitted, *["warehouseSize"] * has_default_size))
 
 
 WAREHOUSE = ObjectKind(

@@ -372,7 +372,9 @@ def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[s
     """SHOW does not name the type of an external catalog. REST allows every field that GLUE does."""
     if values.get("catalogType") == _MANAGED:
         # Snowflake appends a random suffix to the base location.
-        return {"catalog": None, "baseLocation": None}
+        location = str(values.get("baseLocation")).rpartition(".")[0].rstrip("/")
+        is_default = location == "/".join(values[each] for each in ("databaseName", "schemaName", "name"))
+        return {"catalog": None, "baseLocation": None if is_default else location or None}
     if "catalogTableName" not in values and "baseLocation" not in values:
         raise ValueError("Snowflake does not return metadataFilePath")
     catalog_type = "REST" if "catalogTableName" in values else "DELTA_FILES"

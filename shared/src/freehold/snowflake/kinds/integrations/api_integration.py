@@ -127,6 +127,11 @@ def _observe_key(observation: Observation) -> object:
     return None if describe_property("API_KEY")(observation) == "" else UNKNOWN
 
 
+class _ProviderCodec(Choice):
+    def spec_value(self, observed: str, /) -> object:
+        return observed.lower()
+
+
 class APIIntegrationSpec(IntegrationSpec):
     """A Snowflake API integration. It lets external functions call an API gateway, or Git repositories reach their
     origin. Give the identity in status.outputs access to the gateway.
@@ -134,7 +139,7 @@ class APIIntegrationSpec(IntegrationSpec):
 
     api_provider: Provider = described(
         "API_PROVIDER",
-        codec=Choice(quoted=False),
+        codec=_ProviderCodec(quoted=False),
         change=Change.RECREATE,
         reset=KEEP,
         position=ClausePosition.AFTER_NAME,

@@ -249,5 +249,7 @@ def stream_kind(
             ),
             *rules,
         ),
-        imports=ImportOptions(adjust=_imported),
+        imports=ImportOptions(
+            adjust=_imported, is_preferred=lambda row: str(row.get("source_type")).upper() == source_types[0].upper()
+        ),
     )

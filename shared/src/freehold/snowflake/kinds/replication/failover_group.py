@@ -374,6 +374,8 @@ _PRIMARY_FIELDS = (
 def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
     """A secondary group shows the settings of its primary."""
     if "asReplicaOf" not in values:
+        if "EXTERNAL VOLUMES" in values.get("objectTypes", ()):
+            raise ValueError("Snowflake does not return allowedExternalVolumes")
         return {"suspended": None}
     return {name: None for name in values if name not in ("name", "asReplicaOf", "suspended")}
 

@@ -9,6 +9,7 @@ the calling convention requires recreation (see "CREATE FUNCTION" and "CREATE PR
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Generic, Literal, TypeVar, Unpack
@@ -21,6 +22,7 @@ from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, repeated
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.argument_names import (
+    declared_arguments,
     described_arguments,
     described_types,
     quoted_names,
@@ -32,7 +34,9 @@ from freehold.snowflake.model.capabilities import (
     Adoption,
     AlterOptions,
     CreateOptions,
+    ImportOptions,
     ObjectType,
+    Query,
     ShowOptions,
     StepRewriter,
 )
@@ -433,6 +437,24 @@ def _adoption_blocker(language: str, observation: Observation) -> str | None:
     return None if actual in (UNKNOWN, language) else f"its language is {actual}, not {language}"
 
 
+def _get_ddl(target: Target) -> Sql:
+    name = sql.literal(target.name.text)
+    return sql.sql("SELECT GET_DDL({type}, {name}) AS DDL", type=sql.literal(target.object_type), name=name)
+
+
+DDL = Query(
+    "ddl", _get_ddl, empty_for=lambda row: not parse_optional_flags(row) and row.get("is_external_function") != "Y"
+)
+
+
+def imported_arguments(observation: Observation, field_name: str = "arguments") -> dict[str, object]:
+    """Return the arguments from GET_DDL if it is readable. DESCRIBE omits their precision and their defaults."""
+    with suppress(ValueError):
+        for row in DDL.rows(observation):
+            return {field_name: declared_arguments(str(row["ddl"])) or None}
+    return {}
+
+
 def adopts_language(language: str) -> Adoption:
     """Return the adoption rule for routines in one language, spelled as Snowflake prints it."""
     return Adoption(check=partial(_adoption_blocker, language), queries=(DESCRIBE,))
@@ -511,4 +533,5 @@ def routine_kind(
         rules=(*IN_SCHEMA_RULES, *language.rules, *rules),
         validate=errors,
         warnings=language.warnings,
+        imports=ImportOptions(adjust=lambda observation, _values: imported_arguments(observation), queries=(DDL,)),
     )

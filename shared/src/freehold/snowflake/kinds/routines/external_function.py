@@ -6,7 +6,7 @@ integration, and is not documented to report the translators, so these are sent 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Annotated, Any, Literal
 
@@ -18,17 +18,18 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, at_most_one, exactly_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import repeated, split_exact, split_in_schema
+from freehold.base.identifiers import repeated, split_exact, split_in_schema, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.argument_names import with_exact_names
 from freehold.snowflake.kinds.routines import _common
-from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, StatusOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, ImportOptions, StatusOptions
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Identifier, Number, QualifiedName
 from freehold.snowflake.model.fields import custom, described, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import UNKNOWN, column, describe_property, null_as
+from freehold.snowflake.model.observation import UNKNOWN, Observation, column, describe_property, null_as
 from freehold.snowflake.model.property import KEEP, Change, ClausePosition
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
+from freehold.snowflake.sql import lexer
 
 _MAX_HEADER_BYTES = 8192
 """Maximum combined size of the names and values of the headers."""
@@ -186,6 +187,18 @@ def _validate(spec: ExternalFunctionSpec) -> Iterator[str]:
         yield f"spec.headers: the names and values total {size} bytes; the limit is {_MAX_HEADER_BYTES}"
 
 
+def _imported(observation: Observation, _values: Mapping[str, Any]) -> Mapping[str, object]:
+    tokens = [each for row in _common.DDL.rows(observation) for each in lexer.canonical_tokens(str(row["ddl"]))]
+    names = (
+        name
+        for key, sign, name in zip(tokens, tokens[1:], tokens[2:], strict=False)
+        if (key, sign) == ("API_INTEGRATION", "=")
+    )
+    if (name := next(names, None)) is None:
+        raise ValueError("GET_DDL does not return its API integration")
+    return {**_common.imported_arguments(observation, "args"), "apiIntegrationName": unquote(name)}
+
+
 EXTERNAL_FUNCTION = ObjectKind(
     spec=ExternalFunctionSpec,
     domain=Domain.SCHEMA,
@@ -206,4 +219,5 @@ EXTERNAL_FUNCTION = ObjectKind(
         at_most_one("responseTranslator", "responseTranslatorRef"),
     ),
     validate=_validate,
+    imports=ImportOptions(adjust=_imported, queries=(_common.DDL,)),
 )

@@ -64,7 +64,10 @@ class SAML2IntegrationSpec(IntegrationSpec):
     sign_request: bool | None = flag("SAML2_SIGN_REQUEST")
     """Signs SAML requests. Defaults to false."""
     requested_name_id_format: NameIDFormat | None = described(
-        "SAML2_REQUESTED_NAMEID_FORMAT", alias="requestedNameIDFormat", codec=OptionalString()
+        "SAML2_REQUESTED_NAMEID_FORMAT",
+        alias="requestedNameIDFormat",
+        codec=OptionalString(),
+        initial="urn:oasis:names:tc:SAML:1.1:nameid-format:emailAddress",
     )
     """Format of the user's identifier in an assertion. Defaults to emailAddress."""
     post_logout_redirect_url: Url | None = described(

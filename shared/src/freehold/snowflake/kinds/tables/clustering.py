@@ -15,7 +15,6 @@ from freehold.snowflake.model.fields import Options, custom
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.sql import lexer
-from freehold.snowflake.sql.returns import split_list
 
 ClusteringKey = list[Annotated[SqlText, Field(min_length=1, max_length=4096)]]
 
@@ -36,7 +35,7 @@ class ClusteringKeyCodec(Codec):
         return CanonicalSql.of(" ".join(expression_tokens), written) or None
 
     def spec_value(self, observed: CanonicalSql, /) -> object:
-        return [each.strip() for each in split_list(observed.written)]
+        return lexer.split_list(observed.written)
 
 
 def _cluster_by_clause(expressions: Sequence[str]) -> Sql:

@@ -373,6 +373,7 @@ class ExternalTableSpec(InSchemaSpec):
         codec=Choice(quoted=False),
         observe=column("table_format"),
         source="show.table_format",
+        initial="UNSPECIFIED",
     )
     """Reads a Delta Lake. Snowflake recommends an Iceberg table instead."""
     comment: Text | None = custom(

@@ -38,6 +38,7 @@ class SequenceSpec(RenamableSpec, InSchemaSpec):
         clause=sql.keywords,
         reset=KEEP,
         recreate_when=lambda old, new: old == "NOORDER" and new == "ORDER",
+        initial="NOORDER",
     )
     """ORDER generates values in chronological order, while NOORDER may not. It cannot be changed in place from NOORDER
     to ORDER. The default depends on the account's NOORDER_SEQUENCE_AS_DEFAULT parameter.

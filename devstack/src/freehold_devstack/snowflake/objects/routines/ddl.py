@@ -1,0 +1,50 @@
+"""GET_DDL for functions and procedures: the signature, the return type, the language or API integration and the body.
+
+https://docs.snowflake.com/en/sql-reference/functions/get_ddl
+"""
+
+from freehold_devstack.snowflake.catalog.model import Context
+from freehold_devstack.snowflake.objects.routines import external
+from freehold_devstack.snowflake.objects.routines.signature import (
+    SignatureArgument,
+    arguments_of,
+    format_declared_type,
+    returns_of,
+)
+from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.datatypes import data_type
+from freehold_devstack.snowflake.sql.parser import parser_for
+from freehold_devstack.snowflake.sql.results import Cell
+from freehold_devstack.snowflake.statements.ddl import parse_target
+from freehold_devstack.snowflake.statements.functions import ScalarFunction
+
+
+def _get_ddl(context: Context, arguments: tuple[Cell, ...]) -> Cell:
+    kind, parser = str(arguments[0]).upper(), parser_for(str(arguments[1]))
+    if kind not in ("FUNCTION", "PROCEDURE"):
+        raise errors.unsupported(f"GET_DDL of the type {kind}")
+    target = parse_target(parser, context.types[kind], context.types)
+    parser.expect_end()
+    routine = target.lookup(context, "SELECT")
+    if routine is None or (routine.properties["SECURE"] and not context.authorizer.owns(routine)):
+        raise context.missing(kind, str(target))
+    properties = routine.properties
+    signature = ", ".join(map(_format_argument, arguments_of(properties)))
+    clause = f"LANGUAGE {properties['LANGUAGE']}"
+    if properties["LANGUAGE"] == external.LANGUAGE:
+        kind, clause = f"EXTERNAL {kind}", f"API_INTEGRATION = {_quote(str(properties['API_INTEGRATION']))}"
+    body = "" if properties["BODY"] is None else "\nAS '{}'".format(str(properties["BODY"]).replace("'", "''"))
+    returns = returns_of(properties).describe_text
+    return f"CREATE OR REPLACE {kind} {_quote(routine.name)}({signature})\nRETURNS {returns}\n{clause}{body};"
+
+
+def _format_argument(argument: SignatureArgument) -> str:
+    default = "" if argument.default is None else f" DEFAULT {argument.default}"
+    return f"{_quote(argument.name)} {'OUT ' * argument.is_output}{format_declared_type(argument.type)}{default}"
+
+
+def _quote(name: str) -> str:
+    return '"' + name.replace('"', '""') + '"'
+
+
+GET_DDL = ScalarFunction("GET_DDL", data_type("VARCHAR"), _get_ddl, min_args=2, max_args=2)

@@ -4,6 +4,7 @@ Usage: `python -m tests.reliability.properties --cases 1000000 --seed 7`.
 
 In each round, every kind runs one lifecycle and has pairs of specs filled with hostile strings. A case is one statement
 that contains such strings. Lifecycles are counted separately. A second one compares each step with `freehold plan`.
+A third object is imported and adopted again.
 """
 
 from __future__ import annotations
@@ -25,6 +26,7 @@ from tests.reliability.properties.generators.schemas import spec_node
 from tests.reliability.properties.injection import InjectionChecker
 from tests.reliability.properties.lifecycles import LifecycleRunner
 from tests.reliability.properties.plans import PlannedLifecycle
+from tests.reliability.properties.round_trips import IMPORTED_KINDS, RoundTripRunner
 
 _PAIRS, _DRAWS = 8, 8
 """Spec pairs per kind and round, and draws of hostile strings per pair."""
@@ -35,6 +37,7 @@ _MAX_IDLE_ROUNDS = 20
 async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool:
     env, stats = PropertyEnvironment(), InjectionChecker()
     records, plans = {kind.name: LifecycleRunner() for kind in kinds}, LifecycleRunner(lifecycle=PlannedLifecycle)
+    trips = RoundTripRunner()
     await env.create_prerequisites()
     gc.freeze()
     number, last_productive, failures = first, first, 0
@@ -44,12 +47,14 @@ async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool
             record, fields = records[kind.name], list(spec_node(kind.name).fields)
             await record.run(env, kind, f"{seed}/{kind.name}/{number}", [fields[number % len(fields)]])
             await plans.run(env, kind, f"{seed}/plan/{kind.name}/{number}", fields[number % 3 :: number % 5 + 1])
+            if kind in IMPORTED_KINDS:
+                await trips.run_random(env, kind, f"{seed}/import/{kind.name}/{number}", fields[number % 2 :: 2])
             for pair in range(_PAIRS):
                 stats.check(kind, f"{seed}/{kind.name}/{number}/{pair}", draws=_DRAWS)
-            for each in (*record.failures, *plans.failures, *stats.failures):
+            for each in (*record.failures, *plans.failures, *trips.failures, *stats.failures):
                 failures += 1
                 _print(f"{each}\nagain: --seed {seed} --kind {kind.name} --round {number} --cases 1\n")
-            record.failures, plans.failures, stats.failures = [], [], []
+            record.failures, plans.failures, trips.failures, stats.failures = [], [], [], []
         try:
             await run_sql_statement_lifecycle(env, f"{seed}/{number}")
         except AssertionError as error:
@@ -67,6 +72,7 @@ async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool
         "specPairs": stats.pairs,
         "completedLifecycles": sum(completed),
         "plannedLifecycles": plans.completed,
+        "roundTrips": trips.completed,
         "minLifecyclesPerKind": min(completed),
         "rejectedLifecycles": sum((each.rejected for each in records.values()), Counter[str]()),
         "failures": failures,

@@ -9,9 +9,9 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 import yaml
-from freehold.catalog.crd_rules import find_violations
 
 from freehold.api.annotations import RECONCILE_NOW
+from freehold.catalog.crd_rules import find_violations
 from freehold.importing.account.claimed import Claimed
 from freehold.importing.account.read import read_account
 from freehold.importing.account.scope import ImportScope

@@ -622,6 +622,9 @@ imports:
     - CatalogIntegration.glueRegion is added
     - SAML2Integration.snowflake(Issuer|ACS)URL is added
     - Warehouse.(enableQueryAcceleration|queryAccelerationMaxScaleFactor) is added
+    - Warehouse.warehouseSize is added in .*'warehouseType'
+  a database from a listing shows the share behind it:
+    - SharedDatabase.fromShare is added in .*'fromListing'
   a public key is written as a value:
     - User.rsaPublicKey2?Value is added in .*'rsaPublicKey2?'
   Snowflake does not return a required value:

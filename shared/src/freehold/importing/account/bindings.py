@@ -105,7 +105,7 @@ class BindingImporter:
         parts = tuple(str(each) for each in found.values.values())
         source = f"{kind.name} {' '.join(parts)}"
         if (partial := _identifying_spec(kind, found)) is None:
-            return ImportResult(skipped=(Skipped(source, "Freehold does not support it", is_failure=True),))
+            return ImportResult(skipped=(Skipped(source, f"not supported by {kind.name}"),))
         (binding,) = specs.managed_names(kind, partial)
         identity, target = scope.identity(kind.object_class, binding), kind.target_for(binding)
         if identity.hash in self.reserved:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from ipaddress import IPv4Network
 from typing import Annotated, Any
@@ -17,7 +17,7 @@ from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, split, split_exact, split_in_schema, split_name_list
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, ShowOptions
+from freehold.snowflake.model.capabilities import AlterOptions, ImportOptions, ObjectType, Query, ShowOptions
 from freehold.snowflake.model.codecs import Codec, StringSet
 from freehold.snowflake.model.fields import comment, object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -163,6 +163,11 @@ def _warnings(spec: NetworkPolicySpec) -> Iterator[str]:
         yield "the allow-lists are empty, so users with this policy cannot log in"
 
 
+def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    """Confirm a policy that has no allow-list."""
+    return {} if values.keys() & {"allowedIPList", "allowedNetworkRuleList"} else {"allowedIPList": []}
+
+
 NETWORK_POLICY = ObjectKind(
     spec=NetworkPolicySpec,
     operation=Operation.MANAGE_SECURITY_POLICIES,
@@ -182,4 +187,5 @@ NETWORK_POLICY = ObjectKind(
     ),
     validate=_validate,
     warnings=_warnings,
+    imports=ImportOptions(adjust=_imported),
 )

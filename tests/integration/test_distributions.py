@@ -52,3 +52,5 @@ def test_cli_works_without_snowflake_driver(tmp_path: Path) -> None:
         [environment / "bin/freehold", "plan", "--offline", "-f", sample], check=True, capture_output=True, text=True
     )
     assert 'CREATE DATABASE "SALES"' in result.stdout
+    assert "freehold[cel]" in result.stderr
+    subprocess.run([environment / "bin/kubectl-freehold", "--version"], check=True, capture_output=True)

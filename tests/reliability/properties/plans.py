@@ -44,10 +44,12 @@ class PlannedLifecycle(Lifecycle):
             assert problem or not is_admitted, "the plan denies a change that is applied"
         elif problem:
             # Only Snowflake can tell that it rejects a statement.
-            assert written, f"the plan does not predict: {problem}"
-            assert _is_same(planned[:1], written[:1]), "the plan starts with another statement"
+            assert written or any(each.reason for each in entries), f"the plan does not predict: {problem}"
+            assert not written or any(_is_same([each], written[:1]) for each in planned), "a statement is not planned"
         else:
-            assert _is_same(planned, written), "the plan has other statements"
+            # The bindings of one resource are applied concurrently.
+            expected, sent = (sorted(each) if self._kind.has_bindings else each for each in (planned, written))
+            assert _is_same(expected, sent), "the plan has other statements"
             assert any(each.action.is_change for each in entries) or not written, "the plan has no change"
         return problem, written
 

@@ -74,3 +74,25 @@ def test_plan_matches_later_statements_and_writes_nothing(tenant: Tenant, name: 
     sent = {each.text for each in tenant.emulator.since(since)}
     assert {statement for each in entries for statement in each["statements"]} <= sent
     assert plan(tenant, tmp_path, *manifests)[1] == 0
+
+
+def test_first_pull_request_is_planned_before_its_namespace_exists(tenant: Tenant, name: str, tmp_path: Path) -> None:
+    config = tenant.get("providerconfig", "default")
+    assert config
+    secret = tenant.get("secret", config["spec"]["credentials"]["secretRef"]["name"])
+    assert secret
+    manifests = [
+        {
+            "apiVersion": "v1",
+            "kind": "Secret",
+            "metadata": {"name": secret["metadata"]["name"]},
+            "data": secret["data"],
+        },
+        manifest(tenant, "ProviderConfig", "default", **config["spec"]),
+        manifest(tenant, "Database", "d", name=f"{name}_D"),
+    ]
+    for each in manifests:
+        each["metadata"]["namespace"] = "new-team"
+    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "new-team"}}
+    entries, code = plan(tenant, tmp_path, namespace, *manifests)
+    assert ([each["action"] for each in entries], code) == (["none", "create"], 2), entries

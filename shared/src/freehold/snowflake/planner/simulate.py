@@ -107,6 +107,8 @@ def _diffs_after_create(kind: Kind, spec: SnowflakeSpec, new_object: Observation
         if value is None or not prop.managed or (prop.allowed_in_create() and field.name not in initial):
             continue
         desired, observed = prop.canonical(value), initial.get(field.name, prop.read(new_object))
+        if isinstance(observed, Unknown) and prop.diff is None and (usual := prop.inherit_only or prop.initial):
+            observed = prop.canonical(usual)
         if prop.diff is None:
             if isinstance(observed, Unknown) or not prop.codec.matches(desired, observed):
                 yield FieldDiff("", desired, observed, prop.change, field=field)

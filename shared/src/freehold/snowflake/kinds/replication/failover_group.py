@@ -392,7 +392,7 @@ FAILOVER_GROUP = ObjectKind(
     queries=(_members_query("DATABASES"), _members_query("SHARES")),
     show=ShowOptions(like=False, paginated=False, row_filter=is_local),
     status=StatusOptions(volatile={"next_scheduled_refresh"}),
-    create=CreateOptions(initial_row={"is_primary": "true", "secondary_state": "STARTED"}),
+    create=CreateOptions(initial_row={"is_primary": "true", "secondary_state": "STARTED", "comment": ""}),
     alter=AlterOptions(
         separator=" ",
         set_together={"objectTypes": ("allowedIntegrationTypes",), "allowedIntegrationTypes": ("objectTypes",)},

@@ -38,9 +38,9 @@ def why_left_alone(held: HeldGrant, excluded: Mapping[Principal, str]) -> str:
         return "built-in grant"
     if held.grant.privilege == OWNERSHIP:
         return "ownership is not imported as a grant"
-    if (role := held.granted_role) and held.grantor in SCIM_PROVISIONER_ROLES:
+    if held.granted_role and held.grantor in SCIM_PROVISIONER_ROLES:
         return "role granted by SCIM"
-    return excluded.get(held.grantee) or (excluded.get(role, "") if role else "")
+    return excluded.get(held.grantee, "")
 
 
 async def read_access(
@@ -97,10 +97,10 @@ def _convert(
     for held in grants:
         if held.grant.type == "DATABASE" and held.grant.privilege == "USAGE":
             implied[held.grantee].append(held.grant)
-        if reason := why_left_alone(held, excluded) or (
-            coverage.holders(held, objects.inventory) and "already claimed"
-        ):
+        if reason := why_left_alone(held, excluded) or excluded.get(held.granted_role or held.grantee):
             skipped.append(Skipped(str(held), reason))
+        elif coverage.holders(held, objects.inventory):
+            skipped.append(Skipped(str(held), "already claimed"))
         elif reason := why_not_importable(held):
             skipped.append(Skipped(str(held), reason, is_failure=True))
         elif fits_role_access(held):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Annotated
 
@@ -74,6 +75,12 @@ def import_account(
     out: OutOption = DEFAULT_OUT,
     force: ForceOption = False,
     observe: ObserveOption = False,
+    unmanaged: Annotated[
+        bool, typer.Option("--unmanaged", help="Write nothing, and list the objects and grants that no claim covers.")
+    ] = False,
+    output_format: Annotated[
+        console.OutputFormat, typer.Option("--output", "-o", help="Output format of --unmanaged.")
+    ] = console.OutputFormat.TABLE,
     namespace: NamespaceOption = None,
     provider_config: ProviderConfigOption = None,
     login_options: LoginOptions,
@@ -89,9 +96,24 @@ def import_account(
     Exits with 1 if an object could not be converted, and with 2 if nothing was written because of an error.
     """
     if ctx.invoked_subcommand:
-        _reject_options(ctx)
+        _reject_given(
+            ctx, ctx.params, f"has no effect before the command {ctx.invoked_subcommand}; move it or remove it"
+        )
         return
     selection = selected.parse()
+    if unmanaged:
+        _reject_given(
+            ctx, ("out", "force", "observe"), "has no effect with --unmanaged, which writes no files; remove it"
+        )
+
+        async def report(login: Login) -> None:
+            from freehold.cli.importing.unmanaged import report_unmanaged  # noqa: PLC0415  # It needs the driver.
+
+            await report_unmanaged(login, selection, output_format)
+
+        run_with_login(report, login_options, provider_config=provider_config, namespace=namespace)
+        return
+    _reject_given(ctx, ("output_format",), "is the format of --unmanaged; use --out to choose the folder")
     output = Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
 
     async def read(login: Login) -> ImportResult:
@@ -102,9 +124,8 @@ def import_account(
     output.finish(run_with_login(read, login_options, provider_config=provider_config, namespace=namespace))
 
 
-def _reject_options(ctx: typer.Context) -> None:
-    """Exit with 2 if an option precedes a command, which would ignore it."""
+def _reject_given(ctx: typer.Context, names: Container[str], reason: str) -> None:
+    """Exit with 2 if one of the named parameters is on the command line, where it would be ignored."""
     for each in ctx.command.params:
-        if getattr(ctx.get_parameter_source(each.name or ""), "name", "") == "COMMANDLINE":
-            message = f"{each.opts[0]} has no effect before the command {ctx.invoked_subcommand}; move it or remove it"
-            raise console.fail(message, console.EXIT_USAGE)
+        if each.name in names and getattr(ctx.get_parameter_source(each.name or ""), "name", "") == "COMMANDLINE":
+            raise console.fail(f"{each.opts[0]} {reason}", console.EXIT_USAGE)

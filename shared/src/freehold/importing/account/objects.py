@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 
 from freehold.base.identity import Identity, Name
 from freehold.importing.account.details import Details
-from freehold.importing.account.scope import ImportScope, describe
+from freehold.importing.account.scope import LOGIN_REASON, ImportScope, describe
 from freehold.importing.account.values import NotConvertible, ObservedSpec, matching_spec, observed_spec
 from freehold.importing.inventory import ListedObject, ListedType, is_system_database
 from freehold.importing.result import ImportedResource, ImportResult, Skipped
@@ -21,6 +21,7 @@ from freehold.snowflake.model.property import Target, item_attributes
 from freehold.snowflake.model.spec import SnowflakeSpec
 
 SYSTEM_OBJECT = "system object"
+_ON_REQUEST = "tables and views need --kind"
 _IDENTITY_FIELDS = ("databaseName", "schemaName")
 
 
@@ -55,18 +56,7 @@ class ObjectImporter:
 
     async def read(self) -> ImportResult:
         """Return a resource for each selected object, or the reason that it has none."""
-        scope = self.scope
-        groups = [each for each in kinds_by_listing().items() if any(scope.selection.has_kind(k.name) for k in each[1])]
-        listings = await scope.progress.map(
-            "Listing objects", lambda group: scope.listed(group[0], group[1][0].object_type), groups
-        )
-        account = await scope.reader.snowflake.account_key(scope.reader.settings)
-        rows = [
-            (kinds, each)
-            for (_, kinds), listed in zip(groups, listings, strict=True)
-            for each in listed
-            if _is_in_account(kinds[0], each, account)
-        ]
+        scope, rows = self.scope, await self._list()
         outcomes = await scope.progress.map("Reading objects", lambda each: self._read_row(*each), rows)
         # A dynamic table, for example, is also listed among the tables.
         recognized = {each.identity for each in outcomes if each.is_recognized}
@@ -74,6 +64,40 @@ class ObjectImporter:
             each.result for each in outcomes if each.is_recognized or each.identity not in recognized
         )
         return replace(result, skipped=tuple(dict.fromkeys(result.skipped)))
+
+    async def unclaimed(self) -> list[tuple[str, ListedObject]]:
+        """Return each selected object that has no owner in Freehold, with its type. Only the listings are read."""
+        selection, found = self.scope.selection, dict[Identity, tuple[str, ListedObject]]()
+        for kinds, listed in await self._list():
+            first, observation = kinds[0], Observation(listed.row)
+            identity = self.scope.identity(first.object_class, listed.name)
+            possible = [each for each in kinds if each.adoption.queries or each.adoption.check(observation) is None]
+            is_selected = not selection.kinds or any(selection.has_kind(each.name) for each in possible)
+            is_default = listed.parts[-1] in first.adoption.builtin_names
+            if not is_selected or is_default or self._reason_to_skip(kinds, listed, identity) not in ("", _ON_REQUEST):
+                continue
+            owner = (
+                await self.details.owner(first, first.target_for(listed.name), listed.row) if selection.owners else None
+            )
+            # A dynamic table, for example, is also listed among the tables.
+            if selection.has_owner(owner) and (possible or identity not in found):
+                found[identity] = (possible[0] if len(possible) == 1 else first).object_type, listed
+        return list(found.values())
+
+    async def _list(self) -> list[tuple[Sequence[Kind], ListedObject]]:
+        """Return the selected rows, each with the kinds that its SHOW lists."""
+        scope = self.scope
+        groups = [each for each in kinds_by_listing().items() if any(scope.selection.has_kind(k.name) for k in each[1])]
+        listings = await scope.progress.map(
+            "Listing objects", lambda group: scope.listed(group[0], group[1][0].object_type), groups
+        )
+        account = await scope.reader.snowflake.account_key(scope.reader.settings)
+        return [
+            (kinds, each)
+            for (_, kinds), listed in zip(groups, listings, strict=True)
+            for each in listed
+            if _is_in_account(kinds[0], each, account)
+        ]
 
     async def _read_row(self, kinds: Sequence[Kind], listed: ListedObject) -> _Outcome:
         scope, first, errors = self.scope, kinds[0], list[str]()
@@ -122,10 +146,10 @@ class ObjectImporter:
         if str(listed.row.get("owner_role_type")).startswith("APPLICATION"):
             return "owned by an application"
         if (type_, *listed.parts) in (("ROLE", scope.provider_role), ("USER", scope.provider_user)):
-            return "the ProviderConfig logs in with it"
+            return LOGIN_REASON
         if reason := scope.claimed.reason(identity):
             return reason
-        return "" if any(map(scope.is_requested, kinds)) else "tables and views need --kind"
+        return "" if any(map(scope.is_requested, kinds)) else _ON_REQUEST
 
     def _convert(
         self, kind: Kind, name: Name, observation: Observation, owner: str | None, errors: Sequence[str]

@@ -9,7 +9,7 @@ from freehold.importing.account.details import Details
 from freehold.importing.account.objects import ObjectImporter, kinds_by_listing
 from freehold.importing.account.scope import ImportScope
 from freehold.importing.grants import read_access
-from freehold.importing.inventory import ListedType
+from freehold.importing.inventory import ListedObject, ListedType
 from freehold.importing.reader import TAG
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import Selection
@@ -29,25 +29,34 @@ async def read_account(scope: ImportScope) -> ImportResult:
         NothingSelected: A name in the selection is misspelled, or its object is not visible.
         SnowflakeError: The login failed, or Snowflake is unavailable.
     """
-    await _check_selection(scope)
+    await check_selection(scope)
     reader, details = scope.reader, Details(scope)
     objects = ObjectImporter(scope, details)
     results = [
         await objects.read(),
         await BindingImporter(scope, details, objects.reserved).read(),
-        await read_access(reader, scope.selection, scope.inventory, scope.progress, scope.claimed.claims),
+        await read_access(
+            reader, scope.selection, scope.inventory, scope.progress, scope.claimed.claims, scope.excluded_principals
+        ),
     ]
-    not_visible = [*scope.claimed.not_visible, *_failed_listings(scope)]
+    not_visible = await describe_gaps(scope)
+    types = tuple(each for each, _ in await objects_without_kind(scope))
+    return ImportResult.merge((*results, ImportResult(types_without_kind=types, not_visible=not_visible)))
+
+
+async def describe_gaps(scope: ImportScope) -> tuple[str, ...]:
+    """Return a phrase for everything that the listings so far may lack."""
+    reader, gaps = scope.reader, [*scope.claimed.not_visible, *_failed_listings(scope)]
     if not await reader.snowflake.can_see_all_objects(reader.settings, TAG):
-        not_visible.append(
+        gaps.append(
             f"objects on which role {reader.session.role} has no privilege; to list them, use a role with RESOLVE ALL "
             "or MANAGE GRANTS"
         )
-    remainder = ImportResult(types_without_kind=await _types_without_kind(scope), not_visible=tuple(not_visible))
-    return ImportResult.merge((*results, remainder))
+    return tuple(gaps)
 
 
-async def _check_selection(scope: ImportScope) -> None:
+async def check_selection(scope: ImportScope) -> None:
+    """Raise NothingSelected if a name in the selection matches no object."""
     selection = scope.selection
     patterns = (
         *(("--database", each, "DATABASE", Selection(databases=(each,))) for each in selection.databases),
@@ -70,8 +79,8 @@ def _failed_listings(scope: ImportScope) -> Iterator[str]:
     return (f"{types.lower()}: {why}" for types, why in scope.inventory.failures.items() if types in managed)
 
 
-async def _types_without_kind(scope: ImportScope) -> tuple[str, ...]:
-    """Return the type of each selected object that no kind manages. A type that cannot be listed is omitted."""
+async def objects_without_kind(scope: ImportScope) -> tuple[tuple[str, ListedObject], ...]:
+    """Return each selected object that no kind manages, with its type. A type that cannot be listed is omitted."""
     if scope.selection.kinds and len(scope.selection.kinds) < len(KINDS):
         return ()
     managed = {each.securable for each in KINDS.values()}
@@ -82,7 +91,7 @@ async def _types_without_kind(scope: ImportScope) -> tuple[str, ...]:
     ]
     listings = await scope.progress.map("Listing objects", lambda each: scope.listed(each[1], each[0]), types)
     return tuple(
-        keyword
+        (keyword, each)
         for (keyword, _), listed in zip(types, listings, strict=True)
         for each in listed
         if scope.selection.has_owner(each.owner)

@@ -7,12 +7,16 @@ from dataclasses import dataclass
 
 from freehold.base.identifiers import qualified_as_needed
 from freehold.base.identity import Binding, Identity, Name
+from freehold.importing.access.held import Principal
 from freehold.importing.account.claimed import Claimed
 from freehold.importing.inventory import Inventory, ListedObject, ListedType, is_system_database
 from freehold.importing.reader import AccountReader, Progress
 from freehold.importing.selection import Selection
+from freehold.snowflake.kinds.principals.account_role import SYSTEM_ROLES
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
+
+LOGIN_REASON = "the ProviderConfig logs in with it"
 
 _MAX_DATABASE_LISTINGS = 5
 """For more selected databases than this, one listing of the whole account is faster."""
@@ -34,6 +38,18 @@ class ImportScope:
     claimed: Claimed
     provider_role: str | None = None
     provider_user: str | None = None
+
+    @property
+    def excluded_principals(self) -> dict[Principal, str]:
+        """The roles and the user whose access Freehold depends on, each with the reason to leave it alone."""
+        login = (
+            ("ROLE", None if self.provider_role in SYSTEM_ROLES else self.provider_role),
+            ("USER", self.provider_user),
+        )
+        return {
+            **{Principal(type_, (name,)): LOGIN_REASON for type_, name in login if name},
+            **{Principal.role(each): "part of the registry" for each in self.claimed.registry_roles},
+        }
 
     def is_requested(self, kind: Kind) -> bool:
         """Return True if resources of the kind are written. dbt and loaders own most tables and views."""

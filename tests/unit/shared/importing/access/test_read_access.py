@@ -9,6 +9,7 @@ import pytest
 
 from freehold.claims.store import parse_claim
 from freehold.importing.access import listing
+from freehold.importing.access.held import Principal
 from freehold.importing.grants import read_access
 from freehold.importing.inventory import Inventory
 from freehold.importing.reader import Progress
@@ -130,3 +131,11 @@ async def test_each_role_takes_three_statements() -> None:
         await read(estate)
         counts.append(len(estate.queries))
     assert counts[1] - counts[0] == 3
+
+
+async def test_access_that_freehold_depends_on_is_skipped() -> None:
+    estate = granted_account("GRANT ROLE R TO USER JOE")
+    async with account_reader(estate) as reader:
+        inventory, excluded = Inventory(reader, Progress()), {Principal.role("R"): "needed"}
+        result = await read_access(reader, Selection(roles=("R",)), inventory, Progress(), (), excluded)
+    assert (result.resources, [each.reason for each in result.skipped]) == ((), ["needed"] * 2)

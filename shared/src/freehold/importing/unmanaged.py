@@ -1,0 +1,75 @@
+"""The objects and grants of an account that no claim covers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from freehold.importing.access.account import AccountGrants
+from freehold.importing.access.coverage import Coverage
+from freehold.importing.access.held import HeldGrant, Principal
+from freehold.importing.access.listing import GrantReader
+from freehold.importing.account.details import Details
+from freehold.importing.account.objects import ObjectImporter
+from freehold.importing.account.read import check_selection, describe_gaps, objects_without_kind
+from freehold.importing.account.scope import ImportScope
+from freehold.importing.grants import GRANT_KINDS, why_left_alone
+from freehold.importing.inventory import ListedObject
+from freehold.importing.selection import Selection
+
+
+@dataclass(frozen=True)
+class Unmanaged:
+    """The sorted findings.
+
+    Attributes:
+        objects: Each object with its type in SQL keywords.
+        incomplete: One sentence for everything that could not be read.
+    """
+
+    objects: Sequence[tuple[str, ListedObject]]
+    grants: Sequence[HeldGrant]
+    incomplete: Sequence[str]
+
+
+async def find_unmanaged(scope: ImportScope) -> Unmanaged:
+    """Return the selected objects and grants without a claim. Raises as `read_account` does.
+
+    What Snowflake provides, what Freehold logs in with and ownership are left out. Unlike an import, the result has
+    tables and views by default, and the grants of all roles on the selected databases and schemas.
+    """
+    await check_selection(scope)
+    objects = [*await ObjectImporter(scope, Details(scope)).unclaimed(), *await objects_without_kind(scope)]
+    account = AccountGrants(GrantReader(scope.reader), scope.inventory, scope.progress)
+    grants = await _unmanaged_grants(scope, account) if any(map(scope.selection.has_kind, GRANT_KINDS)) else []
+    return Unmanaged(
+        sorted(objects, key=lambda each: (each[1].parts, each[0], each[1].name.arguments or ())),
+        sorted(grants, key=lambda each: each.sort_key),
+        (*await describe_gaps(scope), *account.reader.problems),
+    )
+
+
+async def _unmanaged_grants(scope: ImportScope, account: AccountGrants) -> list[HeldGrant]:
+    selection = scope.selection
+    selected = set(await account.grantees(selection))
+    names_containers = selection.databases or selection.schemas
+    grantees = await account.grantees(Selection(owners=selection.owners)) if names_containers else sorted(selected)
+    coverage, excluded = Coverage(scope.claimed.claims), scope.excluded_principals
+    grants = await account.read(grantees)
+    inventory = (await account.objects(grants, by_database=False)).inventory
+    return [
+        each
+        for each in grants
+        if _is_selected(each, selection, selected)
+        and not (why_left_alone(each, excluded) or coverage.holders(each, inventory))
+    ]
+
+
+def _is_selected(held: HeldGrant, selection: Selection, grantees: set[Principal]) -> bool:
+    """Return True for a grant to or of a selected role, or on something in a selected database or schema."""
+    if held.grantee in grantees or held.granted_role in grantees:
+        return True
+    grant, containers = held.grant, replace(selection, roles=())
+    object_type = "DATABASE" if grant.future and len(grant.parts) == 1 else grant.type
+    is_in_container = held.recognized and (object_type == "DATABASE" or len(grant.parts) > 1)
+    return is_in_container and not containers.is_whole_account and containers.has_object(object_type, grant.parts)

@@ -1,0 +1,76 @@
+"""`freehold import terraform`: write manifests that adopt the objects in a Terraform state."""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from freehold.base.text import format_names
+from freehold.cli import console
+from freehold.cli.importing import output
+from freehold.importing.manifests import RenderOptions, render_folder
+
+if TYPE_CHECKING:
+    from freehold.importing.terraform.convert import Conversion
+
+
+def terraform(
+    state: Annotated[
+        Path,
+        typer.Argument(
+            metavar="STATE", help="A state file, or the output of `terraform show -json`. Use - for standard input."
+        ),
+    ],
+    *,
+    out: output.OutOption = output.DEFAULT_OUT,
+    force: output.ForceOption = False,
+    observe: output.ObserveOption = False,
+    namespace: output.NamespaceOption = None,
+    provider_config: output.ProviderConfigOption = None,
+    addresses: Annotated[
+        bool,
+        typer.Option(
+            "--addresses", help="Write no files. Print the addresses of the converted resources, for `terraform state rm`."
+        ),
+    ] = False,
+) -> None:
+    """Convert a Terraform or OpenTofu state to manifests.
+
+    The command works offline. It exits with 1 if a resource or an attribute cannot be converted, and writes the rest.
+    """
+    if addresses:
+        conversion = _convert(state)
+        written = render_folder(conversion.result, RenderOptions()).result
+        for each in conversion.converted_addresses(written):
+            typer.echo(console.escape_unprintable(each))
+        output.exit_on_failures(written)
+        return
+    destination = output.Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
+    destination.finish(_convert(state).result)
+
+
+def _convert(state: Path) -> Conversion:
+    # Imported late, so that other commands start faster.
+    from freehold.importing.terraform.convert import convert_state  # noqa: PLC0415
+    from freehold.importing.terraform.resource_types import PREFIX  # noqa: PLC0415
+    from freehold.importing.terraform.state import StateError, read_state  # noqa: PLC0415
+
+    name = "standard input" if str(state) == "-" else str(state)
+    try:
+        instances = read_state(sys.stdin.buffer.read() if str(state) == "-" else state.read_bytes())
+    except OSError as error:
+        raise console.fail(f"{name}: {error.strerror}", console.EXIT_USAGE) from error
+    except StateError as error:
+        raise console.fail(f"{name}: {error}", console.EXIT_USAGE) from error
+    if not any(each.type.startswith(PREFIX) for each in instances):
+        raise console.fail(f"{name} has no Snowflake resources; check the folder and the workspace", console.EXIT_USAGE)
+    conversion = convert_state(instances)
+    if conversion.outdated:
+        console.warning(
+            f"a provider older than 1.0 wrote {format_names(conversion.outdated)}. Values that it also stores for unset "
+            "attributes are left unmanaged. For a complete result, upgrade the provider and run `terraform apply`."
+        )
+    return conversion

@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 from typer.main import get_command
 
-from freehold.cli import claims, import_terraform, kinds, role_script, whoowns
+from freehold.cli import claims, kinds, role_script, whoowns
 from freehold.cli.access.command import access
 from freehold.cli.doctor.command import doctor
 from freehold.cli.importing import command as import_command
@@ -19,7 +19,6 @@ from freehold.cli.plan.command import PlanCommand, plan
 app = typer.Typer(no_args_is_help=True, rich_markup_mode=None)
 app.command()(access)
 app.command()(doctor)
-app.command()(import_terraform.import_terraform)
 app.command()(kinds.kinds)
 app.command(cls=PlanCommand)(plan)
 app.command()(role_script.role_script)

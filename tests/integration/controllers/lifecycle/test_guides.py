@@ -62,14 +62,14 @@ def test_terraform_state_is_adopted_and_released_without_changes(tenant: Tenant,
     emulator = tenant.emulator
     for each in RESOURCES.values():
         emulator.sql(each["sql"], "FREEHOLD")
-    since, result = emulator.sequence, run_import(RESOURCES, "--namespace", tenant.namespace)
+    since = emulator.sequence
+    result = run_import(RESOURCES, "--namespace", tenant.namespace, "--out", str(tmp_path / "imported"))
     assert result.exit_code == 0, result.stderr
-    (tmp_path / "imported.yaml").write_text(result.stdout)
     tenant.wait_ready("providerconfig", "default")
-    plan = f"freehold plan -f imported.yaml --output=json --allowed-hosts={emulator.host}:{emulator.port} || [ $? = 2 ]"
+    plan = f"freehold plan -k imported --output=json --allowed-hosts={emulator.host}:{emulator.port} || [ $? = 2 ]"
     assert {each["action"] for each in json.loads(shell(tenant, tmp_path, plan))} == {"adopt"}
     for command in ("apply", "wait --for=condition=Ready --timeout=2m", "delete --timeout=2m"):
-        shell(tenant, tmp_path, f"kubectl {command} -f imported.yaml")
+        shell(tenant, tmp_path, f"kubectl kustomize imported | kubectl {command} -f -")
     assert not [each.text for each in emulator.statements(f'{WRITES}.*"tf', since=since, outcome="ok")]
 
 

@@ -19,6 +19,7 @@ from freehold.cli.importing.output import (
     Output,
     ProviderConfigOption,
 )
+from freehold.cli.importing.terraform import terraform
 from freehold.cli.login.options import LoginOptions, run_with_login
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import InvalidSelection, Selection
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
     from freehold.cli.login.session import Login
 
 app = typer.Typer(name="import", rich_markup_mode=None)
+app.command()(terraform)
 
 
 @dataclass(frozen=True)

@@ -154,6 +154,9 @@ def _resource(instance: Instance, draft: Draft) -> tuple[_Resource, list[Omissio
         notes.append(f"Terraform used the provider alias {instance.alias}. Check providerRef and useRole.")
     if instance.is_tainted:
         notes.append("Terraform marked this object as tainted, so it may be incomplete.")
+    for each in kind.fields:
+        if each.name in draft.spec and each.property.managed and not (each.property.observe or each.property.secret or each.property.diff or each.property.items):
+            notes.append(f"Snowflake does not report {each.name}, so adoption sends it. Check that it is current.")
     if _selects_all(draft.spec):
         notes.append(_ALL_OBJECTS)
     return _Resource(kind, draft.spec, [instance.address], notes, draft.is_partial), draft.omissions

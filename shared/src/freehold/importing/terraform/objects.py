@@ -120,6 +120,14 @@ def notification_integration(draft: Draft) -> None:
     draft.values["direction"] = "INBOUND" if is_inbound else "OUTBOUND"
 
 
+def security_integration(draft: Draft) -> None:
+    """Take `enabled` from Snowflake if it is not configured, because a spec without it enables the integration."""
+    if draft.values.get("enabled") in (None, "default"):
+        draft.values["enabled"] = block(draft.values.get("show_output")).get("enabled")
+    if draft.values["enabled"] is None:
+        raise NotConvertible("the state does not show whether it is enabled; run `terraform apply -refresh-only`")
+
+
 def git_api_integration(draft: Draft) -> None:
     if draft.take("all_allowed_authentication_secrets"):
         draft.spec["allowedAuthenticationSecrets"] = ["ALL"]

@@ -1,21 +1,34 @@
-"""Tests for converting Terraform state to manifests. An integration test covers the adoption itself."""
+"""Tests for `freehold import terraform`: its input, placeholders, older providers and exit codes."""
 
 from __future__ import annotations
 
-import re
+import json
+from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 from typer.testing import CliRunner
 
-from freehold.cli.import_terraform import KINDS_BY_TERRAFORM_TYPE
 from freehold.cli.main import app
-from tests.harness.paths import ROOT
-from tests.harness.terraform import RESOURCES, run_import
+from freehold.importing.result import ImportResult
+from freehold.importing.terraform.convert import convert_state
+from freehold.importing.terraform.state import Instance, read_state
+from tests.harness.terraform import RESOURCES, run_import, type_of
 
-ADOPTS = {"deletionPolicy": "Orphan", "managementPolicies": {"adoptionPolicy": "adopt"}}
 IN_RAW = {"databaseName": "tf", "schemaName": "raw"}
+IN_S = {"database": "D", "schema": "S"}
+ON_DATABASE = {"account_role_name": "A", "on_account_object": [{"object_type": "DATABASE", "object_name": "D"}]}
+
+
+def convert(*resources: tuple[str, dict[str, Any]]) -> ImportResult:
+    instances = [Instance(f"r{n}", f"snowflake_{name}", values) for n, (name, values) in enumerate(resources)]
+    return convert_state(instances).result
+
+
+def state_file(**changes: Any) -> str:
+    instance = {"schema_version": 0, "attributes": {"name": "A"}}
+    resource = {"mode": "managed", "type": "snowflake_account_role", "name": "a", "instances": [instance]}
+    return json.dumps({"version": 4, "resources": [resource | changes]})
 
 
 @pytest.mark.parametrize(
@@ -24,6 +37,7 @@ IN_RAW = {"databaseName": "tf", "schemaName": "raw"}
         ("snowflake_database.main", {"name": "tf", "comment": "default"}),
         ("snowflake_warehouse.main", {"name": "TF", "warehouseSize": "SMALL", "autoSuspend": 60, "autoResume": False}),
         ("snowflake_sequence.down", IN_RAW | {"name": "DOWN", "increment": -1, "ordering": "ORDER"}),
+        ("snowflake_user.this", {"name": "tf.jane", "email": "jane@example.com"}),
         (
             'module.layer["raw"].snowflake_schema.this',
             {
@@ -37,53 +51,132 @@ IN_RAW = {"databaseName": "tf", "schemaName": "raw"}
     ],
 )
 def test_only_explicitly_set_attributes_are_imported(address: str, spec: dict[str, Any]) -> None:
-    assert yaml.safe_load(run_import({address: RESOURCES[address]}).stdout)["spec"] == spec | ADOPTS
-
-
-def test_a_password_is_reported_as_unmanaged_and_never_printed() -> None:
-    result = run_import(RESOURCES)
-    assert "snowflake_user.this: attributes left unmanaged: password\n" in result.stderr
-    assert "Never-Printed" not in result.output
-
-
-def test_resource_names_are_unique() -> None:
-    manifests = list(yaml.safe_load_all(run_import(RESOURCES, "-n", "data").stdout))
-    assert len({(each["kind"], each["metadata"]["name"]) for each in manifests}) == len(RESOURCES)
-    assert manifests[-1]["metadata"] == {"name": "layer-raw-this", "namespace": "data"}
-
-
-def test_dotted_names_keep_their_case_and_argument_types() -> None:
-    values = {"to_share": "S", "privileges": ["USAGE"], "on_function": 'db."a.(b".f(NUMBER, VARCHAR)'}
-    result = run_import({"snowflake_grant_privileges_to_share.f": {"values": values}})
-    assert yaml.safe_load(result.stdout)["spec"]["onFunction"] == '"db"."a.(b"."f"(NUMBER, VARCHAR)'
+    result = convert_state([Instance(address, type_of(address), RESOURCES[address]["values"])]).result
+    assert ([each.spec for each in result.resources], result.failures) == ([spec], ())
 
 
 @pytest.mark.parametrize(
-    ("address", "values", "message"),
+    ("name", "values", "specs"),
     [
-        ("snowflake_account.a", {}, "snowflake_account is not supported"),
-        ("snowflake_warehouse.a", {"name": "A", "warehouse_size": "HUGE"}, "spec.warehouseSize"),
-        ("snowflake_grant_account_role.a", {"role_name": "A", "user_name": "B", "until": "x"}, "no field for until"),
+        (
+            "warehouse",
+            {"name": "W", "resource_monitor": "null", "query_acceleration_max_scale_factor": 0, "auto_suspend": 0}
+            | {"auto_resume": True, "enable_query_acceleration": False, "statement_timeout_in_seconds": 172800},
+            [{"name": "W", "autoResume": True}],
+        ),
+        (
+            "schema",
+            {"database": "D", "name": "S", "is_managed": True, "is_transient": False, "data_retention_days": -1},
+            [{"databaseName": "D", "name": "S", "managedAccess": True}],
+        ),
+        ("role_grants", {"role_name": "A", "users": ["U"], "roles": []}, [{"roleName": "A", "toUser": "U"}]),
+        (
+            "table_grant",
+            {"database_name": "D", "schema_name": "S", "on_future": True, "privilege": "select", "roles": ["A"]},
+            [
+                {
+                    "accountRole": "A",
+                    "privileges": ["SELECT"],
+                    "onSchemaObject": {"future": {"objectTypePlural": "TABLES", "inSchema": "D.S"}},
+                }
+            ],
+        ),
+        (
+            "grant_privileges_to_share",
+            {"to_share": "S", "privileges": ["USAGE"], "on_function": 'db."a.(b".F(NUMBER, VARCHAR)'},
+            [{"share": "S", "privileges": ["USAGE"], "onFunction": '"db"."a.(b".F(NUMBER, VARCHAR)'}],
+        ),
     ],
 )
-def test_skipped_resources_are_reported_and_omitted_from_addresses(
-    address: str, values: dict[str, Any], message: str
-) -> None:
+def test_older_shapes_and_unusual_names(name: str, values: dict[str, Any], specs: list[Any]) -> None:
+    result = convert((name, values))
+    assert ([each.spec for each in result.resources], result.failures) == (specs, ())
+
+
+@pytest.mark.parametrize(("level", "days", "failures"), [("DATABASE", 7, 0), ("ACCOUNT", None, 0), ("SCHEMA", None, 1)])
+def test_a_database_parameter_is_written_only_if_a_schema_shows_its_level(level: str, days: int, failures: int) -> None:
+    key = "data_retention_time_in_days"
+    schema = {"database": "D", "name": "S", key: 7, "parameters": [{key: [{"level": level}]}]}
+    result = convert(("database", {"name": "D", key: 7}), ("schema", schema))
+    assert (result.resources[0].spec.get("dataRetentionTimeInDays"), len(result.failures)) == (days, failures)
+
+
+def test_overlapping_grants_declare_each_privilege_once() -> None:
+    grants = [(["USAGE", "MODIFY"], False), (["USAGE", "MONITOR"], False), (["MODIFY"], True)]
+    values = [ON_DATABASE | {"privileges": each, "with_grant_option": option} for each, option in grants]
+    result = convert(*(("grant_privileges_to_account_role", each) for each in values))
+    assert [(each.source, each.spec["privileges"]) for each in result.resources] == [
+        ("r0, r1", ["MONITOR", "USAGE"]),
+        ("r2", ["MODIFY"]),
+    ]
+
+
+def test_a_policy_that_has_an_attachment_is_not_declared_twice() -> None:
+    table = IN_S | {"name": "T", "column": [{"name": "C", "type": "TEXT", "masking_policy": "D.S.P"}]}
+    application = {"table": "D.S.T", "column": "C", "masking_policy": "D.S.P"}
+    result = convert(("table", table), ("table_column_masking_policy_application", application))
+    assert result.resources[0].spec["columns"] == [{"name": "C", "type": "TEXT"}]
+
+
+def test_no_secret_is_written_and_a_second_run_gives_the_same_bytes(tmp_path: Path) -> None:
+    marked = {"values": {"name": "S", "comment": "Never-Printed-2"}, "sensitive_values": {"comment": True}}
+    resources = {"snowflake_user.this": RESOURCES["snowflake_user.this"], "snowflake_share.a": marked}
+    texts = []
+    for options, code in (((), 1), ((), 2), (("--force",), 1)):
+        result = run_import(resources, "--out", str(tmp_path), *options)
+        texts.append("".join(each.read_text() for each in sorted(tmp_path.rglob("*.yaml"))))
+        assert (result.exit_code, "Never-Printed" in result.output + texts[-1]) == (code, False)
+    assert len(set(texts)) == 1
+    assert "# Not converted: password (secret, which is left unmanaged)." in texts[0]
+
+
+@pytest.mark.parametrize(
+    ("address", "resource", "message", "is_written"),
+    [
+        ("snowflake_account.a", {"values": {}}, "no kind manages snowflake_account", False),
+        ("snowflake_procedure.a", {"values": {}}, "removed in provider 1.0", False),
+        ("snowflake_warehouse.a", {"values": {"name": "A"}, "schema_version": 3}, "newer than 2.20", False),
+        ("snowflake_warehouse.a", {"values": {"name": "A", "warehouse_size": "HUGE"}}, "spec.warehouseSize", True),
+        ("snowflake_warehouse.a", {"values": {"name": "A", "color": "red"}}, "color: has no field", True),
+        ("snowflake_table.a", {"values": IN_S | {"name": "A", "column": 7}}, "expected form", False),
+        ("snowflake_grant_account_role.a", {"values": {"role_name": "A", "user_name": "B", "until": "x"}}, "for until", False),
+    ],
+)
+def test_failures_are_listed_and_set_the_exit_code(address: str, resource: Any, message: str, is_written: bool) -> None:
     others = {each: {"values": {"name": "A"}} for each in ("snowflake_share.a", "data.snowflake_share.a", "aws_vpc.a")}
-    result = run_import({address: {"values": values}, **others}, "--addresses")
-    assert (result.exit_code, result.stdout) == (1, "snowflake_share.a\n")
+    result = run_import({address: resource, **others}, "--addresses")
+    assert (result.exit_code, result.stdout.split()) == (1, ["snowflake_share.a", *([address] if is_written else [])])
     assert message in result.stderr
-    assert "skipped 1 of 2" in result.stderr
+    assert "1 item could not be converted" in result.stderr
 
 
-@pytest.mark.parametrize("text", ["", "[]", '{"version": 4, "resources": []}'])
-def test_invalid_input_suggests_terraform_show(text: str) -> None:
-    result = CliRunner().invoke(app, ["import-terraform", "-"], input=text)
-    assert result.exit_code == 2
-    assert "terraform show -json" in result.stderr
+def test_a_state_file_has_modules_counts_and_keys() -> None:
+    role = {"attributes": {"name": "A"}, "sensitive_attributes": [[{"type": "get_attr", "value": "comment"}]]}
+    instances = [role | {"index_key": 0}, role | {"index_key": 'a"b'}, role | {"index_key": 1, "deposed": "1a2b"}]
+    provider = 'provider["registry.terraform.io/snowflakedb/snowflake"].admin'
+    found = read_state(state_file(module='module.m["x"]', instances=instances, provider=provider).encode("utf-16"))
+    address = 'module.m["x"].snowflake_account_role.a'
+    assert [each.address for each in found] == [address + r'["a\"b"]', f"{address}[0]"]
+    assert (found[0].alias, found[0].sensitive) == ("admin", {"comment"})
 
 
-def test_every_supported_type_is_tested_and_documented() -> None:
-    guide = (ROOT / "docs/migration/terraform.md").read_text()
-    assert set(re.findall(r"snowflake_\w+", " ".join(RESOURCES))) == KINDS_BY_TERRAFORM_TYPE.keys()
-    assert set(re.findall(r"`(snowflake_\w+)`", guide)) == KINDS_BY_TERRAFORM_TYPE.keys()
+@pytest.mark.parametrize(("name", "is_outdated"), [("role", True), ("warehouse", True), ("share", False)])
+def test_a_provider_before_1_0_gets_a_warning(name: str, is_outdated: bool) -> None:
+    result = CliRunner().invoke(app, ["import", "terraform", "-", "--addresses"], state_file(type=f"snowflake_{name}"))
+    assert (result.exit_code, "older than 1.0" in result.stderr) == (0, is_outdated)
+
+
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [
+        ("", "not JSON"),
+        ("[]", "not a Terraform state"),
+        (state_file(instances=[7]), "not a Terraform state"),
+        ('{"version": 3, "modules": []}', "only version 4"),
+        ('{"format_version": "1.2", "planned_values": {}}', "this is a plan"),
+        ('{"format_version": "1.0"}', "has no Snowflake resources"),
+    ],
+)
+def test_other_input_is_a_usage_error(tmp_path: Path, text: str, message: str) -> None:
+    result = CliRunner().invoke(app, ["import", "terraform", "-", "--out", str(tmp_path / "out")], input=text)
+    assert (result.exit_code, message in result.stderr, list(tmp_path.iterdir())) == (2, True, [])

@@ -13,6 +13,7 @@ from freehold.admission.checks import spec_errors
 from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model, format_validation_error, nested_model
 from freehold.base.identity import Binding, Name
+from freehold.catalog.crd_rules import find_violations
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Property, spec_fields
@@ -23,12 +24,13 @@ _FIRST_KEYS = ("databaseName", "databaseRef", "schemaName", "schemaRef", "name")
 
 
 def parse_spec(kind: Kind, values: Mapping[str, Any]) -> SnowflakeSpec:
-    """Return a spec as a model. Raise ValueError if admission would deny it. The message has no secret."""
+    """Return a spec as a model. Raise ValueError if the CRD or the webhook would deny it. The message has no secret."""
     try:
         spec = kind.spec.model_validate(values)
     except ValidationError as error:
         raise ValueError(f"spec.{format_validation_error(error)}") from None
-    if errors := spec_errors(kind, spec) or tuple(render_errors(kind, spec)):
+    manifest = {"kind": kind.name, "metadata": {"name": "imported"}, "spec": written_values(spec, keep_defaults=True)}
+    if errors := find_violations(manifest) or spec_errors(kind, spec) or tuple(render_errors(kind, spec)):
         raise ValueError("; ".join(errors))
     return spec
 

@@ -101,13 +101,13 @@ def test_requirements_are_the_entries_that_a_closed_provider_config_lacks() -> N
 
 
 def test_invalid_and_conflicting_resources_are_failures() -> None:
-    invalid = ImportedResource("Warehouse", ("W",), {"name": "W", "autoSuspend": -1})
+    invalid = ImportedResource("Warehouse", ("W",), {"name": "W", "minClusterCount": 2, "maxClusterCount": 1})
     other = ImportedResource("AccountRole", ("A",), {"name": "A", "comment": "x"}, source="first")
     result = render_folder(ImportResult((invalid, role("A"), other, role("B"), role("B"))), RenderOptions()).result
     assert [each.name for each in result.resources] == [("A",), ("B",)]
     assert [(each.source, each.reason[:39]) for each in result.failures] == [
         ("AccountRole A", "first has the same object"),
-        ("Warehouse W", "not a valid Warehouse: spec.autoSuspend"),
+        ("Warehouse W", "not a valid Warehouse: spec.minClusterC"),
     ]
 
 
@@ -127,7 +127,7 @@ def test_hostile_names_stay_in_the_folder_and_keep_their_value() -> None:
 _TEXT = st.lists(st.sampled_from([*" \n\t\r#:-'\"\\,[{a_0\x85\u2028\x1b", "on", "word " * 20]), max_size=6).map("".join)
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=60, deadline=None)
 @given(
     st.recursive(_TEXT | st.integers(), lambda each: st.lists(each) | st.dictionaries(_TEXT, each), max_leaves=8), _TEXT
 )

@@ -33,7 +33,8 @@ def terraform(
     addresses: Annotated[
         bool,
         typer.Option(
-            "--addresses", help="Write no files. Print the addresses of the converted resources, for `terraform state rm`."
+            "--addresses",
+            help="Write no files. Print the addresses of the converted resources, for `terraform state rm`.",
         ),
     ] = False,
 ) -> None:
@@ -70,7 +71,7 @@ def _convert(state: Path) -> Conversion:
     conversion = convert_state(instances)
     if conversion.outdated:
         console.warning(
-            f"a provider older than 1.0 wrote {format_names(conversion.outdated)}. Values that it also stores for unset "
-            "attributes are left unmanaged. For a complete result, upgrade the provider and run `terraform apply`."
+            f"a provider older than 1.0 wrote {format_names(conversion.outdated)}. Values that it also stores for "
+            "unset attributes are left unmanaged. For a complete result, upgrade the provider first."
         )
     return conversion

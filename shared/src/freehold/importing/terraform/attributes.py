@@ -96,8 +96,8 @@ class Field:
     names: Names | None
     is_required: bool
 
-    @property
     def is_on_by_default(self) -> bool:
+        """Return True if false is a choice, and not the provider's placeholder."""
         reset = self.property.effective_value(None)
         return self.schema.get("default") is True or reset is True or self.name in ("nullable", "enable")
 
@@ -160,9 +160,11 @@ def is_unset(key: str, value: Any, field: Field | None) -> bool:
     """Return True if the value is one that the provider stores for an attribute that is not configured."""
     schema = field.schema if field else {}
     if isinstance(value, bool):
-        return not value and not (field and field.is_on_by_default)
+        return not value and not (field and field.is_on_by_default())
     if isinstance(value, int | float):
-        return (value == 0 and not _ZERO_IS_A_VALUE.fullmatch(key)) or (value == -1 and key not in _MINUS_ONE_IS_A_VALUE)
+        return (value == 0 and not _ZERO_IS_A_VALUE.fullmatch(key)) or (
+            value == -1 and key not in _MINUS_ONE_IS_A_VALUE
+        )
     if value in ("default", "DEFAULT", "null"):
         # In free text and in names, these words are ordinary values.
         return schema.get("type") != "string" or "enum" in schema

@@ -27,7 +27,7 @@ from freehold.importing.terraform.resource_types import (
 from freehold.importing.terraform.state import Instance
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.property import Change
+from freehold.snowflake.model.property import Change, Property
 
 _FREE_TEXT = re.compile(
     r"comment|statement|body|query|action|condition|when|config|header|origin|url\w*|value|tag_value|query_tag"
@@ -35,7 +35,9 @@ _FREE_TEXT = re.compile(
 )
 """Attributes that may have a secret if they are marked as sensitive. The provider itself marks none of them."""
 _MALFORMED = (AttributeError, IndexError, KeyError, TypeError, ValueError, StopIteration, RecursionError)
-_ALL_OBJECTS = "Terraform granted this once. Freehold also grants it on objects that were created since, and later ones."
+_ALL_OBJECTS = (
+    "Terraform granted this once. Freehold also grants it on objects that were created since, and later ones."
+)
 
 
 @dataclass(frozen=True)
@@ -154,12 +156,18 @@ def _resource(instance: Instance, draft: Draft) -> tuple[_Resource, list[Omissio
         notes.append(f"Terraform used the provider alias {instance.alias}. Check providerRef and useRole.")
     if instance.is_tainted:
         notes.append("Terraform marked this object as tainted, so it may be incomplete.")
-    for each in kind.fields:
-        if each.name in draft.spec and each.property.managed and not (each.property.observe or each.property.secret or each.property.diff or each.property.items):
-            notes.append(f"Snowflake does not report {each.name}, so adoption sends it. Check that it is current.")
+    notes += (
+        f"Snowflake does not report {each.name}, so adoption sends it. Check that it is current."
+        for each in kind.fields
+        if each.name in draft.spec and _is_unobservable(each.property)
+    )
     if _selects_all(draft.spec):
         notes.append(_ALL_OBJECTS)
     return _Resource(kind, draft.spec, [instance.address], notes, draft.is_partial), draft.omissions
+
+
+def _is_unobservable(prop: Property) -> bool:
+    return prop.managed and not (prop.observe or prop.secret or prop.diff or prop.items)
 
 
 def _selects_all(spec: Mapping[str, Any]) -> bool:
@@ -176,7 +184,9 @@ def _make_valid(kind: Kind, draft: Draft) -> None:
             name = normalized("".join(re.findall(r"^spec\.(\w+)", str(error))))
             setting = fields_of(kind.spec).get(name)
             is_optional = setting and not setting.is_required and setting.property.change is Change.ALTER
-            if kind.has_bindings or not (setting and is_optional and setting.property.managed and setting.name in draft.spec):
+            if kind.has_bindings or not (
+                setting and is_optional and setting.property.managed and setting.name in draft.spec
+            ):
                 reasons = "".join(f"; {each.attribute} {each.reason}" for each in draft.omissions if each.is_failure)
                 raise NotConvertible(f"not a valid {kind.name}: {error}{reasons}") from None
             del draft.spec[setting.name]

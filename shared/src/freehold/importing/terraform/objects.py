@@ -162,7 +162,9 @@ def _selection(values: Mapping[str, Any], key: str) -> list[str] | None:
 def external_access_integration(draft: Draft) -> None:
     integrations = draft.take_block("allowed_api_authentication_integrations")
     draft.spec["allowedAPIAuthenticationIntegrations"] = _selection(integrations, "integrations")
-    draft.spec["allowedAuthenticationSecrets"] = _selection(draft.take_block("allowed_authentication_secrets"), "secrets")
+    draft.spec["allowedAuthenticationSecrets"] = _selection(
+        draft.take_block("allowed_authentication_secrets"), "secrets"
+    )
 
 
 def session_policy(draft: Draft) -> None:

@@ -136,7 +136,9 @@ TYPES: Mapping[str, ResourceType] = {
         for each in ("azure", "gcs", "s3", "s3_compatible")
     },
     **{
-        f"catalog_integration_{name}": ResourceType("CatalogIntegration", objects.catalog_integration, {"catalogSource": each})
+        f"catalog_integration_{name}": ResourceType(
+            "CatalogIntegration", objects.catalog_integration, {"catalogSource": each}
+        )
         for name, each in (
             ("aws_glue", "GLUE"),
             ("iceberg_rest", "ICEBERG_REST"),
@@ -155,14 +157,18 @@ TYPES: Mapping[str, ResourceType] = {
         )
     },
     "api_integration_amazon_api_gateway": ResourceType("APIIntegration"),
-    "api_integration_azure_api_management": ResourceType("APIIntegration", None, {"apiProvider": "azure_api_management"}),
+    "api_integration_azure_api_management": ResourceType(
+        "APIIntegration", None, {"apiProvider": "azure_api_management"}
+    ),
     "api_integration_git_repository_github_app": ResourceType(
         "APIIntegration", None, _GIT | {"apiUserAuthentication": {"type": "SNOWFLAKE_GITHUB_APP"}}
     ),
     "api_integration_git_repository_oauth2": ResourceType("APIIntegration", objects.oauth_api_integration, _GIT),
     "api_integration_git_repository_private_link": ResourceType("APIIntegration", objects.git_api_integration, _GIT),
     "api_integration_git_repository_token": ResourceType("APIIntegration", objects.git_api_integration, _GIT),
-    "api_integration_google_cloud_api_gateway": ResourceType("APIIntegration", None, {"apiProvider": "google_api_gateway"}),
+    "api_integration_google_cloud_api_gateway": ResourceType(
+        "APIIntegration", None, {"apiProvider": "google_api_gateway"}
+    ),
     "current_account": ResourceType("NetworkPolicyAttachment", bindings.current_account),
     "grant_account_role": ResourceType("AccountRoleAssignment"),
     "grant_database_role": ResourceType("DatabaseRoleAssignment"),
@@ -173,7 +179,9 @@ TYPES: Mapping[str, ResourceType] = {
     "stage": ResourceType("InternalStage", pipelines.legacy_stage),
     "stage_internal": ResourceType("InternalStage", pipelines.stage),
     "storage_integration": ResourceType("StorageIntegrationAWS", objects.storage_integration),
-    "table_column_masking_policy_application": ResourceType("MaskingPolicyApplication", bindings.masking_policy_application),
+    "table_column_masking_policy_application": ResourceType(
+        "MaskingPolicyApplication", bindings.masking_policy_application
+    ),
     "table_storage_lifecycle_policy_attachment": ResourceType("Table", bindings.lifecycle_policy_attachment),
     "user_public_keys": ResourceType("User", objects.user_public_keys),
     "warehouse_adaptive": ResourceType("Warehouse", objects.warehouse, {"warehouseType": "ADAPTIVE"}),

@@ -139,7 +139,12 @@ def test_no_secret_is_written_and_a_second_run_gives_the_same_bytes(tmp_path: Pa
         ("snowflake_warehouse.a", {"values": {"name": "A", "warehouse_size": "HUGE"}}, "spec.warehouseSize", True),
         ("snowflake_warehouse.a", {"values": {"name": "A", "color": "red"}}, "color: has no field", True),
         ("snowflake_table.a", {"values": IN_S | {"name": "A", "column": 7}}, "expected form", False),
-        ("snowflake_grant_account_role.a", {"values": {"role_name": "A", "user_name": "B", "until": "x"}}, "for until", False),
+        (
+            "snowflake_grant_account_role.a",
+            {"values": {"role_name": "A", "user_name": "B", "until": "x"}},
+            "for until",
+            False,
+        ),
     ],
 )
 def test_failures_are_listed_and_set_the_exit_code(address: str, resource: Any, message: str, is_written: bool) -> None:

@@ -295,8 +295,8 @@ image_repository:
   sql: [CREATE DATABASE APPS, CREATE IMAGE REPOSITORY APPS.PUBLIC.IMAGES, USE SCHEMA "tf"."raw"]
   values: {database: APPS, schema: PUBLIC, name: IMAGES}
 service:
-  sql: "CREATE SERVICE APPS.PUBLIC.SERVICE IN COMPUTE POOL POOL FROM SPECIFICATION $$spec: {containers: [{name: a, image: /apps/public/images/a}]}$$"
-  values: {database: APPS, schema: PUBLIC, name: SERVICE, compute_pool: POOL, from_specification: [{text: "spec: {containers: [{name: a, image: /apps/public/images/a}]}"}]}
+  sql: "CREATE SERVICE APPS.PUBLIC.SERVICE IN COMPUTE POOL POOL FROM SPECIFICATION $$spec: {containers: [{name: a, image: /snowflake/images/snowflake_images/exampleimage}]}$$"
+  values: {database: APPS, schema: PUBLIC, name: SERVICE, compute_pool: POOL, from_specification: [{text: "spec: {containers: [{name: a, image: /snowflake/images/snowflake_images/exampleimage}]}"}]}
 streamlit:
   sql: CREATE STREAMLIT APP ROOT_LOCATION = '@"tf"."raw".FILES/app' MAIN_FILE = 'a.py' QUERY_WAREHOUSE = TF
   values: {name: APP, stage: tf.raw.FILES, directory_location: app, main_file: a.py, query_warehouse: TF}

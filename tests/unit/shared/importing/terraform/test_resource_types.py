@@ -21,9 +21,13 @@ from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.paths import DOCS
 from tests.harness.terraform import RESOURCES, type_of
 
-CERTIFICATE = "".join(yaml.safe_load((DOCS / "samples/saml2integration.yaml").read_text())["spec"]["x509Cert"].split("\n")[1:-2])
+CERTIFICATE = "".join(
+    yaml.safe_load((DOCS / "samples/saml2integration.yaml").read_text())["spec"]["x509Cert"].split("\n")[1:-2]
+)
 PROVIDER = yaml.load(Path(__file__).with_name("provider.yaml").read_text(), yaml.CSafeLoader)
-CASES = yaml.load(Path(__file__).with_name("cases.yaml").read_text().replace("CERTIFICATE", CERTIFICATE), yaml.CSafeLoader)
+CASES = yaml.load(
+    Path(__file__).with_name("cases.yaml").read_text().replace("CERTIFICATE", CERTIFICATE), yaml.CSafeLoader
+)
 
 TYPES_WITHOUT_KIND = {
     *("account", "api_integration_external_mcp_dynamic_client", "api_integration_external_mcp_oauth2", "cortex_agent"),
@@ -31,16 +35,31 @@ TYPES_WITHOUT_KIND = {
     *("managed_account", "mcp_server", "postgres_instance", "semantic_view", "storage_lifecycle_policy"),
     "user_programmatic_access_token",
 }
-KINDS_WITHOUT_TYPE = {"RoleAccess", "RowAccessPolicyApplication", "StreamOnDynamicTable", "WebhookNotificationIntegration"}
+KINDS_WITHOUT_TYPE = {
+    "RoleAccess",
+    "RowAccessPolicyApplication",
+    "StreamOnDynamicTable",
+    "WebhookNotificationIntegration",
+}
 
 UNSET = {"string": "", "switch": "default", "boolean": False, "number": 0, "signed": -1, "strings": [], "numbers": []}
-SET = {"string": "A.B.C", "switch": "true", "boolean": True, "number": 1, "signed": 1, "strings": ["A.B.C"], "numbers": [1]}
+SET = {
+    "string": "A.B.C",
+    "switch": "true",
+    "boolean": True,
+    "number": 1,
+    "signed": 1,
+    "strings": ["A.B.C"],
+    "numbers": [1],
+}
 
 
 def with_placeholders(schema: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
     """Return the attributes as the provider stores them. Fail if the provider does not have one of them."""
     blocks = schema.get("blocks", {})
-    stored = {key: each for group, each in (UNSET | {"computed": None}).items() for key in schema.get(group, "").split()}
+    stored = {
+        key: each for group, each in (UNSET | {"computed": None}).items() for key in schema.get(group, "").split()
+    }
     assert values.keys() <= stored.keys() | blocks.keys()
     nested = {key: [with_placeholders(inner, each) for each in values.get(key, ())] for key, inner in blocks.items()}
     return stored | dict(values) | nested
@@ -96,7 +115,9 @@ def test_every_attribute_of_the_provider_has_a_field_or_is_reported() -> None:
     for name in TYPES:
         values = with_values(PROVIDER[name]) | ({"is_temporary": "false"} if name == "view" else {})
         try:
-            omissions = [each for draft in drafts(Instance(name, f"snowflake_{name}", values), {}) for each in draft.omissions]
+            omissions = [
+                each for draft in drafts(Instance(name, f"snowflake_{name}", values), {}) for each in draft.omissions
+            ]
         except NotConvertible as error:
             found[name] = str(error)
         else:

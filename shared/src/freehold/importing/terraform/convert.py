@@ -28,6 +28,7 @@ from freehold.importing.terraform.state import Instance
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, Property
+from freehold.snowflake.model.spec import SnowflakeSpec
 
 _FREE_TEXT = re.compile(
     r"comment|statement|body|query|action|condition|when|config|header|origin|url\w*|value|tag_value|query_tag"
@@ -149,8 +150,7 @@ def drafts(instance: Instance, databases: parameters.DatabaseLevels) -> Iterator
 
 def _resource(instance: Instance, draft: Draft) -> tuple[_Resource, list[Omission]]:
     kind = KINDS[draft.kind]
-    if not draft.is_partial:
-        _make_valid(kind, draft)
+    spec = None if draft.is_partial else _make_valid(kind, draft)
     notes = [f"Not converted: {each.attribute} ({each.reason})." for each in draft.omissions]
     if instance.alias:
         notes.append(f"Terraform used the provider alias {instance.alias}. Check providerRef and useRole.")
@@ -159,7 +159,7 @@ def _resource(instance: Instance, draft: Draft) -> tuple[_Resource, list[Omissio
     notes += (
         f"Snowflake does not report {each.name}, so adoption sends it. Check that it is current."
         for each in kind.fields
-        if each.name in draft.spec and _is_unobservable(each.property)
+        if spec and _is_unobservable(each.property) and each.value(spec) is not None
     )
     if _selects_all(draft.spec):
         notes.append(_ALL_OBJECTS)
@@ -167,7 +167,7 @@ def _resource(instance: Instance, draft: Draft) -> tuple[_Resource, list[Omissio
 
 
 def _is_unobservable(prop: Property) -> bool:
-    return prop.managed and not (prop.observe or prop.secret or prop.diff or prop.items)
+    return prop.managed and (bool(prop.digest) or not (prop.observe or prop.secret or prop.diff or prop.items))
 
 
 def _selects_all(spec: Mapping[str, Any]) -> bool:
@@ -175,11 +175,12 @@ def _selects_all(spec: Mapping[str, Any]) -> bool:
     return not keys.isdisjoint({"all", "allSchemasInDatabase", "onAllTablesInSchema"})
 
 
-def _make_valid(kind: Kind, draft: Draft) -> None:
-    """Leave invalid settings unmanaged. Raise NotConvertible if the spec needs one of them, or has another error."""
+def _make_valid(kind: Kind, draft: Draft) -> SnowflakeSpec:
+    """Remove the optional settings that are invalid, and return the spec. Raise NotConvertible for any other error."""
     while True:
         try:
-            specs.managed_names(kind, _parse(kind, draft.spec))
+            spec = _parse(kind, draft.spec)
+            specs.managed_names(kind, spec)
         except ValueError as error:
             name = normalized("".join(re.findall(r"^spec\.(\w+)", str(error))))
             setting = fields_of(kind.spec).get(name)
@@ -192,10 +193,10 @@ def _make_valid(kind: Kind, draft: Draft) -> None:
             del draft.spec[setting.name]
             draft.omissions.append(Omission(setting.name, str(error).partition("; spec.")[0]))
         else:
-            return
+            return spec
 
 
-def _parse(kind: Kind, spec: Mapping[str, Any]) -> Any:
+def _parse(kind: Kind, spec: Mapping[str, Any]) -> SnowflakeSpec:
     return specs.parse_spec(kind, specs.with_secret_references(kind.spec, spec, "secret"))
 
 

@@ -29,6 +29,8 @@ CASES = yaml.load(
     Path(__file__).with_name("cases.yaml").read_text().replace("CERTIFICATE", CERTIFICATE), yaml.CSafeLoader
 )
 
+SERVICE_SPECIFICATION = CASES["service"]["values"]["from_specification"][0]["text"]
+
 TYPES_WITHOUT_KIND = {
     *("account", "api_integration_external_mcp_dynamic_client", "api_integration_external_mcp_oauth2", "cortex_agent"),
     *("current_organization_account", "execute", "grant_application_role", "hybrid_table", "job_service", "listing"),
@@ -160,4 +162,7 @@ async def test_the_objects_of_every_type_are_adopted_without_changes() -> None:
         'ALTER API INTEGRATION "GIT" SET ALLOWED_AUTHENTICATION_SECRETS = ALL',
         'ALTER FUNCTION "tf"."raw"."REMOTE"(NUMBER) SET API_INTEGRATION = "ANY_API"',
         """ALTER ICEBERG TABLE "tf"."raw"."FROM_FILES" REFRESH 'm/v1.metadata.json'""",
+        f'ALTER SERVICE "APPS"."PUBLIC"."SERVICE" FROM SPECIFICATION $${SERVICE_SPECIFICATION}$$',
     ]
+    noted = re.findall(r"Snowflake does not report (\w+)", "".join(folder.files.values()))
+    assert sorted(noted) == ["allowedAuthenticationSecrets", "apiIntegrationName", "metadataFilePath", "specification"]

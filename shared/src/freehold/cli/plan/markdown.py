@@ -10,6 +10,7 @@ import textwrap
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import chain
 
 from freehold.base.text import pluralize
 from freehold.cli.console import escape_unprintable
@@ -28,7 +29,8 @@ _LISTED_RESOURCES = 10
 """Number of resources that are named for one reason, if the comment would be too long."""
 _NOTICE_SIZE = 120
 """Size that is reserved for each line which counts omissions."""
-_OTHER_ACTIONS = (PlanAction.RENAME, PlanAction.ALTER, PlanAction.CREATE, PlanAction.ADOPT)
+_CATEGORIES = ("Rename", "Alter", "Adopt and alter", "Create", "Adopt", "Notes on unchanged")
+"""The collapsed changes, most important first."""
 
 
 @dataclass(slots=True)
@@ -67,8 +69,9 @@ def format_markdown(entries: Sequence[PlanEntry], warnings: Sequence[str] = ()) 
     destructive = sorted((each for each in entries if each.is_destructive), key=_only_revokes)
     first = _Section("Destructive changes", [*map(_entry_item, destructive)])
     denied = _Section("Denied", _denial_items(each for each in entries if each.action is PlanAction.DENY))
-    others = list(_collapsed_sections([each for each in entries if not each.is_destructive]))
-    sections = [each for each in (first, denied, *others) if each.items]
+    others = [each for each in entries if each.is_notable and not each.is_destructive]
+    categories = [_collapsed_sections(name, others) for name in _CATEGORIES]
+    sections = [each for each in (first, denied, *chain(*categories)) if each.items]
     head = [f"### Freehold plan: {format_summary(entries)}", *(f"> **Warning:** {each}" for each in warnings)]
     if destructive:
         head.append(f"> [!CAUTION]\n> This plan has {pluralize(len(destructive), 'destructive change')}.")
@@ -86,9 +89,9 @@ def format_markdown(entries: Sequence[PlanEntry], warnings: Sequence[str] = ()) 
         each.shown = ""
     notice = "**This comment is shortened.** Run `freehold plan` without `--output markdown` for the complete plan."
     room = MAX_COMMENT_SIZE - _size(render(notice)) - len(sections) * len(f"{_FENCE}sql\n{_FENCE}\n\n") - _NOTICE_SIZE
-    urgent, rest = [*first.items, *denied.items], [item for each in others for item in each.items]
-    for group in ([*denied.items[:_RESERVED_DENIALS], *urgent], rest):
-        room = _fill(((each, each.brief) for each in group), room)
+    urgent = [*denied.items[:_RESERVED_DENIALS], *first.items, *denied.items]
+    for group in (urgent, *([item for each in category for item in each.items] for category in categories)):
+        room = _fill(((each, each.brief) for each in group if not each.shown), room)
         room = _fill(((each, each.medium) for each in group if each.shown), room)
     _fill(((each, each.full) for each in items if each.shown), room)
     return render(notice)
@@ -122,15 +125,20 @@ def _count_table(entries: Sequence[PlanEntry]) -> str:
     return "\n".join(f"| {' | '.join(row)} |" for row in rows) if counts else ""
 
 
-def _collapsed_sections(entries: Sequence[PlanEntry]) -> Iterator[_Section]:
-    groups: dict[tuple[PlanAction, str], list[_Item]] = {}
-    for each in (each for each in entries if each.action in _OTHER_ACTIONS):
-        groups.setdefault((each.action, each.resource.kind), []).append(_entry_item(each))
-    # Small groups come first, so that thousands of grants do not displace one warehouse.
-    for action, kind in sorted(groups, key=lambda key: (_OTHER_ACTIONS.index(key[0]), len(groups[key]), key[1])):
-        yield _Section(f"{action.value.capitalize()} {kind}", groups[action, kind], collapsed=True)
-    unchanged = (each for each in entries if each.action is PlanAction.NONE and each.is_notable)
-    yield _Section("Unchanged, with notes", [*map(_entry_item, unchanged)], collapsed=True)
+def _collapsed_sections(category: str, entries: Iterable[PlanEntry]) -> list[_Section]:
+    """Return one section for each kind that has entries of the category."""
+    kinds: dict[str, list[_Item]] = {}
+    for each in (each for each in entries if _category(each) == category):
+        kinds.setdefault(each.resource.kind, []).append(_entry_item(each))
+    # Small sections come first, so that thousands of grants do not displace one warehouse.
+    ordered = sorted(kinds, key=lambda kind: (len(kinds[kind]), kind))
+    return [_Section(f"{category} {kind}", kinds[kind], collapsed=True) for kind in ordered]
+
+
+def _category(entry: PlanEntry) -> str:
+    if entry.action is PlanAction.NONE:
+        return "Notes on unchanged"
+    return "Adopt and alter" if entry.action is PlanAction.ADOPT and entry.statements else entry.action.capitalize()
 
 
 def _entry_item(entry: PlanEntry) -> _Item:

@@ -74,6 +74,13 @@ def test_destructive_changes_that_do_not_fit_are_counted_and_leave_room_for_deni
     assert denial.reason in comment
 
 
+def test_adoptions_do_not_displace_statements() -> None:
+    adoptions = [replace(each, statements=()) for each in entries(PlanAction.ADOPT, 1500, "")]
+    comment = format_markdown([*adoptions, *entries(PlanAction.ADOPT, 1, "ALTER TABLE T SET COMMENT = 'changed'")])
+    assert "<summary>Adopt and alter Table (1)</summary>" in comment
+    assert "SET COMMENT = 'changed';" in comment
+
+
 def test_denials_with_one_reason_are_grouped() -> None:
     denials = [replace(each, reason="cannot log in") for each in entries(PlanAction.DENY, 2000, "")]
     comment = format_markdown(denials)

@@ -25,7 +25,7 @@ from tests.reliability.properties.environment import PropertyEnvironment
 from tests.reliability.properties.generators.schemas import spec_node
 from tests.reliability.properties.injection import InjectionChecker
 from tests.reliability.properties.lifecycles import LifecycleRunner
-from tests.reliability.properties.plans import PlannedLifecycle
+from tests.reliability.properties.plans.lifecycle import PlannedLifecycle
 from tests.reliability.properties.round_trips import IMPORTED_KINDS, RoundTripRunner
 
 _PAIRS, _DRAWS = 8, 8

@@ -115,7 +115,9 @@ def _only_revokes(entry: PlanEntry) -> bool:
 
 def _count_table(entries: Sequence[PlanEntry]) -> str:
     """Return the number of entries for each kind and action, or an empty string if nothing changes."""
-    counts = Counter((each.resource.kind, each.action) for each in entries if each.action is not PlanAction.NONE)
+    counts = Counter[tuple[str, PlanAction]](
+        (each.resource.kind, each.action) for each in entries if each.action is not PlanAction.NONE
+    )
     actions = [each for each in PlanAction if any(action is each for _, action in counts)]
     rows = [
         ["Kind", *(each.value.capitalize() for each in actions)],

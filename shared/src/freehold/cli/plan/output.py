@@ -60,7 +60,13 @@ def _format_value(value: Any) -> str:
 
 
 _QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*+'|"[^"]*+"|\$\$.*?\$\$""", re.DOTALL)
-_REMOVAL = re.compile(r"\b(?:DROP|REVOKE|REMOVE|UNSET (?:\w+[ _])*?(?:POLICY|TAG))\b")
+
+
+def _removes(statement: str) -> bool:
+    """Return True if a statement drops or revokes anything, or unsets a policy or tag."""
+    words = set(re.findall(r"\w+", _QUOTED.sub(" ", statement)))
+    protects = "TAG" in words or any(each.endswith("POLICY") for each in words)
+    return not words.isdisjoint(("DROP", "REVOKE", "REMOVE")) or ("UNSET" in words and protects)
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +101,7 @@ class PlanEntry:
             return False
         if any(isinstance(each, FieldDiff) and (each.cost or (each.path and each.reset)) for each in self.differences):
             return True
-        return any(_REMOVAL.search(_QUOTED.sub("", each)) for each in self.statements)
+        return any(map(_removes, self.statements))
 
     @property
     def is_notable(self) -> bool:

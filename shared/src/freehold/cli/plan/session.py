@@ -141,6 +141,6 @@ async def _list_undeclared(
             return await kube.list_all(path, namespace, label_selector=selector)
         return ()
 
-    paths = [kind.resource.path for kind in (*KINDS.values(), SQL_STATEMENT)]
+    paths = [*(kind.resource.path for kind in KINDS.values()), SQL_STATEMENT.resource.path]
     reads = [partial(list_kind, path, each) for path in paths for each in sorted(namespaces)]
     return [each for listed in await run_concurrently(reads) for each in listed if each.key not in declared]

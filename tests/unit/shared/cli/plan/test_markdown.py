@@ -42,7 +42,7 @@ def test_summary_comes_first_and_destructive_changes_are_not_collapsed() -> None
     [
         (PlanAction.ALTER, 'ALTER TABLE "T" DROP COLUMN "C"', True),
         (PlanAction.ALTER, 'ALTER TABLE "T" MODIFY COLUMN "C" UNSET MASKING POLICY', True),
-        (PlanAction.ADOPT, 'ALTER USER "U" UNSET NETWORK_POLICY', True),
+        (PlanAction.ADOPT, 'ALTER USER "U" UNSET COMMENT, NETWORK_POLICY', True),
         (PlanAction.ALTER, 'REVOKE USAGE ON DATABASE "D" FROM ROLE "R"', True),
         (PlanAction.CREATE, 'GRANT OWNERSHIP ON TABLE "T" TO ROLE "R" REVOKE CURRENT GRANTS', True),
         (PlanAction.RECREATE, "", True),

@@ -176,7 +176,7 @@ def test_removed_privilege_is_revoked(
 @pytest.mark.usefixtures("account")
 def test_provider_manifest_overrides_provider_in_cluster(cluster: CliCluster, tmp_path: Path) -> None:
     changed = {"account": "ACME-PROD", "authenticationType": "KeyPair", "role": "R", "allowedRoles": ["S"]}
-    login = {"user": "U", "credentials": {"secretRef": {"name": "login", "key": "key"}}}
+    login: dict[str, Any] = {"user": "U", "credentials": {"secretRef": {"name": "login", "key": "key"}}}
     cluster.kube.objects["providerconfigs", "a", "default"]["spec"] |= login
     changed |= login
     provider = {"kind": "ProviderConfig", "metadata": {"name": "default", "namespace": "a"}, "spec": changed}

@@ -10,7 +10,7 @@ from freehold.snowflake.planner import simulate
 from tests.reliability.properties.environment import PropertyEnvironment
 from tests.reliability.properties.generators.schemas import spec_node
 from tests.reliability.properties.lifecycles import LifecycleRunner
-from tests.reliability.properties.plans import PlannedLifecycle
+from tests.reliability.properties.plans.lifecycle import PlannedLifecycle
 
 MAX_LIFECYCLES = 30
 

@@ -1,0 +1,1 @@
+"""The property that `freehold plan` prints the statements that applying sends."""

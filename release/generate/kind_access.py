@@ -27,6 +27,7 @@ _PAGES = {
     "GrantPrivilegesToShare": "sql/grant-privilege-share",
     "MaskingPolicyApplication": "sql/alter-table-column",
     "OAuthIntegration": "sql/create-security-integration-oauth-snowflake",
+    "RoleAccess": "sql/grant-privilege",
     "SAML2Integration": "sql/create-security-integration-saml2",
     "SCIMIntegration": "sql/create-security-integration-scim",
     "TableConstraint": "sql/create-table-constraint",

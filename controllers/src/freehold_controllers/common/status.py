@@ -40,13 +40,20 @@ PRIVILEGES_SKIPPED = "PrivilegesSkipped"
 """True on a grant of all privileges if the account does not support some of them."""
 ACCESS_IGNORED = "AccessIgnored"
 """True on a resource whose `spec.access` has no effect, because its role does not own the adopted object."""
+UNDECLARED_GRANTS = "UndeclaredGrants"
+"""True on a RoleAccess whose role has grants that no resource declares."""
+FUTURE_GRANTS_SKIPPED = "FutureGrantsSkipped"
+"""True on a RoleAccess that makes no future grant somewhere, so that new objects there wait for the next resync."""
+MATCHES_SKIPPED = "MatchesSkipped"
+"""True on a RoleAccess with a pattern that matches objects on which it may not grant."""
 CIRCUIT_OPEN = "CircuitOpen"
 """True on a ProviderConfig whose circuit breaker is open, at least in the controller that reconciles it."""
 
 MAX_PLAN_BYTES, _MAX_STATEMENT_BYTES = 128 * 1024, 16 * 1024
 """Size limits of `status.plan` and of each statement in it. The API server limits spec and status together."""
 
-_NOTICES = frozenset({OVERRIDDEN, PRIVILEGES_SKIPPED, ACCESS_IGNORED})
+ACCESS_NOTICES = (UNDECLARED_GRANTS, FUTURE_GRANTS_SKIPPED, MATCHES_SKIPPED)
+_NOTICES = frozenset({OVERRIDDEN, PRIVILEGES_SKIPPED, ACCESS_IGNORED, *ACCESS_NOTICES})
 _ABNORMAL_TRUE = frozenset({RECONCILING, DRIFT_DETECTED, DELETE_BLOCKED, REVOKE_PENDING, STALLED, IN_USE, CIRCUIT_OPEN})
 """Condition types for which True indicates a problem."""
 

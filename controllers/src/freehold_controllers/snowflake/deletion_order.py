@@ -13,12 +13,15 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import cached_property
 
 from freehold.api.reasons import Blocked, Reason
-from freehold.base.identity import Binding, Identity
+from freehold.base.identity import Binding, Identity, is_entry
 from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.grants.access_entries import parse_entry
+from freehold.snowflake.kinds.grants.access_grants import role_part
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.unready import UnreadyIndex
@@ -112,9 +115,12 @@ class DeletionOrder:
         """The grantees of each role and the roles of each grantee, according to the terminating assignments."""
         heirs, inherited = defaultdict[Identity, list[Identity]](list), defaultdict[Identity, list[Identity]](list)
         for key in self._terminating:
-            # An assignment is the only claim of its resource.
-            if key.kind in KINDS and KINDS[key.kind].is_grant and (first := next(iter(self._identities(key)), None)):
-                granted, grantee = _roles_in(first)
+            grants = self._identities(key) if key.kind in KINDS and KINDS[key.kind].is_grant else ()
+            for index, grant in enumerate(grants):
+                # Except in a RoleAccess, an assignment is the only claim of its resource.
+                if index and not is_entry(grant.name):
+                    break
+                granted, grantee = _roles_in(grant)
                 if granted and grantee:
                     heirs[granted].append(grantee)
                     inherited[grantee].append(granted)
@@ -128,6 +134,9 @@ class DeletionOrder:
 def _roles_in(grant: Identity) -> tuple[Identity | None, Identity | None]:
     """Return the role that a binding grants and the role that it grants to. Each is None if there is no such role."""
     granted = grantee = None
+    if entry := parse_entry(grant.name):
+        first = next(entry.written_grants, None)
+        return _roles_in(replace(grant, name=first.binding(role_part(entry.role)))) if first else (None, None)
     if isinstance(grant.name, Binding) and (names := grant.name.names):
         if grant.name.elements[0] in _ROLE_CLASSES:
             granted = Identity(grant.account, *names[0])

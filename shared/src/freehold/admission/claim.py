@@ -20,6 +20,14 @@ from freehold.snowflake.model.kind import Kind
 MAX_ADMITTED_RESERVATIONS = 32
 """Number of reservations that the webhook acquires for one request. Each costs three requests to the API server."""
 
+MAX_ADMITTED_CLAIMS = 100
+"""Number of other claims that the webhook acquires for one request. Only a RoleAccess can have more."""
+
+_PARTLY_CHECKED = (
+    f"only {MAX_ADMITTED_CLAIMS} of the added entries were checked for another owner. The controller checks the "
+    "others; see the Ready condition, or run `freehold plan`"
+)
+
 _DEFERRED = (
     "not all added policies and keys were checked for another owner. The controller checks the others; see the Ready "
     "condition, or run `freehold plan`"
@@ -51,6 +59,9 @@ async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIt
     elif added:
         account, identities = added
         requested = [new_claim(each, account.name, subject.holder) for each in identities]
+        if claims.time_limited and len(requested) > MAX_ADMITTED_CLAIMS:
+            requested = sorted(requested, key=lambda each: each.name)[:MAX_ADMITTED_CLAIMS]
+            yield warning(_PARTLY_CHECKED)
         extra, deferred = await _new_reservations(subject, account, claims)
         if not (requested or extra or deferred):
             return

@@ -70,9 +70,16 @@ class Reason(StrEnum):
     FUTURE_GRANT_OVERRIDDEN = "FutureGrantOverridden"
     """Some schemas have their own future grants on this object type, which override the database's. Remedy: Add the
     same future grant to the schemas named in the message."""
+    GRANTED_AT_RESYNC = "GrantedAtResync"
+    """A RoleAccess makes no future grant in a database or schema, so new objects there are granted at the next resync.
+    Remedy: None, or grant MANAGE GRANTS to Freehold's role if the message says so."""
+    NOT_DECLARED = "NotDeclared"
+    """The role of a RoleAccess has grants that no resource declares. Remedy: Declare them, or set `spec.undeclared` to
+    `Revoke` or `Ignore`."""
     LISTING_INCOMPLETE = "ListingIncomplete"
     """SHOW COLUMNS or a listing of keys failed for a schema or reached 10,000 rows, so each resync reads its tables one
-    by one. Remedy: Split the schema, or increase resyncInterval.
+    by one. Or SHOW GRANTS is cut for the role of a RoleAccess. Remedy: Split the schema or the role, or increase
+    resyncInterval.
     """
     DANGLING_REFERENCE = "DanglingReference"
     """A dropped sequence is still the default of Table columns, so inserts that use the default fail. Remedy: Set

@@ -172,16 +172,18 @@ class Identity:
 
     @property
     def grantee_hash(self) -> str | None:
-        """Digest of the account and the grantee if this is the grant of a privilege on a named securable, or None."""
+        """Digest of the account and the grantee of a privilege, a role or an entry. None for anything else."""
         match self.name:
-            case Binding((str(first), Name(), str(to), Name() as grantee)) if " ON " in first and to.startswith("TO "):
-                return digest(f"{self.account} {to} {grantee}")
+            case Binding((*_, str(last), Name() as grantee)) if " TO " in f" {last}":
+                return digest(f"{self.account} TO {last.rpartition('TO ')[2]} {grantee}")
+            case Binding((str(first), Name() as role, *_)) if is_entry(self.name):
+                return digest(f"{self.account} TO{first.removeprefix(ENTRY_KEYWORDS)} {role}")
         return None
 
     @property
     def is_bulk(self) -> bool:
-        """True if this is a grant on all or future objects in a container."""
-        return isinstance(self.name, Binding) and " IN " in str(self.name.elements[0])
+        """True if this is a grant on all or future objects in a container, or an entry."""
+        return isinstance(self.name, Binding) and (" IN " in str(self.name.elements[0]) or is_entry(self.name))
 
     def contains(self, inner: Identity) -> bool:
         """Return True if `inner` is inside this object."""

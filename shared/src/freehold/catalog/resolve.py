@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache, partial
+from operator import attrgetter
 from typing import TypeVar, cast
 
 from pydantic import ValidationError
@@ -39,6 +40,8 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSp
 from freehold.snowflake.tenancy.allowlists import allows_namespace
 
 T = TypeVar("T")
+
+_HASH = attrgetter("hash")
 
 _account = lru_cache(maxsize=256)(Account)
 """Return a shared model. Every resolution needs one."""
@@ -87,7 +90,7 @@ class Resolved:
         account = self.provider.account
         if account is None:
             return None
-        return tuple(sorted({Identity(account.key, self.kind.object_class, name) for name in self.names}))
+        return tuple(sorted({Identity(account.key, self.kind.object_class, name) for name in self.names}, key=_HASH))
 
 
 @dataclass(frozen=True, slots=True)

@@ -308,6 +308,7 @@ class ClaimSpec(Model):
     baseline: tuple[str, ...] | None = None
     """For a grant on all objects, the quoted names of those on which the grantee had the privilege before, without any
     claim. It is not revoked there. An object leaves the list when its grant is found missing. Unset if there are none.
+    For an entry of a RoleAccess, it lists the grants themselves.
     """
     grant_option_baseline: tuple[str, ...] | None = None
     """The objects of the baseline on which the grantee also had the grant option. Unset unless the holder gives it."""
@@ -333,6 +334,10 @@ class ClaimSpec(Model):
     """
     previous_name: str | None = None
     """Name of the object before its last rename. If the holder returns to that name, the object is renamed back."""
+    moved_from: str | None = None
+    """For an entry of a RoleAccess, its identity before an object that it names was renamed. Unset once the holder's
+    spec has the new name. Until then, the entry does not count as removed.
+    """
 
     def created_by(self, holder_uid: str, current_hash: str = "") -> Mapping[str, str] | None:
         """Return the tracked fields of a holder whose status has none, or None if its CREATE recorded none.

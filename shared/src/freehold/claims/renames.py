@@ -13,7 +13,7 @@ from datetime import datetime
 from typing import TypeVar
 
 from freehold.base.identifiers import qualified, split
-from freehold.base.identity import Binding, Identity, Name, containers_of, namespace_class_of, parse_binding
+from freehold.base.identity import Binding, Identity, Name, containers_of, is_entry, namespace_class_of, parse_binding
 from freehold.claims.model import ClaimSpec, CreateAttempt, OwnershipProof
 
 _ON_ALL = re.compile(r" ON ALL (.{1,255})S IN ")
@@ -66,6 +66,9 @@ class NameChange:
             and self._baseline(identity, claim.grant_option_baseline),
             "renamed_to": None,
         }
+        if is_entry(identity.name) and (moved := self.apply(identity)) != identity:
+            original = claim.moved_from or identity.fqn
+            changes["moved_from"] = None if original == moved.fqn else original
         return claim.model_copy(update=changes)
 
     def _name(self, namespace_class: str, name: Name) -> Name:
@@ -83,7 +86,7 @@ class NameChange:
         return qualified(self._name("", Name(split(name))).parts)
 
     def _baseline(self, identity: Identity, names: Iterable[str]) -> tuple[str, ...]:
-        return tuple(sorted({self.apply(each).fqn for each in baseline_objects(identity, names)}))
+        return tuple(sorted({self.apply(each).fqn for each in _baseline_items(identity, names)}))
 
     def _values(self, identity: Identity, record: R) -> R:
         def moved(value_hash: str) -> str:
@@ -110,8 +113,15 @@ def _value_object(identity: Identity, value_hash: str) -> Identity | None:
 
 
 def baseline_objects(identity: Identity, names: Iterable[str]) -> Iterator[Identity]:
-    """Yield the objects with these quoted names in the scope of a grant on all objects."""
-    if scope := _ON_ALL.search(identity.fqn.partition('"')[0]):
+    """Yield the objects in some items of the baseline of a grant on all objects, or of an entry."""
+    for each in _baseline_items(identity, names):
+        yield from each.named_objects[-1:] if isinstance(each.name, Binding) else (each,)
+
+
+def _baseline_items(identity: Identity, names: Iterable[str]) -> Iterator[Identity]:
+    if is_entry(identity.name):
+        yield from (Identity.parse(identity.account, "", each) for each in names)
+    elif scope := _ON_ALL.search(identity.fqn.partition('"')[0]):
         object_class = namespace_class_of(re.sub("IE$", "Y", scope[1]))
         yield from (Identity.parse(identity.account, object_class, each) for each in names)
 
@@ -160,7 +170,7 @@ def later_identities(identity: Identity, changes: Sequence[NameChange]) -> set[I
 
 def renamed_baseline(claim: ClaimSpec, changes: Sequence[NameChange]) -> frozenset[str]:
     """Return the quoted names that the objects of a claim's baseline get through renames that it has yet to follow."""
-    objects = baseline_objects(claim.identity.identity, claim.baseline or ()) if changes else ()
+    objects = _baseline_items(claim.identity.identity, claim.baseline or ()) if changes else ()
     return frozenset(later.fqn for each in objects for later in later_identities(each, changes) if later != each)
 
 

@@ -37,6 +37,7 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.observer.lockout import account_logins
+from freehold.snowflake.observer.role_access import Listings
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
@@ -200,6 +201,7 @@ class Dependencies(CommonDependencies):
         graph_locks: Locks for task graphs. They are local, because one process reconciles all tasks.
         locks: Locks that all replicas share.
         work: Progress of the work that takes more than one reconcile.
+        listings: The listings of objects that the patterns of all roles share.
     """
 
     namespace: str
@@ -225,6 +227,7 @@ class Dependencies(CommonDependencies):
     graph_locks: LocalLocks = field(default_factory=LocalLocks)
     locks: Locks = field(default_factory=LocalLocks)
     work: WorkTracker = field(default_factory=WorkTracker)
+    listings: Listings = field(default_factory=Listings)
 
     @property
     def policy(self) -> Policy:

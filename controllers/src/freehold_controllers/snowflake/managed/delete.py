@@ -28,7 +28,7 @@ from freehold.admission.subject import Subject
 from freehold.admission.validate import reference_error
 from freehold.api.annotations import FINALIZER, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
-from freehold.base.identity import Identity
+from freehold.base.identity import Identity, is_entry
 from freehold.catalog import column_renames
 from freehold.catalog.resolve import Resolved, is_namespace_denied, requester_of, resolve, resolves_to
 from freehold.claims.acquire import has_accepted
@@ -375,6 +375,9 @@ async def _as_successor(deps: Dependencies, managed: ManagedResource, key: Key, 
     """Return a resource as a holder if it declares the identity. The cache selects it, and live reads confirm it."""
     kind, cached = managed.kind, deps.reflectors[key.kind].store.get((key.namespace, key.name))
     if cached is None or (identity.parts and identity.own_name not in map(cached.spec.get, ("name", "previousName"))):
+        return None
+    if is_entry(identity.name) and cached.deleting:
+        # Resolving hundreds of terminating resources for each of their entries would take minutes.
         return None
     try:
         resolved = await resolve(kind, key.namespace, cached.parsed(kind.spec), deps.getter_for(managed.key))

@@ -15,6 +15,7 @@ is therefore shared by all controllers and survives restarts.
 from __future__ import annotations
 
 import logging
+from collections import Counter
 from collections.abc import AsyncIterator, Collection, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
@@ -41,6 +42,7 @@ from freehold.snowflake.observer import preflight, retained
 from freehold.snowflake.observer.preflight import list_blocking_objects
 from freehold.snowflake.planner import decide_deletion, state
 from freehold.snowflake.planner.decide_deletion import (
+    allowed_drops,
     blocked_in_use,
     blocked_revoke_ineffective,
     check_children,
@@ -388,7 +390,7 @@ async def _cancel_drop(
 ) -> None:
     """Undo the bookkeeping for a DROP that had no effect."""
     deps.in_flight.finish(handle.uid, "DROP")
-    await _cancel_drop_reservation(deps, managed, reserved_at)
+    await cancel_drop_reservations(deps, managed, reserved_at)
     intent = handle.spec.intent
     # Keep a RECREATE intent if the object was dropped externally, because it must still be created again.
     if not (intent and intent.statement == "RECREATE" and isinstance(current, Absence)):
@@ -401,42 +403,50 @@ def _drop_cap_blocker(deps: Dependencies, managed: ManagedResource) -> Blocked |
 
 
 async def _reserve_drop(deps: Dependencies, managed: ManagedResource) -> datetime | None:
-    """Count a DROP against the cap before it is sent. Return the recorded time, or None if no cap applies.
-
-    The read is live, because the cap may have just been set.
-    """
-    namespace, name = managed.provider
+    """Count a DROP against the cap before it is sent. Return the recorded time, or None if no cap applies."""
     if not managed.kind.holds_data:
         return None
-    now = deps.now
+    return (await reserve_drops(deps, managed, 1, required=True))[0]
+
+
+async def reserve_drops(
+    deps: Dependencies, managed: ManagedResource, wanted: int, *, required: bool = False
+) -> tuple[datetime | None, int]:
+    """Count drops against the cap. Return the recorded time, or None if no cap applies, and the number allowed.
+
+    The read is live, because the cap may have just been set. With `required`, raise `ReconcileError` at the cap.
+    """
+    (namespace, name), now = managed.provider, deps.now
     for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
         try:
             config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
         except NotFound:
-            return None
+            return None, wanted
         if hourly_drop_limit(config) is None:
-            return None
-        if blocked := check_drop_limit(config, now):
-            raise ReconcileError.of(blocked)
+            return None, wanted
+        if not (count := allowed_drops(config, now, wanted)):
+            raise_if_blocked(check_drop_limit(config, now) if required else None)
+            return None, 0
         try:
-            await _write_recent_drops(deps, config, [*recent_drops(config, now), now])
+            await _write_recent_drops(deps, config, [*recent_drops(config, now), *[now] * count])
         except Conflict:
             continue
-        return now
+        return now, count
     raise ReconcileError(Reason.DELETING, f"ProviderConfig {namespace}/{name} keeps changing", retryable=True)
 
 
-async def _cancel_drop_reservation(deps: Dependencies, managed: ManagedResource, reserved_at: datetime | None) -> None:
-    """Remove the entry that `_reserve_drop` returned, after the DROP is known to have had no effect."""
-    if reserved_at is None:
+async def cancel_drop_reservations(
+    deps: Dependencies, managed: ManagedResource, reserved_at: datetime | None, count: int = 1
+) -> None:
+    """Remove entries that `reserve_drops` has recorded, after their statements are known to have had no effect."""
+    if reserved_at is None or not count:
         return
     namespace, name = managed.provider
     for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
         config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
+        remaining = Counter(recent_drops(config, deps.now)) - Counter({reserved_at: count})
         try:
-            await _write_recent_drops(
-                deps, config, [each for each in recent_drops(config, deps.now) if each != reserved_at]
-            )
+            await _write_recent_drops(deps, config, sorted(remaining.elements()))
         except Conflict:
             continue
         return

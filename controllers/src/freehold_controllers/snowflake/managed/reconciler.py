@@ -25,8 +25,8 @@ from freehold.api.reasons import POLLED, Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.base import context
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identifiers import InvalidName
-from freehold.base.identity import Binding, Identity, Name
+from freehold.base.identifiers import InvalidName, qualified
+from freehold.base.identity import Binding, Identity, Name, is_entry
 from freehold.base.large_inputs import without_blocking
 from freehold.base.text import format_names
 from freehold.catalog import column_renames
@@ -122,7 +122,8 @@ from freehold_controllers.snowflake.managed.errors import (
     run_all,
 )
 from freehold_controllers.snowflake.managed.external import ExternalClient
-from freehold_controllers.snowflake.managed.grants import changes, removed, scope
+from freehold_controllers.snowflake.managed.grants import access, changes, removed, scope
+from freehold_controllers.snowflake.managed.grants.access import AccessReconciler
 from freehold_controllers.snowflake.managed.grants.scope import HeldScope, ScopeReconciler
 from freehold_controllers.snowflake.managed.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.read_only import reconcile_read_only
@@ -254,7 +255,9 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
             return blocked
         await ctx.cached.confirm()
         cause = None
-        if not ctx.removal_attempted and blocked.reason is not Reason.RECONCILE_PAUSED:
+        # An entry whose object is about to be renamed only looks as if it were removed.
+        respelled = blocked.reason is Reason.RENAMING and "privileges" not in resource.spec
+        if not ctx.removal_attempted and blocked.reason is not Reason.RECONCILE_PAUSED and not respelled:
             cause = await removed.revoke_removed(deps, resource, remove_claimed)
         if remaining := await removed.find_removed(deps, resource):
             ctx.writer.report_pending_revokes(
@@ -324,16 +327,22 @@ async def reconcile(ctx: ReconcileContext) -> None:
     writer.applied = hashes.with_periods(kind, managed.spec, prepared.field_hashes, now)
     ctx.until_next_period = hashes.until_next_period(kind, managed.spec, now)
     writer.applied_hash = hashes.applied_hash(writer.applied)
-    writer.name = format_names([str(each) for each in resolved.names])
+    entries = access.entries_in(resolved.names)
+    writer.name = qualified(entries[0].role) if entries else format_names([str(each) for each in resolved.names])
 
     def client_for(name: Name | Binding) -> ExternalClient:
         client = deps.external_client(managed, login, kind.target_for(name), prepared.detail_queries)
         # A replaced object has no grants, so its replacement during this reconcile would itself cause a GRANT.
         return replace(client, check_consent=check_claims) if relies_on_claims else client
 
+    role_access = partial(
+        AccessReconciler.of, deps, managed, ctx.cached, writer, subject, login.account.key, not_before=ctx.not_before
+    )
     if managed.spec.management_policies.observe_only:
-        clients = [client_for(each) for each in await expand_bulk_grants(resolved.names, client_for)]
-        await writer.report_success(managed.spec, login, await _observe_only(ctx, managed, clients))
+        names = () if entries else await expand_bulk_grants(resolved.names, client_for)
+        observed = await _observe_only(ctx, managed, [client_for(each) for each in names])
+        observed += [await role_access(client_for(resolved.names[0])).observe_only(entries)] if entries else []
+        await writer.report_success(managed.spec, login, observed)
         return
 
     # 4. Claim before any write statement, so that two resources never change the same object. After a crash, the next
@@ -343,12 +352,8 @@ async def reconcile(ctx: ReconcileContext) -> None:
     managed = replace(managed, takeover=takeover)
     await rename.check_names(deps, managed, identities)
     held, expanded = await _claim(ctx, managed, identities, login, client_for)
-    for handle in held.handles:
-        await prepare.check_adoption(deps, managed, handle.spec)
-
-    for handle in () if deps.read_only else held.handles:
-        # The spec declares the binding again, so a later removal gets a new grace period.
-        await handle.update(withdrawn_at=None)
+    access.check_spelling(held.stale, identities)
+    await _confirm_declared(deps, managed, held.handles)
     await record_access(deps, ctx.cached, managed.object, held.handles)
     if await changes.await_revocations(deps, managed.object, identities):
         ctx.not_before = math.inf
@@ -365,8 +370,11 @@ async def reconcile(ctx: ReconcileContext) -> None:
     operations: list[Callable[[], Awaitable[ObjectResult | None]]] = [
         partial(_reconcile_object, ctx, managed, client_for, each, prepared.spec_hash)
         for each in held.handles
-        if not bulk_grants.parse_bulk_grant(each.spec.identity.identity.name)
+        if not (entries or bulk_grants.parse_bulk_grant(each.spec.identity.identity.name))
     ]
+    if entries:
+        reconciler = role_access(client_for(resolved.names[0]), takeover=takeover)
+        operations.append(partial(reconciler.reconcile, held.handles))
     if scopes := _held_scopes([each for each in held.handles if not is_skipped(deps, managed, each.spec)], client_for):
         operations.append(partial(ScopeReconciler(deps, managed, ctx.cached, scopes).reconcile, ctx.not_before))
     # Revoke stale bindings after adding the new ones, so that access is never interrupted.
@@ -399,6 +407,15 @@ async def reconcile(ctx: ReconcileContext) -> None:
     await release_reservations(deps, managed, wanted, ctx.cached)
 
 
+async def _confirm_declared(deps: Dependencies, managed: ManagedResource, handles: Sequence[ClaimHandle]) -> None:
+    """Check the adoptions that the claims record, and record that the spec declares the claims."""
+    for handle in handles:
+        await prepare.check_adoption(deps, managed, handle.spec)
+    for handle in () if deps.read_only else handles:
+        # The spec declares the binding again, so a later removal gets a new grace period.
+        await handle.update(withdrawn_at=None)
+
+
 async def _settled(
     ctx: ReconcileContext,
     managed: ManagedResource,
@@ -413,7 +430,9 @@ async def _settled(
     claims = [each.claim for each in held.handles]
     identities = [each.spec.identity.identity for each in claims]
     rows = [
-        each.scope_hash if bulk_grants.parse_scope(each.target.binding) else hashes.row_hash(kind, each.observed.row)
+        each.scope_hash
+        if bulk_grants.parse_scope(each.target.binding) or is_entry(each.target.binding)
+        else hashes.row_hash(kind, each.observed.row)
         for each in results
     ]
     if not (rows and all(rows) and all(each.spec.settled for each in claims)) or any(

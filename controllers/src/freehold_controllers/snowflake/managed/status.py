@@ -38,6 +38,7 @@ from freehold_controllers.common import status
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.status import (
     ACCESS_IGNORED,
+    ACCESS_NOTICES,
     DRIFT_DETECTED,
     OVERRIDDEN,
     PRIVILEGES_SKIPPED,
@@ -112,6 +113,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         self._overridden: ConditionUpdates = {OVERRIDDEN: None}
         self._access_ignored: ConditionUpdates = {ACCESS_IGNORED: None}
         self._revoke_pending: ConditionUpdates = {}
+        self._notices: dict[str, ConditionUpdate | None] = dict.fromkeys(ACCESS_NOTICES)
         self._deferred = False
 
     def __str__(self) -> str:
@@ -300,6 +302,11 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             )
         self._access_ignored = self.warning_condition(ACCESS_IGNORED, Reason.OWNERSHIP_NOT_VERIFIED, message)
 
+    def report_notice(self, type_: str, reason: Reason, message: str) -> None:
+        """Set one of `ACCESS_NOTICES`, or remove it if the message is empty. Otherwise it keeps its value."""
+        self._notices.pop(type_, None)
+        self._notices |= self.warning_condition(type_, reason, message)
+
     def report_pending_revokes(self, grants: Sequence[str], cause: str) -> None:
         """Set the RevokePending condition. If this is not called, the condition is removed."""
         message = f"removed from the spec, but not revoked yet: {format_names(grants)}. Cause: {cause}"
@@ -320,9 +327,9 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         super().record_event(reason, message, type_=type_)
 
     async def write_conditions(self, updates: ConditionUpdates, **fields: object) -> None:
-        """Also write ReferencesResolved, Overridden, PrivilegesSkipped, AccessIgnored and RevokePending."""
+        """Also write ReferencesResolved, RevokePending and the notices, such as Overridden."""
         notices = {**self._overridden, **self._skipped, **self._access_ignored, **self._revoke_pending}
-        await super().write_conditions({**self.references, **notices, **updates}, **fields)
+        await super().write_conditions({**self.references, **notices, **self._notices, **updates}, **fields)
 
     def _format_drift(self) -> str:
         several = len(self.drift) > 1

@@ -111,6 +111,7 @@ class Kind(ABC):
         spec: The spec model. It is named `<Kind>Spec`, and its docstring describes the kind.
         domain: The controller that reconciles the kind.
         short_names: Short names for kubectl.
+        columns: Printer columns that replace those with the object's name.
         rules: CEL rules that involve several fields.
         privileges: Account privileges needed in addition to the one to create the object. Each names the fields that
             need it if they are set, such as `logLevel, parameters.LOG_LEVEL`. It is empty if it is always needed.
@@ -138,6 +139,7 @@ class Kind(ABC):
     spec: type[SnowflakeSpec]
     domain: Domain
     short_names: tuple[str, ...] = ()
+    columns: tuple[PrinterColumn, ...] = ()
     rules: tuple[Rule, ...] = ()
     privileges: Mapping[str, str | NeededIf] = field(default_factory=dict)
     validate: Callable[[Any], Iterable[str]]
@@ -268,25 +270,17 @@ class Kind(ABC):
     def resource(self) -> Resource:
         """The Kubernetes resource definition."""
         database_column = self.show.database_column
-        parents = (
+        names = (
+            PrinterColumn("SNOWFLAKE-NAME", ".spec.name" if database_column else ".status.fullyQualifiedName"),
             PrinterColumn("DATABASE", f".status.showOutput.{database_column}"),
             PrinterColumn("SCHEMA", ".status.showOutput.schema_name"),
-        )[: self.scope.value - 1 if database_column else 0]
+        )[: self.scope.value if database_column else 1]
         return Resource(
             path=ResourceType(SNOWFLAKE_GROUP, VERSION, plural(self.name).lower(), self.name),
             spec=self.spec,
             status=SnowflakeStatus,
             short_names=self.short_names,
-            columns=(
-                READY,
-                SYNCED,
-                PrinterColumn("SNOWFLAKE-NAME", ".spec.name" if database_column else ".status.fullyQualifiedName"),
-                *parents,
-                PROVIDER,
-                REASON,
-                MESSAGE,
-                AGE,
-            ),
+            columns=(READY, SYNCED, *(self.columns or names), PROVIDER, REASON, MESSAGE, AGE),
             rules=self.rules,
             categories=("freehold", "snowflake"),
             field_notes=(("deletionPolicy", f"The default of this kind is {self.default_deletion_policy}."),),

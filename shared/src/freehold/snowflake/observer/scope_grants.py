@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Mapping, MutableMapping, Sequence
+from collections.abc import Awaitable, Callable, Hashable, Iterable, Mapping, MutableMapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 
+from freehold.api.access import matches
 from freehold.api.reasons import Blocked
 from freehold.base import sql
 from freehold.base.concurrency import run_concurrently
@@ -34,6 +35,8 @@ from freehold.snowflake.kinds.common.grant_rows import (
     show_grants_on,
     show_grants_to,
 )
+from freehold.snowflake.kinds.grants.access_entries import Entry, parse_entry
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, parse_binding
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.bulk_grants import BulkGrant, parse_bulk_grant, parse_scope
 from freehold.snowflake.model.observation import (
@@ -53,8 +56,8 @@ from freehold.snowflake.sql.securables import SECURABLES
 
 _SHOWN_TYPES = frozenset(name for each in SECURABLES.values() for name in (each.keyword, each.show_name) if name)
 
-ObjectReads = MutableMapping[tuple[Name, datetime], Sequence[Row]]
-"""Results of SHOW GRANTS ON, by the name and creation time of the object."""
+ObjectReads = MutableMapping[Hashable, Sequence[Row]]
+"""Results of SHOW GRANTS ON, by object."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -210,17 +213,19 @@ async def _find_object(observer: Observer, scope: BulkGrant, name: Name) -> Row 
 async def read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
     """Read live the other claims, with their holders, whose names overlap with a grant.
 
-    Claims on single objects are included only for a grant on all objects.
+    Claims on single objects are included only for a grant on all objects, and for the entry of a RoleAccess.
     """
-    overlaps = await _read_overlaps(store, identity)
+    return await with_renamed_baselines(store, partial(_read_overlaps, store, identity))
+
+
+async def with_renamed_baselines(store: ClaimStore, read: Callable[[], Awaitable[list[Overlap]]]) -> list[Overlap]:
+    """Return the result of `read`, with `Overlap.renamed_baseline`."""
+    overlaps = await read()
     if not any(each.claim.spec.baseline for each in overlaps):
         return overlaps
     # A pointer is deleted only after the baselines have followed it, so these are read again afterwards.
     pointers = [change for each in await store.list_by_phase("Renamed") if (change := NameChange.of(each.spec))]
-    return [
-        replace(each, renamed_baseline=renamed_baseline(each.claim.spec, pointers))
-        for each in await _read_overlaps(store, identity)
-    ]
+    return [replace(each, renamed_baseline=renamed_baseline(each.claim.spec, pointers)) for each in await read()]
 
 
 async def read_covering(store: ClaimStore, claim: ClaimSpec) -> list[Overlap]:
@@ -234,21 +239,48 @@ async def read_covering(store: ClaimStore, claim: ClaimSpec) -> list[Overlap]:
 
 
 async def _read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
-    on_all, overlaps = parse_scope(identity.name), []
+    on_all, entry, overlaps = parse_scope(identity.name), parse_entry(identity.name), []
     scope = on_all or parse_bulk_grant(identity.name, "FUTURE")
-    for claim in await store.list_by_grantee(identity, bulk_only=on_all is None):
-        other = Overlap(claim)
+    parsed = parse_binding(identity.name) if isinstance(identity.name, Binding) else None
+    asked = Grant(on_all.privilege, on_all.type.keyword, on_all.container) if on_all else parsed and parsed[1]
+    for claim in await store.list_by_grantee(identity, bulk_only=not (on_all or entry)):
+        other = Overlap(claim, asked=asked)
         bulk = other.scope or other.future
-        if scope:
+        if entry:
+            overlapping = _may_overlap(entry, other)
+        elif other.entry:
+            overlapping = asked is not None and _may_give(other.entry, asked, on_all=on_all is not None)
+        elif scope:
             overlapping = scope.overlaps(bulk) if bulk else scope.covers(other.binding)
         else:
             overlapping = bulk is not None and bulk.covers(identity.name)
         if overlapping and claim.name != identity.hash:
-            overlaps.append(claim)
-    holders = {each.spec.holder.resource_key for each in overlaps}
+            overlaps.append(other)
+    holders = {each.claim.spec.holder.resource_key for each in overlaps}
     reads = [partial(store.get, KINDS[each.kind].resource.path, each.namespace, each.name) for each in holders]
     resources = dict(zip(holders, await run_concurrently(reads), strict=True))
-    return [Overlap(each, resources[each.spec.holder.resource_key]) for each in overlaps]
+    return [replace(each, holder=resources[each.claim.spec.holder.resource_key]) for each in overlaps]
+
+
+def _may_give(entry: Entry, grant: Grant, *, on_all: bool = False) -> bool:
+    """Return True if an entry may mean a grant of its grantee. With `on_all`, the grant names a container."""
+    if MEMBER in entry.privileges:
+        return grant.is_membership and grant.parts == entry.role
+    if not on_all:
+        return any(each.may_include(grant) for each in entry.selectors)
+    return any(
+        grant.privilege in each.privileges and matches(each.parts[0], grant.parts[0]) for each in entry.selectors
+    )
+
+
+def _may_overlap(entry: Entry, other: Overlap) -> bool:
+    """Return True if an entry and another claim of its grantee may mean the same grant."""
+    if other.entry:
+        own, others = ({name for e in each.selectors for name in e.shown_privileges} for each in (entry, other.entry))
+        return MEMBER in own | others or not own.isdisjoint(others)
+    if bulk := other.scope:
+        return _may_give(entry, Grant(bulk.privilege, bulk.type.keyword, bulk.container), on_all=True)
+    return (parsed := parse_binding(other.binding)) is not None and _may_give(entry, parsed[1])
 
 
 async def read_for_removal(store: ClaimStore, observer: Observer, claim: ClaimSpec) -> list[Overlap]:
@@ -260,15 +292,22 @@ async def read_for_removal(store: ClaimStore, observer: Observer, claim: ClaimSp
     overlaps = []
     for each in await read_covering(store, claim):
         proof, is_foreign = each.claim.spec.ownership, each.claim.spec.holder.namespace != claim.holder.namespace
-        role = proof.role if proof and is_foreign and each.covers and proof.role != observer.role else None
+        # A future grant can only cover the same future grant of an entry.
+        may_cover = each.covers or (each.declared and parse_entry(claim.identity.identity.name) is not None)
+        role = proof.role if proof and is_foreign and may_cover and proof.role != observer.role else None
         overlaps.append(replace(each, grantable=await _read_grantable(observer, role, each)) if role else each)
     return overlaps
 
 
 async def _read_grantable(observer: Observer, role: str, other: Overlap) -> frozenset[str] | None:
     """Return the value of `Overlap.grantable` for a role, including what it inherits."""
-    shown = privileges.show_grants_names(bindings.parse_grant(other.binding).privilege)
-    database = other.claim.spec.identity.identity.named_objects[0].parts[0]
+    if entry := other.entry:
+        shown = ["USAGE"] if MEMBER in entry.privileges else [n for e in entry.selectors for n in e.shown_privileges]
+        database = (entry.parts or entry.role)[0]
+    else:
+        parsed = parse_binding(other.binding)
+        privilege = parsed[1].privilege if parsed else bindings.parse_grant(other.binding).privilege
+        shown, database = list(privileges.show_grants_names(privilege)), other.binding.names[0][1].parts[0]
     roles, names = list(dict.fromkeys([Name((role,)), Name(("PUBLIC",))])), set()
     # The list grows as inherited roles are found.
     for each in roles:
@@ -306,20 +345,40 @@ async def _containing(
 ) -> tuple[list[Overlap], ScopeState]:
     """Return the overlaps that apply to the object of a single grant, and that object. Names do not show its type."""
     found, objects = [], {}
-    _, name = bindings.parse_grant(binding).type_and_name
+    name = binding.names[0][1]
     for each in overlaps:
-        if (bulk := each.scope or each.future) and (row := await _find_object(observer, bulk, name)):
+        if (entry := each.entry) and (asked := each.asked):
+            for selector in (e for e in entry.selectors if MEMBER in e.privileges or e.may_include(asked)):
+                row: Row | None = {}
+                if selector.is_pattern and name.parts[2:]:
+                    bulk = BulkGrant(asked.privilege, SECURABLES[selector.type], name.parts[:-1], ())
+                    row, asked = await _find_object(observer, bulk, name), asked._replace(type=selector.type)
+                if row is not None:
+                    found.append(replace(each, asked=asked))
+                    objects[name] = row or objects.get(name, row)
+                    break
+            continue
+        other = (each.scope or each.future) if bindings.is_grant_in_database(binding) else None
+        if other and (row := await _find_object(observer, other, name)):
             found.append(each)
             objects[name] = row
     return found, ScopeState(objects)
 
 
+def can_overlap(binding: Binding) -> bool:
+    """Return True for a role, a future grant or a grant on one object, which claims with other names can give too."""
+    parsed = parse_binding(binding)
+    return (parsed is not None and bool(parsed[1].parts) and parsed[0][0] != "SHARE") or bindings.is_grant_in_database(
+        binding
+    )
+
+
 async def with_overlaps(
     store: ClaimStore, observer: Observer, subject: ReconcileInput, observed: object
 ) -> ReconcileInput:
-    """Add to the input of an existing single grant what claims on all or future objects give to its grantee."""
+    """Add to the input of an existing single grant what scope grants, future grants and entries give to its grantee."""
     claim, binding = subject.claim, subject.target.binding
-    if not (claim and binding and isinstance(observed, Observation) and bindings.is_grant_in_database(binding)):
+    if not (claim and binding and isinstance(observed, Observation) and can_overlap(binding)):
         return subject
     wanted = scope_grants.wants_grant_option(subject.spec)
     turns_option_off = wanted is False or (wanted is None and scope_grants.GRANT_OPTION_FIELD in subject.tracked)
@@ -345,7 +404,7 @@ async def find_kept_grant(
     observer: Observer, binding: Binding, overlaps: Iterable[Overlap], *, force: bool
 ) -> KeptGrant | None:
     """Return what remains of a removed single grant, or None if no other claim covers it."""
-    _, name = bindings.parse_grant(binding).type_and_name
+    name = binding.names[0][1]
     candidates = (each for each in overlaps if each.covers and each.may_grant(name))
     covering, state = await _containing(observer, binding, candidates)
     if not (covering := [each for each in covering if each.reaches(name, state)]):
@@ -428,7 +487,7 @@ async def plan_removal(
         return ScopePlan(
             claim, scope_grants.plan_revoke(binding, scope, state, claim, overlaps, force=force)
         ).statements
-    if not bindings.is_grant_in_database(binding):
+    if not can_overlap(binding):
         return None
     kept = await find_kept_grant(observer, binding, await read_for_removal(store, observer, claim), force=force)
     return kept.statements if kept else None

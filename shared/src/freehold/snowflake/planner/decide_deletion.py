@@ -396,13 +396,33 @@ def hourly_drop_limit(config: Object) -> int | None:
     return DeletionSettings.model_validate(config.spec.get("deletion") or {}).max_per_hour
 
 
+def allowed_drops(config: Object, now: datetime, wanted: int) -> int:
+    """Return how many of `wanted` drops the ProviderConfig's hourly limit allows now, on the API server's clock."""
+    limit, until = hourly_drop_limit(config), deletions_confirmed_until(config.annotations)
+    if limit is None or (until is not None and now < until):
+        return wanted
+    return max(0, min(wanted, limit - len(recent_drops(config, now))))
+
+
+def blocked_by_revoke_limit(config: Object) -> Blocked:
+    """Return the blocker for undeclared grants that wait for the hourly drop limit. Each counts as a drop."""
+    return Blocked(
+        Reason.PRIVILEGE_NOT_REVOKED,
+        f"spec.undeclared: ProviderConfig {config.namespace}/{config.name} reached its deletion.maxPerHour of "
+        f"{hourly_drop_limit(config)}, so further undeclared grants are not revoked yet. To continue now, set its "
+        f"annotation {CONFIRMED_UNTIL} to a future time in the format {EXAMPLE_TIMESTAMP}.",
+        keeps_ready=True,
+        retryable=True,
+    )
+
+
 def check_drop_limit(config: Object, now: datetime, *, pending: int = 0) -> Blocked | None:
     """Return a blocker if the ProviderConfig's hourly drop limit is reached and not overridden, or None.
 
     `now` is the API server's time. `pending` is the number of planned drops that precede this one.
     """
-    limit, until = hourly_drop_limit(config), deletions_confirmed_until(config.annotations)
-    if limit is None or len(recent_drops(config, now)) + pending < limit or (until is not None and now < until):
+    limit = hourly_drop_limit(config)
+    if allowed_drops(config, now, pending + 1) > pending:
         return None
     invalid_note = (
         f" (the current value {text!r} is invalid)" if (text := invalid_confirmation(config.annotations)) else ""

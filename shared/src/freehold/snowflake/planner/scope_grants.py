@@ -21,12 +21,15 @@ from functools import cached_property
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
 from freehold.base.identifiers import printed_forms
-from freehold.base.identity import Binding, Name
+from freehold.base.identity import Binding, Name, parse_binding
 from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.claims.model import Claim, ClaimSpec
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, parse_entry
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baseline_item
+from freehold.snowflake.kinds.grants.role_access import declared_entries
 from freehold.snowflake.model.bulk_grants import BulkGrant, parse_bulk_grant, parse_scope
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Row, has_grant_option
 from freehold.snowflake.model.property import Target
@@ -36,6 +39,8 @@ from freehold.snowflake.planner.state import ReconcileInput, ineffective_grant
 from freehold.snowflake.sql import bindings, privileges
 
 GRANT_OPTION_FIELD = "withGrantOption"
+
+_NO_OBJECTS = Inventory()
 
 MAX_BASELINE_BYTES = 256 * 1024
 """Maximum size of the names in a baseline. A claim stores them up to twice, and etcd accepts 1.5 MiB."""
@@ -84,8 +89,16 @@ class ScopeState:
         return value if isinstance(value, datetime) else NO_TIMESTAMP
 
 
-def is_withdrawn(resource: Object, name: Name | Binding | None) -> bool:
-    """Return True if `name` is a grant whose privilege was removed from a resource's spec, which may be invalid."""
+def is_withdrawn(resource: Object, name: Name | Binding | None, moved_from: str | None = None) -> bool:
+    """Return True if `name` is a privilege or an entry that was removed from a resource's spec, which may be invalid.
+
+    `moved_from` is that of the claim. The entries of an invalid spec are unknown, so none counts as removed.
+    """
+    if entry := parse_entry(name):
+        spellings = (entry, parse_entry(parse_binding(moved_from))) if moved_from else (entry,)
+        declared = ((each, declared_entries(resource.spec, each.role)) for each in spellings if each)
+        found = [each in entries for each, entries in declared if entries is not None]
+        return bool(found) and not any(found)
     listed = resource.spec.get("privileges")
     if not isinstance(name, Binding) or not isinstance(listed, list) or resource.spec.get("allPrivileges"):
         return False
@@ -101,7 +114,7 @@ def is_inactive(resource: Object) -> bool:
 
 def with_withdrawal(subject: ReconcileInput, resource: Object) -> ReconcileInput:
     """Mark the input if its privilege was removed from the spec. Only abandoning a deleted resource then keeps it."""
-    if not is_withdrawn(resource, subject.target.binding):
+    if not is_withdrawn(resource, subject.target.binding, subject.claim.moved_from if subject.claim else None):
         return subject
     return replace(subject, withdrawn=True, abandoned=subject.abandoned and resource.deleting)
 
@@ -117,6 +130,7 @@ class Overlap:
         renamed_baseline: The new names of objects that the claim's baseline still lists by an old name.
         inactive: The holder is in another namespace, and is paused or fails to reconcile. It may have lost its
             permission, so it keeps no grant option, and no grant on an object newer than those that it granted on.
+        asked: For the entry of a RoleAccess, the privilege and the object type that `select` and `given` are about.
     """
 
     claim: Claim
@@ -124,6 +138,7 @@ class Overlap:
     grantable: frozenset[str] | None = None
     renamed_baseline: frozenset[str] = frozenset()
     inactive: bool = False
+    asked: Grant | None = None
 
     @cached_property
     def binding(self) -> Binding:
@@ -143,12 +158,25 @@ class Overlap:
         return parse_bulk_grant(self.binding, "FUTURE")
 
     @cached_property
+    def entry(self) -> Entry | None:
+        """The entry if the claim is that of a RoleAccess."""
+        return parse_entry(self.binding)
+
+    def baseline_item(self, name: Name) -> str:
+        """Return the grant on an object as the claim's baseline would record it."""
+        if self.entry is None or self.asked is None:
+            return str(name)
+        if MEMBER in self.entry.privileges:
+            return baseline_item(next(self.entry.written_grants))
+        return baseline_item(self.asked._replace(parts=name.parts, arguments=name.arguments))
+
+    @cached_property
     def declared(self) -> bool:
         """True if the holder is not being deleted and its spec has the grant. A paused holder counts."""
         if self.holder is None or self.holder.deleting:
             return False
         observe_only = (self.holder.spec.get("managementPolicies") or {}).get("observeOnly")
-        return not observe_only and not is_withdrawn(self.holder, self.binding)
+        return not observe_only and not is_withdrawn(self.holder, self.binding, self.claim.spec.moved_from)
 
     @property
     def covers(self) -> bool:
@@ -163,7 +191,9 @@ class Overlap:
     def reaches(self, name: Name, state: ScopeState) -> bool:
         """Return False if the object was created after the last GRANT of an inactive grant on all objects."""
         proof = self.claim.spec.ownership
-        return not (self.inactive and self.scope and proof) or state.created_on(name) <= proof.created_on
+        return (
+            not (self.inactive and (self.scope or self.entry) and proof) or state.created_on(name) <= proof.created_on
+        )
 
     def may_grant(self, name: Name) -> bool:
         """Return False if the claim's role provably cannot grant on an object. The owner of a container may be able."""
@@ -179,6 +209,11 @@ class Overlap:
 
     def select(self, names: Collection[Name]) -> set[Name]:
         """Return those of the objects that the claim's name includes."""
+        if (entry := self.entry) and (asked := self.asked):
+            if MEMBER in entry.privileges:
+                return {each for each in names if asked.is_membership and each.parts == entry.role}
+            grants = ((each, asked._replace(parts=each.parts, arguments=each.arguments)) for each in names)
+            return {name for name, grant in grants if entry.includes(grant, _NO_OBJECTS)}
         if bulk := self.scope or self.future:
             return {each for each in names if bulk.contains(each.parts)}
         _, name = bindings.parse_grant(self.binding).type_and_name
@@ -191,8 +226,9 @@ class Overlap:
             attempt = spec.create_attempt
             since = spec.ownership.created_on if spec.ownership else attempt.pending_since if attempt else None
             return {each for each in self.select(names) if since and state.created_on(each) >= since}
-        baseline = (*(spec.baseline or ()), *self.renamed_baseline)
-        return outside_baseline(self.select(names), baseline) if spec.may_own_object else set()
+        baseline = self.renamed_baseline.union(spec.baseline or ())
+        selected = self.select(names) if spec.may_own_object else set()
+        return {each for each in selected if self.baseline_item(each) not in baseline} if baseline else selected
 
 
 def outside_baseline(names: Iterable[Name], baseline: Iterable[str] | None) -> set[Name]:
@@ -235,7 +271,7 @@ def take_over(other: Overlap, grants: Iterable[Name], options: Iterable[Name]) -
     claim = other.claim.spec
     if not (other.covers and claim.baseline):
         return claim
-    left, left_options = set(map(str, grants)), set(map(str, options)) if other.grant_option else set()
+    left, left_options = set(map(other.baseline_item, grants)), set(map(str, options)) if other.grant_option else set()
     earlier = claim.grant_option_baseline
     if left_options:
         earlier = tuple(each for each in (claim.baseline if earlier is None else earlier) if each not in left_options)
@@ -334,13 +370,15 @@ def excess_grant_options(scope: BulkGrant, state: ScopeState, claim: ClaimSpec, 
     return given_options(scope, state, claim.baseline if earlier is None else earlier)
 
 
+def stops_restoring(spec: SnowflakeSpec) -> bool:
+    """Return True if the management policies forbid restoring a grant that was revoked outside Freehold."""
+    policies = spec.management_policies
+    return policies.missing_policy == "Stop" or (not policies.missing_policy and policies.drift_policy == "detect-only")
+
+
 def drifted(scope: BulkGrant, state: ScopeState, claim: ClaimSpec, spec: SnowflakeSpec) -> set[Name]:
     """Return the objects that lost the privilege and whose policies forbid restoring it. New objects still get it."""
-    policies = spec.management_policies
-    stops = policies.missing_policy == "Stop" or (
-        not policies.missing_policy and policies.drift_policy == "detect-only"
-    )
-    if not stops or claim.ownership is None or claim.ownership.created_on == NO_TIMESTAMP:
+    if not stops_restoring(spec) or claim.ownership is None or claim.ownership.created_on == NO_TIMESTAMP:
         return set()
     held, newest = state.held(scope), claim.ownership.created_on
     return {each for each in state.members(scope) if each not in held and state.created_on(each) <= newest}

@@ -25,7 +25,7 @@ def find_violation(registry: RegistrySpec, request: AccessRequest, provider_role
     if own and isinstance(request.spec, RenamableSpec) and request.spec.previous_name:
         own.append(replace(own[0], name=(*own[0].name[:-1], request.spec.previous_name), field="previousName"))
     for each in (*own, *request.objects):
-        if part := _reached_part(registry, each, grants_only_usage=request.grants_only_usage):
+        if part := reached_part(registry, each, grants_only_usage=request.grants_only_usage(each)):
             return f"{field_path(each) or 'spec'}: {each.type.lower()} {qualified(each.name)} affects {part}, {remedy}"
     for binding in map(str, request.names):
         if any(f" {each}S IN ACCOUNT " in binding.partition('"')[0] for each in _ACCOUNT_WIDE_TYPES):
@@ -33,7 +33,7 @@ def find_violation(registry: RegistrySpec, request: AccessRequest, provider_role
     return None
 
 
-def _reached_part(registry: RegistrySpec, touched: TouchedObject, *, grants_only_usage: bool) -> str:
+def reached_part(registry: RegistrySpec, touched: TouchedObject, *, grants_only_usage: bool) -> str:
     """Return a description of the part of the registry that an action on an object reaches, or an empty string."""
     name = touched.name
     if touched.type == "ROLE":

@@ -17,7 +17,6 @@ from freehold.api.access import WILDCARD, Operation, matches
 from freehold.api.common import ResourceRef
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import InvalidName, qualified, qualified_as_needed, split_exact
-from freehold.base.identity import Binding
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.touched import TouchedObject
@@ -219,7 +218,7 @@ class Permissions:
         if not self._allows("allowedDatabases", name[0]):
             yield self._deny("allowedDatabases", path, f"database {qualified(name[:1])}", name[0])
         # A database role can hold privileges on every schema of its database.
-        changes = touched.verb in ("attachTo", "grantOn") and not request.grants_only_usage
+        changes = touched.verb in ("attachTo", "grantOn") and not request.grants_only_usage(touched)
         if touched.type == "DATABASE ROLE" or (touched.type == "DATABASE" and changes):
             if not self._schemas.allows(name[0], None):
                 description = f"{touched.type.lower()} {qualified(name)}, which reaches every schema of the database,"
@@ -254,7 +253,7 @@ class Permissions:
         ]
         uses += [
             (role, "spec.privileges", f"{grant}, which can be equivalent to privileged role {qualified([role])},")
-            for name in (str(each) for each in request.names if isinstance(each, Binding))
+            for name in map(str, request.bindings)
             for grant, role in _EQUIVALENT_ROLE_BY_GRANT.items()
             if name.startswith(f"{grant} ")
         ]

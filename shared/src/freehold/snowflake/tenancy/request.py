@@ -13,6 +13,8 @@ from freehold.api.text import Verb
 from freehold.base.identifiers import qualified, unquote
 from freehold.base.identity import Binding, Name, namespace_class_of
 from freehold.custom_kind import CustomKind
+from freehold.snowflake.kinds.grants.access_entries import parse_entry
+from freehold.snowflake.kinds.grants.access_grants import role_part
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import TouchedObject, accepts_sql, sql_texts
@@ -84,6 +86,17 @@ class AccessRequest:
         return TouchedObject(self.kind.object_class, name.parts, "attachTo", path, arguments=name.arguments)
 
     @cached_property
+    def bindings(self) -> tuple[Binding, ...]:
+        """The bindings among the names. The entry of a RoleAccess counts as its grants, with patterns as names."""
+        found: dict[Binding, None] = {}
+        for name in (each for each in self.names if isinstance(each, Binding)):
+            entry = parse_entry(name)
+            found |= dict.fromkeys(
+                (e.binding(role_part(entry.role)) for e in entry.written_grants) if entry else [name]
+            )
+        return tuple(found)
+
+    @cached_property
     def objects(self) -> tuple[TouchedObject, ...]:
         """The other objects, once for each verb, with complete names and their namespace class as their type.
 
@@ -92,7 +105,7 @@ class AccessRequest:
         """
         containers = self.own_object.name[:-1] if self.own_object else ()
         declared = (_completed(each, containers) for each in self.touched if _needs_permission(each))
-        bound = (each for name in self.names if isinstance(name, Binding) for each in _bound_objects(self.kind, name))
+        bound = (each for name in self.bindings for each in _bound_objects(self.kind, name))
         found: dict[tuple[object, ...], TouchedObject] = {}
         for each in (*declared, *bound):
             first = found.setdefault(key := (each.type, each.name, each.verb), each)
@@ -142,9 +155,8 @@ class AccessRequest:
         privileged = Operation.USE_PRIVILEGED_ACCESS
         if self.adopts and kind.object_class == "USER":
             yield self._adoption(privileged)
-        monitors = all(first == "MONITOR ON USER" for first, _ in self._binding_keywords())
         for each in self.objects:
-            if (each.type, each.verb) == ("USER", "grantOn") and not monitors:
+            if (each.type, each.verb) == ("USER", "grantOn") and not self._grants_only("MONITOR", each):
                 yield RequiredOperation(privileged, field_path(each), f"controlling user {qualified(each.name)}")
         for each in self.touched:
             if (each.type, each.name) == ("STAGE", _USER_STAGE):
@@ -161,12 +173,25 @@ class AccessRequest:
         return str(self.names[0]) if self.names else f"this {self.kind.name}"
 
     def _binding_keywords(self) -> Iterator[tuple[str, object]]:
-        return ((str(each.elements[0]), each.elements[-1]) for each in self.names if isinstance(each, Binding))
+        return ((str(each.elements[0]), each.elements[-1]) for each in self.bindings)
 
-    @property
-    def grants_only_usage(self) -> bool:
-        """True if the only privilege is USAGE on a database, which gives no access to its schemas."""
-        return bool(self.names) and all(str(each).startswith('USAGE ON DATABASE "') for each in self.names)
+    def grants_only_usage(self, touched: TouchedObject) -> bool:
+        """Return True for a database on which the only privilege is USAGE, which gives no access to its schemas."""
+        return touched.type == "DATABASE" and bool(self.names) and self._grants_only("USAGE", touched)
+
+    def _grants_only(self, privilege: str, touched: TouchedObject) -> bool:
+        expected = {f"{privilege} ON {touched.type}"}
+        # The privileges are not known while a reference of the resource is missing.
+        return not self.names or self._keywords_by_object.get((touched.type, touched.name)) == expected
+
+    @cached_property
+    def _keywords_by_object(self) -> Mapping[tuple[str, tuple[str, ...]], set[str]]:
+        """The leading keywords of the bindings, by the class and name of their first object."""
+        found: dict[tuple[str, tuple[str, ...]], set[str]] = {}
+        for binding in self.bindings:
+            for object_class, name in binding.names[:1]:
+                found.setdefault((object_class, name.parts), set()).add(str(binding.elements[0]))
+        return found
 
 
 def field_path(touched: TouchedObject) -> str:

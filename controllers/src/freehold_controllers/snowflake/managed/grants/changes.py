@@ -29,6 +29,11 @@ MAX_ROUNDS = 4
 _UNRELATED_TO_OBJECT = frozenset({ErrorClass.SESSION, ErrorClass.THROTTLED, ErrorClass.TRANSIENT})
 
 
+def is_unrelated_to_object(error: SnowflakeError) -> bool:
+    """Return True if the failure of a statement says nothing about its object, so that no other is sent."""
+    return isinstance(error, LoginFailed) or error.error_class in _UNRELATED_TO_OBJECT or not error.outcome_known
+
+
 def grantee_lock(deps: Dependencies, identity: Identity) -> AbstractAsyncContextManager[object]:
     """Return the lock, shared by all replicas, under which overlapping claims of one grantee are compared."""
     return deps.locks.lock(f"grants-{(identity.grantee_hash or '')[:32]}", lambda _annotation: None)
@@ -41,15 +46,16 @@ async def await_revocations(deps: Dependencies, resource: Object, grants: Sequen
     """
     if deps.read_only or is_current(resource, "Ready"):
         return False
-    # The grants of a resource have one grantee.
-    for grant in grants[:1]:
+    waited = False
+    for grant in {each.grantee_hash: each for each in grants}.values():
         for other, key in deps.claim_index.may_overlap(grant):
             cache = deps.reflectors.get(key.kind)
             holder = cache.store.get((key.namespace, key.name)) if cache else None
             if holder and key != resource.key and (holder.deleting or is_withdrawn(holder, other.name)):
                 async with grantee_lock(deps, grant):
-                    return True
-    return False
+                    waited = True
+                break
+    return waited
 
 
 async def leave_to(
@@ -104,7 +110,7 @@ async def send(work: Work, client: ExternalClient, state: ScopeState, changes: S
         try:
             await client.execute(change.statement(name))
         except SnowflakeError as error:
-            if isinstance(error, LoginFailed) or error.error_class in _UNRELATED_TO_OBJECT or not error.outcome_known:
+            if is_unrelated_to_object(error):
                 if name is None and not isinstance(error, LoginFailed):
                     # ON ALL may exceed the statement timeout each time, so continue with single statements.
                     work.attempts[_attempt(change, state, None)] = error

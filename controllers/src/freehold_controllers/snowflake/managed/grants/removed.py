@@ -10,6 +10,7 @@ from dataclasses import replace
 from functools import partial
 
 from freehold.api.reasons import RETRYABLE, Blocked
+from freehold.base.identity import is_entry
 from freehold.claims.model import CLAIM, Claim, Holder
 from freehold.kube.objects import Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
@@ -21,17 +22,19 @@ from freehold_controllers.snowflake.managed.errors import explain_error, run_all
 
 
 async def find_removed(deps: Dependencies, resource: Object) -> list[Claim]:
-    """Return the live claims on privileges that are no longer in the spec and may still be granted."""
+    """Return the live claims on privileges and entries that are no longer in the spec and may still be granted."""
     kind = KINDS[resource.kind]
-    if not kind.is_grant or "privileges" not in resource.spec:
-        return []
     holder = Holder.of(kind.resource.path, resource)
-    cached = deps.claim_index.identities_of(holder)
+    cached = list(deps.claim_index.identities_of(holder)) if kind.is_grant else []
+    if not kind.is_grant or not ("privileges" in resource.spec or any(is_entry(each.name) for each in cached)):
+        return []
     if deps.reflectors[CLAIM.kind].complete and not any(is_withdrawn(resource, each.name) for each in cached):
         return []
     held = await deps.store.list_by_holder(holder)
     return [
-        each for each in held if each.spec.may_own_object and is_withdrawn(resource, each.spec.identity.identity.name)
+        each
+        for each in held
+        if each.spec.may_own_object and is_withdrawn(resource, each.spec.identity.identity.name, each.spec.moved_from)
     ]
 
 

@@ -17,6 +17,7 @@ from freehold.claims.rules import GRACE_PERIOD
 from freehold.kube.objects import Key
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.grants.access_entries import parse_entry
 from freehold.snowflake.model.bulk_grants import BulkGrant, parse_bulk_grant, parse_scope
 from freehold.snowflake.model.observation import NO_TIMESTAMP
 from freehold.snowflake.observer import scope_grants as reads
@@ -24,13 +25,13 @@ from freehold.snowflake.planner import scope_grants as rules
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.scope_grants import Overlap, ScopeChange, ScopeState
 from freehold.snowflake.planner.state import ReconcileInput, Release, blocked_in_flight
-from freehold.snowflake.sql import bindings
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import raise_if_blocked
 from freehold_controllers.snowflake.managed import rename
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.grants import changes
+from freehold_controllers.snowflake.managed.grants.access_removal import EntryRemoval
 from freehold_controllers.snowflake.managed.read_only import read_only_result
 
 _POLL_INTERVAL = timedelta(seconds=1)
@@ -64,11 +65,24 @@ class Revocation:
                 revoked = await self._revoke_scope(binding, scope)
             await rename.check_not_renaming(self.deps, self.managed, self.handle.spec)
             return revoked
-        if binding and bindings.is_grant_in_database(binding) and await self._read_overlaps():
+        if entry := parse_entry(binding):
             async with lock:
-                return await self._spare_single(binding) or await unbind()
-        result = await unbind()
+                removal = EntryRemoval(self.deps, self.managed, self.client, self.handle, self.inputs, entry)
+                revoked = await removal.run(await self._read_overlaps())
+            await rename.check_not_renaming(self.deps, self.managed, self.handle.spec)
+            return revoked
         future = parse_bulk_grant(binding, "FUTURE")
+        if (
+            binding
+            and reads.can_overlap(binding)
+            and any(each.entry or not future for each in await self._read_overlaps())
+        ):
+            async with lock:
+                if kept := await self._spare_single(binding):
+                    return kept
+                result = await unbind()
+        else:
+            result = await unbind()
         if future and future.grantee and isinstance(result, Release):
             await self._update_baselines(future)
             if self.handle.spec.intent:
@@ -100,7 +114,7 @@ class Revocation:
         return not self._is_foreign(other) or (since is not None and self.deps.now - since < GRACE_PERIOD)
 
     async def _spare_single(self, binding: Binding) -> Release | Blocked | None:
-        """Leave a grant on one object to the grants on all objects that cover it. Return None if there are none."""
+        """Leave a single grant to the scope grants and entries that cover it. Return None if there are none."""
         overlaps = await self._read_overlaps()
         if (
             kept := await reads.find_kept_grant(self.client, binding, overlaps, force=self.managed.force_destroy)
@@ -113,13 +127,14 @@ class Revocation:
         for statement in kept.statements:
             await self.client.execute(statement)
         await changes.leave_to(self.deps, kept.overlaps, {kept.name})
-        return Release(False, f"{self.inputs} is not revoked, because a grant on all objects also gives it")
+        other = "a RoleAccess" if kept.overlaps[0].entry else "a grant on all objects"
+        return Release(False, f"{self.inputs} is not revoked, because {other} also gives it")
 
     async def _update_baselines(self, future: BulkGrant) -> None:
         """Remove from the baselines what a future grant has given. Only its claim shows which objects those are."""
         store, identity = self.deps.store, self.handle.spec.identity.identity
         overlaps = [] if self.deps.read_only else await reads.read_overlaps(store, identity)
-        if not (claims := [each.claim for each in overlaps if each.claim.spec.baseline]):
+        if not (claims := [each.claim for each in overlaps if each.claim.spec.baseline and not each.entry]):
             return
         try:
             state = ScopeState(await reads.list_objects(self.client, future))

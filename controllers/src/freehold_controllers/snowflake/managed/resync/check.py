@@ -17,6 +17,7 @@ from freehold.claims.model import CLAIM
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.kinds.grants.access_entries import Entry
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.observation import Row
@@ -24,7 +25,9 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import ReconcileInputs
 from freehold.snowflake.observer import scope_grants
 from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.observer.role_access import AccessReader, Extent
 from freehold.snowflake.planner import hashes
+from freehold.snowflake.planner.role_access import AccessState
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -32,6 +35,7 @@ from freehold_controllers.snowflake import resync_inputs
 from freehold_controllers.snowflake.managed import rename
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
+from freehold_controllers.snowflake.managed.grants import access
 from freehold_controllers.snowflake.resync_inputs import Inputs
 
 _ITEMS_PER_YIELD = 50
@@ -168,6 +172,14 @@ class ScopeCheck:
                 hashed[key] = [state]
 
         await run_concurrently([partial(read_scope, key, targets.pop(key)) for key in on_all])
+
+        async def read_access(key: Key, entries: Sequence[Entry]) -> None:
+            if state := await self._hash_access(key, entries):
+                hashed[key] = [state]
+
+        roles = {key: entries for key in targets if (entries := access.entries_in(e.name for e in identities[key]))}
+        targets = {key: own for key, own in targets.items() if key not in roles}
+        await run_concurrently([partial(read_access, *each) for each in roles.items()])
         singles, found = [each for own in targets.values() for each in own], dict[Target, str]()
 
         def add(target: Target, row: Row) -> None:
@@ -189,6 +201,24 @@ class ScopeCheck:
                 raise
             return None
         return state.hash(scopes) if state else None
+
+    async def _hash_access(self, key: Key, entries: Sequence[Entry]) -> str | None:
+        deps, login, kind = self.deps, self.login, KINDS[self.scope.kind]
+        if (resource := deps.reflectors[key.kind].store.get((key.namespace, key.name))) is None:
+            return None
+        target = kind.target_for(entries[0].binding)
+        observer = Observer(deps.snowflake, login.settings, login.role, kind, target, self._tag)
+        # Reads by object are left to the reconcile.
+        reader = AccessReader(observer, deps.listings, self._started, proceed=lambda: False)
+        try:
+            state = await reader.observe(entries, Extent.of(resource.spec))
+        except SnowflakeError as error:
+            if not error.outcome_known:
+                raise
+            return None
+        if isinstance(state, AccessState) and state.complete:
+            return access.state_hash(deps, key, login.account.key, entries, state)
+        return None
 
     async def _read_secrets(self, key: Key, record: ReconcileInputs) -> dict[str, str] | None:
         """Return the versions of the Secrets that a resource uses, or None if one cannot be read."""

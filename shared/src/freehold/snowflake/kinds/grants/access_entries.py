@@ -115,9 +115,14 @@ class Selector:
             return ()
         return tuple(depth for depth in range(1, len(self.parts)) if set(self.parts[depth:]) == {WILDCARD})
 
-    def _is_excluded(self, parts: Parts) -> bool:
+    def leaves_out(self, parts: Parts) -> bool:
         """Return True if an object is left out, or anything that a container can have."""
         return any(_matches(each, parts) for each in self.excluded)
+
+    def selects_all(self, object_type: str, schema: Parts) -> bool:
+        """Return True if every object of a type in a schema is selected."""
+        whole = self.type == object_type and self.parts[2:] == (WILDCARD,)
+        return whole and _matches(self.parts, schema) and not self.leaves_out(schema)
 
     def expand(self, inventory: Inventory) -> Iterator[Grant]:
         """Yield the grants."""
@@ -125,13 +130,13 @@ class Selector:
             yield from (Grant(each, self.type, self.parts, False, self.arguments) for each in self.privileges)
             return
         for name in inventory.find(self.type, self.parts):
-            if not (self.excluded and self._is_excluded(name.parts)):
+            if not (self.excluded and self.leaves_out(name.parts)):
                 for each in self.privileges:
                     if self.type != "STAGE" or (each == "USAGE") == (name in inventory.external_stages):
                         yield Grant(each, self.type, name.parts, False, name.arguments)
         for depth in self.future_depths:
             for container in inventory.containers(self.parts[:depth]):
-                if not self._is_excluded(container):
+                if not self.leaves_out(container):
                     yield from (Grant(each, self.type, container, True) for each in self.privileges)
 
     def may_include(self, grant: Grant) -> bool:
@@ -145,7 +150,7 @@ class Selector:
             return same_class and (grant.parts, grant.arguments) == (self.parts, self.arguments)
         else:
             applies = namespace_class_of(grant.type) == namespace_class_of(self.type)
-        return applies and _matches(self.parts, grant.parts) and not self._is_excluded(grant.parts)
+        return applies and _matches(self.parts, grant.parts) and not self.leaves_out(grant.parts)
 
     def includes(self, grant: Grant, inventory: Inventory) -> bool:
         """Return True if an existing grant is selected, even if its object is not in the inventory."""
@@ -204,6 +209,12 @@ class Entry:
     def without(self, names: Iterable[Parts]) -> Entry:
         """Return the entry with further objects or containers left out."""
         return replace(self, excluded=(*self.excluded, *added)) if (added := tuple(names)) else self
+
+    @property
+    def written_grants(self) -> Iterator[Grant]:
+        """The grants on the entry's own name and on its database, with any wildcard as part of the name."""
+        for each in self.selectors[:2]:
+            yield from (Grant(name, each.type, each.parts, False, each.arguments) for name in each.privileges)
 
     @property
     def grantee(self) -> BindingPart:

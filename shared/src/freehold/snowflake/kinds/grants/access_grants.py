@@ -80,12 +80,17 @@ class Grant(NamedTuple):
     def __str__(self) -> str:
         securable = " ".join(map(str, self.securable))
         if self.privilege == MEMBER:
-            return f"MEMBER {securable}"
+            return f"GRANTED TO {securable}"
         return f"MEMBER OF {securable}" if self.is_membership else f"{self.privilege} ON {securable}"
 
 
+def baseline_item(grant: Grant) -> str:
+    """Return a grant as the baseline of a claim records it. The text is a binding, so it can follow renames."""
+    return str(grant.canonical)
+
+
 def parse_binding(binding: Binding) -> tuple[BindingPart, Grant] | None:
-    """Return the grantee and the grant. Return None unless it is a role, a future grant or a grant on one object."""
+    """Return the grantee and the grant. Return None unless it is a role, a future grant or one on one securable."""
     match binding.elements:
         case (str(first), Name() as name, str(to), Name() as grantee) if to.startswith("TO "):
             privilege, _, keywords = first.rpartition(" ON ")
@@ -97,6 +102,9 @@ def parse_binding(binding: Binding) -> tuple[BindingPart, Grant] | None:
                 return receiver, Grant(privilege, type_for_plural(plural).keyword, name.parts, future=True)
             if privilege and keywords in SECURABLES:
                 return receiver, Grant(privilege, keywords, name.parts, arguments=name.arguments)
+        case (str(first), Name() as grantee) if " ON ACCOUNT TO " in first:
+            privilege, _, grantee_type = first.partition(" ON ACCOUNT TO ")
+            return (grantee_type, grantee), Grant(privilege, "ACCOUNT", ())
     return None
 
 

@@ -6,7 +6,9 @@ the Snowflake SQL reference.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import json
+from collections.abc import Iterator, Mapping
+from functools import lru_cache
 from operator import attrgetter
 from typing import Annotated, Any, Literal
 
@@ -15,19 +17,26 @@ from pydantic import ConfigDict, Field, StringConstraints
 from freehold.api.access import WILDCARD, matches
 from freehold.api.common import Name, Reference
 from freehold.api.model import Model
-from freehold.api.resource import exactly_one, with_cel_rules
+from freehold.api.resource import Domain, PrinterColumn, exactly_one, with_cel_rules
 from freehold.api.text import Names, OneOf, Text
+from freehold.base import sql
 from freehold.base.identifiers import InvalidName, qualified, split_exact, split_exact_signature
+from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.snowflake.kinds.common.object_references import errors_at, parse_object_name
+from freehold.snowflake.kinds.grants._assignments import ASSIGNMENT_STATEMENTS
 from freehold.snowflake.kinds.grants._fields import Privilege
-from freehold.snowflake.kinds.grants._privileges import single_privilege_error
-from freehold.snowflake.kinds.grants.access_entries import PRIVILEGE_SEPARATOR, Entry, Parts, is_pattern
-from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, depth_of
+from freehold.snowflake.kinds.grants._privileges import GRANT_STATEMENTS, single_privilege_error
+from freehold.snowflake.kinds.grants.access_entries import PRIVILEGE_SEPARATOR, Entry, Parts, is_pattern, parse_entry
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, depth_of, role_part
 from freehold.snowflake.kinds.grants.access_levels import LEVELS
+from freehold.snowflake.model.capabilities import BindingStatements
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
+from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.privileges import privilege_warnings
 from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords
 
 MAX_ENTRIES = 1000
@@ -257,3 +266,80 @@ def _parse_privilege(object_type: str, text: str, count: int) -> str:
     if reason := single_privilege_error(privilege, object_type, count):
         raise InvalidName(reason.replace("use onSchemaObject", "use a level or objects"))
     return privilege
+
+
+def declared_entries(spec: Mapping[str, Any], role: Parts) -> frozenset[Entry] | None:
+    """Return the entries that a stored spec has for a role, or None if the spec is invalid."""
+    return _parse_entries(json.dumps(spec), role)
+
+
+@lru_cache(maxsize=16)  # it is called for each claim of a resource
+def _parse_entries(text: str, role: Parts) -> frozenset[Entry] | None:
+    try:
+        return frozenset(entries_of(RoleAccessSpec.model_validate(json.loads(text)), role) or [Entry(role)])
+    except ValueError:
+        return None
+
+
+def _bindings(spec: RoleAccessSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    attribute = "database_role" if spec.database_role or spec.database_role_ref else "role_name"
+    role = yield from resolve_field(spec, attribute, namespace, kinds)
+    # Without any entry, one claim still ties the resource to its role.
+    return tuple(each.binding for each in entries_of(spec, role) or [Entry(role)])
+
+
+def _validate(spec: RoleAccessSpec) -> Iterator[str]:
+    try:
+        # The entries of a referenced database role are checked when its database is known.
+        if not spec.database_role_ref:
+            entries_of(spec, split_exact(spec.database_role) if spec.database_role else (spec.role_name or "",))
+    except InvalidName as error:
+        yield str(error)
+
+
+def _warnings(spec: RoleAccessSpec) -> Iterator[str]:
+    for object_type, field in (*_OWN_LISTS.items(), ("", "objects")):
+        for item in getattr(spec, field) or ():
+            for privilege in item.privileges or ():
+                yield from (f"spec.{field}: {each}" for each in privilege_warnings(privilege, object_type or item.type))
+
+
+def _first_grant(binding: Binding) -> tuple[BindingStatements[Any], Binding]:
+    """Return the first grant of an entry, and the statements of the kind that makes such a grant on its own."""
+    if (entry := parse_entry(binding)) is None:
+        raise TypeError(f"{binding} is not an entry")
+    grant = next(entry.written_grants, Grant("USAGE", "ROLE", ("PUBLIC",)))
+    return ASSIGNMENT_STATEMENTS if grant.is_membership else GRANT_STATEMENTS, grant.binding(role_part(entry.role))
+
+
+def _for_first_grant(name: str) -> Any:
+    def call(binding: Binding, *arguments: object) -> object:
+        statements, grant = _first_grant(binding)
+        return getattr(statements, name)(grant, *arguments)
+
+    return call
+
+
+ROLE_ACCESS = BindingKind(
+    spec=RoleAccessSpec,
+    domain=Domain.ACCOUNT,
+    namespace="ROLE ACCESS",
+    short_names=("ra",),
+    bindings=_bindings,
+    # `planner/role_access.py` builds the statements of whole entries. These stand for an entry in general code.
+    statements=BindingStatements(
+        list_query=_for_first_grant("list_query"),
+        matches=_for_first_grant("matches"),
+        bind=lambda binding, _spec: sql.sql("GRANT {it}", it=sql.name_sql(_first_grant(binding)[1])),
+        unbind=_for_first_grant("unbind"),
+        is_grant=True,
+    ),
+    columns=(
+        PrinterColumn("ROLE", ".status.fullyQualifiedName"),
+        PrinterColumn("GRANTS", ".status.showOutput.grants"),
+        PrinterColumn("UNDECLARED", ".status.showOutput.undeclared"),
+    ),
+    rules=(exactly_one("roleName", "roleRef", "databaseRole", "databaseRoleRef"),),
+    validate=_validate,
+    warnings=_warnings,
+)

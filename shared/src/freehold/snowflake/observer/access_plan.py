@@ -1,0 +1,283 @@
+"""The next step of a RoleAccess, for its reconciler, for ReadOnly mode and for `freehold plan`. It only reads."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from functools import partial
+
+from freehold.api.reasons import Blocked, Reason
+from freehold.base.concurrency import run_concurrently
+from freehold.base.identifiers import qualified
+from freehold.base.identity import Identity
+from freehold.base.text import format_names, pluralize
+from freehold.claims.model import ClaimSpec, OwnershipProof
+from freehold.claims.store import ClaimStore
+from freehold.snowflake.kinds.grants.access_entries import Entry, Parts
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baseline_item, role_part
+from freehold.snowflake.model.observation import NO_TIMESTAMP
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.observer.role_access import DATABASES, AccessReader
+from freehold.snowflake.observer.scope_grants import with_renamed_baselines
+from freehold.snowflake.planner import role_access as rules
+from freehold.snowflake.planner.role_access import AccessState, Change, format_grants
+from freehold.snowflake.planner.scope_grants import Action, Overlap, check_baseline, stops_restoring
+
+RefusedMatches = Callable[[Collection[Entry], AccessState], Awaitable[Mapping[Entry, Collection[Parts]]]]
+"""Returns, for each entry, the objects that its pattern matches and that the resource may not grant on."""
+
+
+@dataclass(frozen=True)
+class AccessPlan:
+    """The grants that the entries of one resource need.
+
+    Attributes:
+        meant: The grants by entry, without refused matches. The entries in `allowed` leave those out too.
+        needed: The missing grants to make.
+        drifted: Missing grants that the management policies forbid restoring.
+        forbidden: Missing future grants that the role has no right to make.
+        shut_out: Missing future grants that would disable those of other roles on the database.
+        refused: The objects that a pattern matches and that the resource may not grant on.
+    """
+
+    state: AccessState
+    meant: Mapping[Entry, set[Grant]]
+    allowed: Sequence[Entry]
+    needed: frozenset[Grant] = frozenset()
+    drifted: frozenset[Grant] = frozenset()
+    forbidden: frozenset[Grant] = frozenset()
+    shut_out: frozenset[Grant] = frozenset()
+    refused: frozenset[Parts] = frozenset()
+
+    def changes(self, grants: Collection[Grant] | None = None, singly: Collection[Grant] = ()) -> list[Change]:
+        """Return the statements for the needed grants, or for some of them."""
+        # ON ALL would also restore the drifted grants.
+        on_all = rules.grant_on_all(() if self.drifted else self.allowed, self.state)
+        grants = self.needed if grants is None else grants
+        return rules.plan_changes(Action.GRANT, self.state, grants, on_all=on_all, singly=singly)
+
+    def future_note(self, role: str) -> str:
+        """Return the reasons that future grants are not made, or an empty string. `role` makes the grants."""
+        notes = []
+        if self.forbidden:
+            notes.append(
+                f"role {qualified([role])} may not make future grants in {_containers(self.forbidden)}, so new objects "
+                "there are granted at the next resync. To grant them at once, grant MANAGE GRANTS to that role."
+            )
+        if self.shut_out:
+            notes.append(
+                f"no future grant is made in {_containers(self.shut_out)}, because it would disable the database's "
+                "future grants there for all roles. New objects there are granted at the next resync."
+            )
+        return " ".join((*notes[:1], *(each[0].upper() + each[1:] for each in notes[1:])))
+
+    @property
+    def refusal_note(self) -> str:
+        """The message about refused matches, or an empty string."""
+        if not self.refused:
+            return ""
+        return (
+            f"a pattern matches {format_names([qualified(each) for each in sorted(self.refused)])}, but nothing is "
+            "granted there, because the owner's spec.access does not allow grantOn to this namespace, or because the "
+            "registry is there. Add the name to except, or ask the owner to add the namespace and the verb."
+        )
+
+    @property
+    def drift(self) -> Blocked | None:
+        """The report of the grants that must not be restored."""
+        if not self.drifted:
+            return None
+        message = (
+            f"role {qualified(self.state.role)} lacks {format_grants(self.drifted)}. To restore the grants, set "
+            "managementPolicies.missingPolicy to Recreate."
+        )
+        return Blocked(Reason.EXTERNAL_OBJECT_MISSING, message, condition="DriftDetected")
+
+
+def _containers(futures: Iterable[Grant]) -> str:
+    return format_names([qualified(each) for each in sorted({each.parts for each in futures})])
+
+
+@dataclass(frozen=True)
+class AccessPlanner:
+    """Plans for one resource.
+
+    Attributes:
+        account: Key of the account.
+        takeover: As in `ReconcileInput`.
+        planned: Claims that the same plan would add.
+    """
+
+    store: ClaimStore
+    reader: AccessReader
+    spec: SnowflakeSpec
+    account: str
+    refused_matches: RefusedMatches
+    takeover: datetime | None = None
+    planned: Sequence[Overlap] = field(default=())
+
+    @property
+    def adopts(self) -> bool:
+        """True if the grants that exist already become the resource's own."""
+        return self.spec.management_policies.adoption_policy == "adopt" or self.takeover is not None
+
+    async def read_claims(self, role: Parts, grants: Iterable[Grant]) -> list[Overlap]:
+        """Read live the claims of the users and roles that receive some grants of a role, without their holders."""
+        entries = {
+            Entry(role, e.type, e.parts, None, (MEMBER,)) if e.privilege == MEMBER else Entry(role) for e in grants
+        }
+        identities = [Identity(self.account, self.reader.observer.kind.object_class, each.binding) for each in entries]
+
+        async def read() -> list[Overlap]:
+            listed = await run_concurrently([partial(self.store.list_by_grantee, each) for each in identities])
+            return [Overlap(claim) for claims in listed for claim in claims]
+
+        return await with_renamed_baselines(self.store, read)
+
+    def existing_grants(self, claims: Mapping[Entry, ClaimSpec], state: AccessState) -> set[Grant]:
+        """Return the grants that may enter the baseline of a new claim."""
+        new = () if self.adopts else (entry for entry, claim in claims.items() if claim.ownership is None)
+        return set[Grant]().union(*map(state.held_by, new)) - state.built_in
+
+    async def first_claims(
+        self, claims: Mapping[Entry, ClaimSpec], state: AccessState, earlier: Sequence[Overlap] = ()
+    ) -> dict[Entry, ClaimSpec] | Blocked:
+        """Return the claims, the new ones with a proof of ownership and a baseline, or the reason there is none.
+
+        The other claims are read after `state`, so they include all that made a grant in it. Those that were released
+        in the meantime are in `earlier`.
+        """
+        result, observer = dict(claims), self.reader.observer
+        if not (new := [entry for entry, claim in claims.items() if claim.ownership is None]):
+            return result
+        existing = self.existing_grants(claims, state)
+        overlaps = [*earlier, *await self.read_claims(state.role, existing)]
+        state, now = await self.reader.with_subtypes(state, overlaps, existing), await observer.now()
+        for entry in new:
+            meant = entry.expand(state.inventory)
+            missing = state.missing(meant)
+            baseline = rules.find_baseline(state.held_by(entry), overlaps, state) if existing else ()
+            if blocked := check_baseline(entry.binding, baseline):
+                return blocked
+            proof = OwnershipProof(
+                origin="adopted" if self.adopts and len(missing) < len(meant) else "created",
+                created_on=NO_TIMESTAMP if missing else state.newest(meant),
+                role=observer.role,
+                time=now,
+                provider=observer.settings.provider,
+            )
+            result[entry] = claims[entry].model_copy(update={"ownership": proof, "baseline": baseline or None})
+        return result
+
+    def with_baseline(self, claim: ClaimSpec, meant: Iterable[Grant], state: AccessState) -> ClaimSpec:
+        """Return a claim as it must be recorded before the next GRANT. A missing grant leaves the baseline."""
+        if not (claim.baseline and claim.ownership):
+            return claim
+        if self.spec.management_policies.adoption_policy == "adopt":
+            proof = claim.ownership.model_copy(update={"origin": "adopted"})
+            return claim.model_copy(update={"ownership": proof, "baseline": None})
+        missing = set(map(baseline_item, state.missing(meant)))
+        return claim.model_copy(update={"baseline": tuple(e for e in claim.baseline if e not in missing) or None})
+
+    async def plan(
+        self, claims: Mapping[Entry, ClaimSpec | None], state: AccessState, failed: Collection[Grant] = ()
+    ) -> AccessPlan:
+        """Decide about the missing grants. Nothing is read if there are none.
+
+        `failed` has the future grants that Snowflake refused for lack of privileges.
+        """
+        meant = {each: each.expand(state.inventory) for each in claims}
+        if not (incomplete := [entry for entry, grants in meant.items() if state.missing(grants)]):
+            return AccessPlan(state, meant, list(claims))
+        refused = await self.refused_matches(incomplete, state)
+        allowed = {each: each.without(refused.get(each, ())) for each in claims}
+        meant |= {each: allowed[each].expand(state.inventory) for each in refused}
+        needed, drifted = set[Grant](), set[Grant]()
+        for entry in incomplete:
+            missing, proof = state.missing(meant[entry]), claim.ownership if (claim := claims[entry]) else None
+            applied = proof.created_on if proof and stops_restoring(self.spec) else NO_TIMESTAMP
+            lost = {each for each in missing if applied != NO_TIMESTAMP and state.created_on(each) <= applied}
+            needed |= missing - lost
+            drifted |= lost
+        futures = {each for each in needed | drifted if each.future}
+        forbidden = futures.intersection(failed)
+        if not self.spec.management_policies.observe_only:
+            forbidden |= await self.reader.forbidden_futures(state, futures - forbidden)
+        shut_out = await self.reader.shut_out_futures(futures - forbidden)
+        # The role's own future grant on the database applies in such a schema.
+        effective = {each for grants in meant.values() for each in grants if each.future} - forbidden
+        return AccessPlan(
+            state,
+            meant,
+            list(allowed.values()),
+            frozenset(needed - forbidden - shut_out),
+            frozenset(drifted - needed - forbidden - shut_out),
+            frozenset(each for each in forbidden if not _is_inherited(each, state.held)),
+            frozenset(each for each in shut_out if not _is_inherited(each, effective | state.held)),
+            frozenset(name for names in refused.values() for name in names),
+        )
+
+    async def undeclared(self, entries: Collection[Entry], state: AccessState) -> tuple[set[Grant], AccessState]:
+        """Return the grants that no entry means and no claim names, and the state with the listings that this read.
+
+        A cut listing shows none. The memberships that Freehold's own login has of the role are left out.
+        """
+        if getattr(self.spec, "undeclared", "Ignore") == "Ignore" or not state.complete:
+            return set(), state
+        desired = (grant for each in entries for grant in each.expand(state.inventory))
+        observer = self.reader.observer
+        own = {Grant(MEMBER, "USER", (each.user,)) for each in observer.logins()}
+        own.add(Grant(MEMBER, "ROLE", (observer.role,)))
+        if not (candidates := rules.undeclared_candidates(state, entries, desired) - own):
+            return set(), state
+        overlaps = [*await self.read_claims(state.role, candidates), *self.planned]
+        state = await self.reader.with_subtypes(state, overlaps, candidates)
+        state = await self.reader.with_listings(state, [DATABASES])
+        return rules.unclaimed(candidates, overlaps, state), state
+
+    @property
+    def revokes_undeclared(self) -> bool:
+        """True if undeclared grants are revoked and not only reported."""
+        policies = self.spec.management_policies
+        corrects = policies.drift_policy == "correct" and not policies.observe_only
+        return corrects and getattr(self.spec, "undeclared", None) == "Revoke"
+
+
+def _is_inherited(future: Grant, grants: Collection[Grant]) -> bool:
+    return bool(future.parts[1:]) and future._replace(parts=future.parts[:1]) in grants
+
+
+def undeclared_note(role: Parts, grants: Collection[Grant]) -> str:
+    """Return the message about undeclared grants, or an empty string if there are none."""
+    if not grants:
+        return ""
+    return (
+        f"{str(role_part(role)[0]).lower()} {qualified(role)} has {pluralize(len(grants), 'grant')} that no resource "
+        f"declares: {format_grants(grants)}. Declare them, or set spec.undeclared to Revoke or Ignore."
+    )
+
+
+def check_observed(plan: AccessPlan) -> Blocked | None:
+    """Report the grants that the role of an observe-only resource lacks."""
+    if not plan.needed:
+        return None
+    message = (
+        f"role {qualified(plan.state.role)} lacks {pluralize(len(plan.needed), 'grant')}, and the resource is "
+        f"observe-only: {format_grants(plan.needed)}"
+    )
+    return Blocked(Reason.OBSERVE_ONLY, message)
+
+
+async def observe_removal(
+    reader: AccessReader, claim: ClaimSpec, entry: Entry, state: AccessState, overlaps: Sequence[Overlap]
+) -> AccessState:
+    """Add the listings that the removal of an entry needs to its observed state."""
+    held = state.held_by(entry)
+    if claim.baseline:
+        # The creation times show which objects of the baseline were replaced.
+        state = await replace(reader, not_before=float("inf")).with_objects(
+            replace(state, listings={}), entry.selectors
+        )
+    state = await reader.with_subtypes(state, overlaps, held)
+    return await reader.with_listings(state, [DATABASES] if entry.type == "DATABASE" and held else [])

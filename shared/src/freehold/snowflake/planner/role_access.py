@@ -1,0 +1,415 @@
+"""Pure decisions for RoleAccess. Each entry follows the rules of a scope grant, which `scope_grants.py` states.
+
+An entry is responsible for every grant that it means, except for its baseline. Its claim names the whole entry, so an
+edit adds one claim and removes another. The new claim covers what stays, and the removal revokes the rest.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from functools import cached_property
+
+from freehold.api.access import WILDCARD
+from freehold.base import sql
+from freehold.base.identity import Name, digest
+from freehold.base.sql import Sql
+from freehold.base.text import format_names
+from freehold.claims.model import ClaimSpec
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baseline_item, parse_binding, role_part
+from freehold.snowflake.model.observation import NO_TIMESTAMP
+from freehold.snowflake.planner.scope_grants import MAX_SINGLE_STATEMENTS, Action, Overlap
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.privileges import show_grants_names
+from freehold.snowflake.sql.securables import SECURABLES
+
+_APPLIED = NO_TIMESTAMP + timedelta(seconds=1)
+"""The `created_on` in the proof of an entry that was applied and has no listed object."""
+
+
+@dataclass(frozen=True, slots=True)
+class Listing:
+    """The visible objects of one type in a database or in the account.
+
+    Attributes:
+        objects, skipped: As in `Inventory`. Shared databases and applications are skipped.
+        flagged: The external stages, or the managed access schemas.
+        created: The creation time by name parts.
+    """
+
+    objects: frozenset[Name] = frozenset()
+    skipped: frozenset[Name] = frozenset()
+    flagged: frozenset[Name] = frozenset()
+    created: Mapping[Parts, datetime] = field(default_factory=dict)
+
+
+ListingKey = tuple[str, Parts]
+"""The object type, and the database or () for the account."""
+
+
+@dataclass(frozen=True)
+class AccessState:
+    """The grants of one role, and the listings that its patterns need.
+
+    Attributes:
+        built_in: Grants that Snowflake makes and that cannot be revoked.
+        complete: False if the role's listing was cut or not recognized. `held` then has only grants that entries mean.
+    """
+
+    role: Parts
+    held: frozenset[Grant] = frozenset()
+    built_in: frozenset[Grant] = frozenset()
+    listings: Mapping[ListingKey, Listing] = field(default_factory=dict)
+    complete: bool = True
+
+    @cached_property
+    def inventory(self) -> Inventory:
+        objects: dict[str, set[Name]] = {}
+        skipped: dict[str, set[Name]] = {}
+        for (object_type, _), listing in self.listings.items():
+            objects.setdefault(object_type, set()).update(listing.objects)
+            skipped.setdefault(object_type, set()).update(listing.skipped)
+        stages = (each.flagged for (object_type, _), each in self.listings.items() if object_type == "STAGE")
+        return Inventory(objects, skipped, frozenset[Name]().union(*stages))
+
+    @cached_property
+    def _by_canonical(self) -> Mapping[Grant, Grant]:
+        return {each.canonical: each for each in self.held}
+
+    def find(self, grant: Grant) -> Grant | None:
+        """Return a grant as SHOW GRANTS lists it, or None if the role does not have it."""
+        if grant in self.held:
+            return grant
+        spellings = (grant.canonical._replace(privilege=each) for each in show_grants_names(grant.privilege))
+        return next(filter(None, map(self._by_canonical.get, spellings)), None)
+
+    def missing(self, grants: Iterable[Grant]) -> set[Grant]:
+        """Return those of the grants that the role does not have."""
+        return {each for each in grants if self.find(each) is None}
+
+    def held_by(self, entry: Entry) -> set[Grant]:
+        """Return the role's grants that an entry means."""
+        if not any(each.is_pattern for each in entry.selectors):
+            return set(filter(None, map(self.find, entry.expand(self.inventory))))
+        prefix = entry.parts[0].partition(WILDCARD)[0]
+        candidates = (each for each in self.held if each.parts and each.parts[0].startswith(prefix))
+        return {each for each in candidates if entry.includes(each, self.inventory)}
+
+    def created_on(self, grant: Grant) -> datetime:
+        """Return the creation time of a grant's object or container, or NO_TIMESTAMP if it is not listed."""
+        object_type = ("SCHEMA" if grant.parts[1:] else "DATABASE") if grant.future else grant.type
+        listing = self.listings.get((object_type, grant.parts[:1] if grant.parts[1:] else ()))
+        return listing.created.get(grant.parts, NO_TIMESTAMP) if listing else NO_TIMESTAMP
+
+    def newest(self, grants: Iterable[Grant]) -> datetime:
+        """Return the `created_on` for the proof of an entry that has been applied to these grants."""
+        return max((_APPLIED, *map(self.created_on, grants)))
+
+    def is_shared(self, grant: Grant) -> bool:
+        """Return True if a grant is on a shared database or an application, or inside one."""
+        is_inside = grant.type == "DATABASE" or bool(grant.parts[1:]) or grant.future
+        return is_inside and Name(grant.parts[:1]) in self.inventory.skipped.get("DATABASE", ())
+
+    def hash(self, desired: Iterable[Grant], *others: str) -> str:
+        """Return the hash of the held and the desired grants, and of further inputs."""
+        differences = self.held.symmetric_difference(desired)
+        return digest("\n".join((*sorted(map(repr, self.held)), "", *sorted(map(repr, differences)), *others)))
+
+
+# --- Other claims ---
+
+
+def selectors_of(other: Overlap) -> tuple[Selector, ...]:
+    """Return the selectors of an entry or of a grant on all or future objects. Any other claim has none."""
+    if other.entry:
+        return other.entry.selectors
+    if (bulk := other.scope or other.future) is None:
+        return ()
+    parts = (*bulk.container, WILDCARD, WILDCARD)[: 2 if bulk.type.keyword == "SCHEMA" else 3]
+    return (Selector((bulk.privilege,), bulk.type.keyword, parts, with_future=False),)
+
+
+def _names_grant(other: Overlap, grant: Grant, state: AccessState, *, through_future: bool = False) -> bool:
+    """Return True if a claim's name includes a grant. `through_future` adds the objects under a future grant."""
+    grantee, grant = as_received(state.role, grant)
+    if other.entry:
+        own = other.entry
+        if MEMBER in own.privileges:
+            return (own.grantee, grant.parts, grant.is_membership) == (grantee, own.role, True)
+        return own.grantee == grantee and own.includes(grant, state.inventory)
+    if (parsed := parse_binding(other.binding)) and parsed[0] == grantee:
+        spellings = (parsed[1].canonical._replace(privilege=each) for each in show_grants_names(parsed[1].privilege))
+        if grant.canonical in spellings:
+            return True
+    bulk = other.scope or (other.future if through_future else None)
+    if bulk is None or not bulk.contains(grant.parts) or grantee != role_part(state.role):
+        return False
+    return selectors_of(other)[0].includes(grant, state.inventory)
+
+
+def as_received(role: Parts, grant: Grant) -> tuple[bindings.BindingPart, Grant]:
+    """Return the user or role that receives a grant of `role`, and the grant as that grantee has it."""
+    if grant.privilege != MEMBER:
+        return role_part(role), grant
+    return grant.securable, Grant("USAGE", str(role_part(role)[0]), role)
+
+
+def spared(claim: ClaimSpec, entry: Entry, grants: Iterable[Grant], state: AccessState) -> set[Grant]:
+    """Return those of the grants that are in the baseline of an entry's claim.
+
+    An object that was replaced under the entry's future grant has left it, although its grant was never missing.
+    """
+    baseline, proof = frozenset(claim.baseline or ()), claim.ownership
+    if not baseline or proof is None:
+        return set()
+    renewing = [each for each in entry.selectors if each.future_depths]
+    return {
+        grant
+        for grant in grants
+        if baseline_item(grant) in baseline
+        and (grant.future or state.created_on(grant) < proof.time or not any(e.may_include(grant) for e in renewing))
+    }
+
+
+def _given(other: Overlap, grants: Collection[Grant], state: AccessState) -> set[Grant]:
+    """Return those of the grants that another claim may have made."""
+    claim = other.claim.spec
+    if not claim.may_own_object:
+        return set()
+    named = {each for each in grants if _names_grant(other, each, state, through_future=True)}
+    if other.entry:
+        # A membership is the only grant of its entry, and is spelled from the side of that entry's role.
+        if claim.baseline and any(each.is_membership for each in named):
+            return set()
+        outside = named - spared(claim, other.entry, named, state)
+        return {each for each in outside if baseline_item(each) not in other.renamed_baseline}
+    if other.future:
+        attempt = claim.create_attempt
+        since = claim.ownership.created_on if claim.ownership else attempt.pending_since if attempt else None
+        return {each for each in named if each.future or (since and state.created_on(each) >= since)}
+    baseline = other.renamed_baseline.union(claim.baseline or ())
+    return {each for each in named if str(Name(each.parts, each.arguments)) not in baseline} if baseline else named
+
+
+def find_baseline(held: Collection[Grant], overlaps: Iterable[Overlap], state: AccessState) -> tuple[str, ...]:
+    """Return the sorted baseline of a new entry that means the grants `held`: those that no claim has made."""
+    remaining = set(held) - state.built_in
+    for other in overlaps:
+        remaining -= _given(other, remaining, state)
+    return tuple(sorted(map(baseline_item, remaining)))
+
+
+def covered_by(other: Overlap, grants: Iterable[Grant], state: AccessState) -> set[Grant]:
+    """Return those of the grants that another claim keeps in place."""
+    proof = other.claim.spec.ownership
+    if not (other.declared and proof):
+        return set()
+    limited = other.inactive and bool(selectors_of(other))
+    return {
+        each
+        for each in grants
+        if _names_grant(other, each, state)
+        and other.may_grant(Name(as_received(state.role, each)[1].parts, each.arguments))
+        and not (limited and state.created_on(each) > proof.created_on)
+    }
+
+
+def take_over(other: Overlap, grants: Collection[Grant]) -> ClaimSpec:
+    """Return the spec of another claim after grants that it covers were left to it."""
+    claim = other.claim.spec
+    if not (grants and claim.baseline):
+        return claim
+    left = {baseline_item(each) if other.entry else str(Name(each.parts, each.arguments)) for each in grants}
+    is_membership = any(each.is_membership for each in grants)
+    baseline = () if is_membership else tuple(each for each in claim.baseline if each not in left)
+    return claim.model_copy(update={"baseline": baseline or None})
+
+
+def undeclared_candidates(state: AccessState, entries: Collection[Entry], desired: Iterable[Grant]) -> set[Grant]:
+    """Return the grants that no entry means, except for ownership and built-in grants."""
+    extra = state.held.difference(state.built_in, filter(None, map(state.find, desired)))
+    patterns = [each for each in entries if any(selector.is_pattern for selector in each.selectors)]
+    return {
+        grant
+        for grant in extra
+        if grant.privilege != "OWNERSHIP" and not any(each.includes(grant, state.inventory) for each in patterns)
+    }
+
+
+def unclaimed(candidates: Iterable[Grant], overlaps: Iterable[Overlap], state: AccessState) -> set[Grant]:
+    """Return the grants that no claim names, in whatever state. One that is being removed revokes them itself."""
+    # IMPORTED PRIVILEGES is also listed on every object of the shared database.
+    remaining = {
+        each for each in candidates if each.is_membership or each.type == "DATABASE" or not state.is_shared(each)
+    }
+    for other in overlaps:
+        remaining = {each for each in remaining if not _names_grant(other, each, state, through_future=True)}
+    return remaining
+
+
+# --- Statements ---
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """One statement, and the grants that it makes or revokes. Statements of one `phase` may run concurrently."""
+
+    action: Action
+    grants: tuple[Grant, ...]
+    statement: Sql
+    phase: int
+    on_all: bool = False
+
+
+OnAll = Callable[[str, Parts, Sequence[Grant]], bool]
+"""Returns True if ON ALL may replace the statements for these grants, given the object type and the schema."""
+
+
+def _never(_type: str, _schema: Parts, _grants: Sequence[Grant]) -> bool:
+    return False
+
+
+def plan_changes(
+    action: Action,
+    state: AccessState,
+    grants: Iterable[Grant],
+    *,
+    on_all: OnAll = _never,
+    singly: Collection[Grant] = (),
+    spelled: Mapping[str, str] | None = None,
+    cascade: bool = False,
+) -> list[Change]:
+    """Return the statements for some grants, in order. Future grants come first, so that no new object is missed.
+
+    Args:
+        singly: Grants that get a statement of their own, because a combined one has failed.
+        spelled: The privilege in SQL for each name that SHOW GRANTS lists.
+    """
+    by_object: dict[Grant, list[Grant]] = {}
+    for grant in sorted(grants, key=_order):
+        separate = grant in singly or grant.is_membership
+        by_object.setdefault(grant if separate else grant._replace(privilege=""), []).append(grant)
+    by_schema: dict[tuple[object, ...], list[list[Grant]]] = {}
+    for key, group in by_object.items():
+        in_schema = len(key.parts) > 2 and not key.privilege and SECURABLES[key.type].supports_all
+        privileges = tuple(each.privilege for each in group)
+        by_schema.setdefault((key.type, key.parts[:2], privileges) if in_schema else (key,), []).append(group)
+
+    def change(group: Sequence[Grant], securable: bindings.BindingPart | None = None) -> Change:
+        first = group[0]
+        phase = len(first.parts) if first.future else 3
+        if first.is_membership:
+            force = cascade and not (first.privilege == MEMBER and first.type == "USER")
+            return Change(action, (first,), action.build(first.binding(role_part(state.role)), cascade=force), phase)
+        names = dict.fromkeys((spelled or {}).get(each.privilege, each.privilege) for each in group)
+        if action is Action.REVOKE and first.type == "DATABASE" and state.is_shared(first):
+            names = dict.fromkeys(["IMPORTED PRIVILEGES"])
+        statement = _build(action, names, securable or first.securable, state.role, cascade=cascade)
+        return Change(action, tuple(group), statement, phase, securable is not None)
+
+    changes = []
+    for groups in by_schema.values():
+        together, first = [grant for group in groups for grant in group], groups[0][0]
+        if len(groups) > 1 and on_all(first.type, first.parts[:2], together):
+            schema = bindings.object_part("SCHEMA", *first.parts[:2])
+            changes.append(change(together, bindings.all_in(SECURABLES[first.type].plural, schema)))
+        else:
+            changes += map(change, groups)
+    return sorted(changes, key=lambda each: each.phase)
+
+
+def _order(grant: Grant) -> tuple[object, ...]:
+    return len(grant.parts), grant.parts, grant.type, grant.arguments or (), grant.future, grant.privilege
+
+
+def _build(
+    action: Action, privileges: Iterable[str], securable: bindings.BindingPart, role: Parts, *, cascade: bool
+) -> Sql:
+    # The binding validates the keywords of each privilege, which may come from SHOW GRANTS.
+    *others, last = (bindings.grant(each, securable, role_part(role)) for each in privileges)
+    verb, _, rest = action.build(last, cascade=cascade).text.partition(" ")
+    return sql.keywords(f"{verb} {''.join(f'{bindings.parse_grant(each).privilege}, ' for each in others)}{rest}")
+
+
+def grant_on_all(entries: Iterable[Entry], state: AccessState) -> OnAll:
+    """Allow ON ALL where entries mean the whole schema, and all of its objects or many of them lack the privileges."""
+    selectors = [each for entry in entries for each in entry.selectors if each.is_pattern]
+
+    def allows(object_type: str, schema: Parts, grants: Sequence[Grant]) -> bool:
+        given = {name for each in selectors if each.selects_all(object_type, schema) for name in each.privileges}
+        count = len({(each.parts, each.arguments) for each in grants})
+        listed = sum(1 for _ in state.inventory.find(object_type, (*schema, WILDCARD)))
+        return given.issuperset(each.privilege for each in grants) and (
+            count > MAX_SINGLE_STATEMENTS or count == listed
+        )
+
+    return allows
+
+
+def revoke_on_all(entry: Entry, revoked: Collection[Grant], state: AccessState) -> OnAll:
+    """Allow ON ALL where an entry means the whole schema, and the role keeps the privileges on nothing in it."""
+    kept = {
+        (each.privilege, each.canonical.type, each.parts[:2]) for each in state.held - set(revoked) if each.parts[2:]
+    }
+
+    def allows(object_type: str, schema: Parts, grants: Sequence[Grant]) -> bool:
+        whole = state.complete and any(each.selects_all(object_type, schema) for each in entry.selectors)
+        return whole and kept.isdisjoint((each.privilege, each.canonical.type, schema) for each in grants)
+
+    return allows
+
+
+@dataclass(frozen=True, slots=True)
+class Removal:
+    """The removal of one entry.
+
+    Attributes:
+        revoked: The grants to revoke.
+        left: The grants that each other claim takes over.
+        awaited: Grants that the holder's spec still means, through entries that are not applied yet.
+    """
+
+    revoked: frozenset[Grant]
+    left: Sequence[tuple[Overlap, set[Grant]]]
+    awaited: frozenset[Grant]
+
+
+def plan_removal(
+    claim: ClaimSpec, entry: Entry, state: AccessState, overlaps: Iterable[Overlap], declared: Collection[Entry]
+) -> Removal:
+    """Decide about the grants of a removed entry. `declared` has the entries that its holder has now."""
+    own = state.held_by(entry) - state.built_in
+    own -= spared(claim, entry, own, state)
+    left = [(other, grants) for other in overlaps if (grants := covered_by(other, own, state))]
+    own = own.difference(*(grants for _, grants in left))
+    awaited = {grant for grant in own if any(each.includes(grant, state.inventory) for each in declared)}
+    return Removal(frozenset(own - awaited), left, frozenset(awaited))
+
+
+def plan_revokes(
+    entry: Entry, grants: Collection[Grant], state: AccessState, *, singly: Collection[Grant] = (), force: bool
+) -> list[Change]:
+    """Return the statements that revoke some grants of a removed entry."""
+    spelled = {shown: name for each in entry.selectors for shown, name in each.shown_privileges.items()}
+    on_all = revoke_on_all(entry, grants, state)
+    return plan_changes(Action.REVOKE, state, grants, on_all=on_all, singly=singly, spelled=spelled, cascade=force)
+
+
+def offline_statements(entries: Collection[Entry]) -> Iterator[Sql]:
+    """Yield the statements for entries in an account of which nothing is known. Other patterns yield none."""
+    state = AccessState(next(iter(entries)).role)
+    grants = {grant for each in entries for grant in each.expand(state.inventory)}
+    yield from (each.statement for each in plan_changes(Action.GRANT, state, grants))
+    for selector in dict.fromkeys(each for entry in entries for each in entry.selectors):
+        for depth in selector.future_depths[:1]:
+            if WILDCARD not in "".join(container := selector.parts[:depth]) and not selector.excluded:
+                part = bindings.object_part("SCHEMA" if container[1:] else "DATABASE", *container)
+                securable = bindings.all_in(SECURABLES[selector.type].plural, part)
+                yield _build(Action.GRANT, selector.privileges, securable, state.role, cascade=False)
+
+
+def format_grants(grants: Iterable[Grant]) -> str:
+    """Return the first few grants for a message."""
+    return format_names([str(each) for each in sorted(grants, key=_order)])

@@ -1,0 +1,369 @@
+"""Tests for RoleAccess, with the real reconciler and the emulator."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+import pytest
+
+from freehold.kube.objects import Key
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.observer import role_access
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+GRANT = "GrantPrivilegesToAccountRole"
+ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
+READS_S = {"schemas": [{"name": "D.S", "level": "Read"}]}
+S_READ = {
+    *("USAGE D", "USAGE D.S", "SELECT D.S.A", "SELECT D.S.B", "SELECT D.S.V"),
+    *("SELECT D.S.<TABLE>", "SELECT D.S.<VIEW>"),
+}
+"""The grants of `READS_S`."""
+ON_A = {"onSchemaObject": {"objectType": "TABLE", "objectName": "D.S.A"}}
+TABLES = {"objectTypePlural": "TABLES", "inSchema": "D.S"}
+
+
+class AccessRig(ReconcilerRig):
+    """An account with database D, whose role READER gets the access."""
+
+    def __init__(self, *, manages_grants: bool = True) -> None:
+        privileges = f"CREATE DATABASE, CREATE ROLE, CREATE WAREHOUSE{', MANAGE GRANTS' * manages_grants}"
+        super().__init__(["CREATE ROLE R", "CREATE USER JANE", f"GRANT {privileges} ON ACCOUNT TO ROLE R"])
+        self.create("ROLE READER", "ROLE OTHER", "WAREHOUSE W", "DATABASE D", "SCHEMA D.S", "SCHEMA D.P")
+        self.create("TABLE D.S.A (N INT)", "TABLE D.S.B (N INT)", "TABLE D.P.A (N INT)", "VIEW D.S.V AS SELECT 1 N")
+        self.sql("DROP SCHEMA D.PUBLIC", "R")
+
+    def create(self, *objects: str) -> None:
+        for each in objects:
+            self.sql(f"CREATE {each}", "R")
+
+    def access(self, spec: dict[str, Any], name: str = "reader") -> Key:
+        """Apply a RoleAccess, or replace its spec."""
+        key = Key("RoleAccess", "n", name)
+        spec = spec if spec.keys() & {"roleName", "roleRef", "databaseRole"} else {"roleName": "READER", **spec}
+        if not (stored := self.stored(key)):
+            return self.apply(key.kind, name, spec)
+        stored["spec"] = spec
+        stored["metadata"]["generation"] += 1
+        return key
+
+    async def synced(self, spec: dict[str, Any], name: str = "reader") -> Key:
+        await self.reconcile(key := self.access(spec, name))
+        assert self.sync_error(key) == ""
+        return key
+
+    def grants(self, role: str = "ROLE READER") -> set[str]:
+        rows = (*self.sql(f"SHOW GRANTS TO {role}"), *self.sql(f"SHOW FUTURE GRANTS TO {role}"))
+        members = {f"MEMBER {row['grantee_name']}" for row in self.sql(f"SHOW GRANTS OF {role}")}
+        return {f"{row['privilege']} {row['name']}" for row in rows} | members
+
+    def condition(self, key: Key, type_: str) -> str:
+        return next((each["message"] for each in self.stored(key)["status"]["conditions"] if each["type"] == type_), "")
+
+
+@pytest.fixture
+def rig() -> AccessRig:
+    return AccessRig()
+
+
+async def test_every_list_is_granted_and_revoked(rig: AccessRig) -> None:
+    rig.create("DATABASE ROLE D.DR", "FUNCTION D.P.F(N NUMBER) RETURNS NUMBER AS 'N'", "STAGE D.P.FILES")
+    spec = {
+        **READS_S,
+        "memberOf": ["OTHER", "D.DR"],
+        "members": {"users": ["JANE"], "roles": ["SYSADMIN"]},
+        "warehouses": [{"name": "W*", "level": "Use"}],
+        "databases": [{"name": "D", "privileges": ["MONITOR"]}],
+        "objects": [
+            {"type": "FUNCTION", "name": "D.P.F(INT)", "privileges": ["USAGE"]},
+            {"type": "STAGE", "name": "D.P.F*", "privileges": ["WRITE", "READ", "USAGE"]},
+        ],
+    }
+    key = await rig.synced(spec)
+    others = {"USAGE OTHER", "USAGE D.DR", "MEMBER JANE", "MEMBER SYSADMIN", "USAGE W", "MONITOR D"}
+    assert {each for each in rig.grants() if "D.P." not in each} == S_READ | others
+    assert sorted(each.split()[0] for each in rig.grants() if "D.P." in each) == ["READ", "USAGE", "WRITE"]
+    assert len(rig.claims) == 9
+    assert rig.stored(key)["status"]["showOutput"] == {"entries": "9", "grants": "16", "undeclared": "0"}
+    rig.kube.writes.clear()
+    assert (await rig.reconcile(key), rig.kube.writes) == ([], [])
+    await rig.reconcile(rig.delete(key))
+    assert (rig.grants(), rig.claims) == (set(), [])
+
+
+async def test_database_role_keeps_its_built_in_usage(rig: AccessRig) -> None:
+    rig.create("DATABASE ROLE D.DR")
+    key = await rig.synced({"databaseRole": "D.DR", "members": {"roles": ["READER"]}, **READS_S})
+    assert rig.grants("DATABASE ROLE D.DR") == {*S_READ, "MEMBER READER"}
+    await rig.reconcile(rig.delete(key))
+    assert (rig.grants("DATABASE ROLE D.DR"), rig.claims) == ({"USAGE D"}, [])
+
+
+async def test_pattern_follows_later_schemas_except_the_excluded(rig: AccessRig) -> None:
+    key = await rig.synced({"schemas": [{"name": "D.*", "except": ["D.P*"], "level": "Read"}]})
+    assert rig.grants() == S_READ
+    rig.create("SCHEMA D.NEW", "TABLE D.NEW.T (N INT)", "SCHEMA D.P2", "TABLE D.P2.T (N INT)")
+    await rig.reconcile(key)
+    assert rig.grants() - S_READ == {"USAGE D.NEW", "SELECT D.NEW.T", "SELECT D.NEW.<TABLE>", "SELECT D.NEW.<VIEW>"}
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ({"name": "D.S", "level": "Write"}, READS_S["schemas"][0]),
+        ({"name": "D.*", "level": "Read"}, {"name": "D.*", "except": ["D.P"], "level": "Read"}),
+        ({"name": "D.*", "level": "Write"}, READS_S["schemas"][0]),
+    ],
+)
+async def test_edit_revokes_exactly_what_is_no_longer_declared(rig: AccessRig, before: Any, after: Any) -> None:
+    key = await rig.synced({"schemas": [before], "deletionPolicy": "Orphan"})
+    kept = {each for each in S_READ if "<" not in each}
+    rig.before_write = lambda text: None if kept <= rig.grants() else pytest.fail(f"access was lost before {text}")
+    rig.access({"schemas": [after], "deletionPolicy": "Orphan"})
+    # Future grants on the schema follow those on the database, which they would have disabled.
+    await rig.reconcile(key, key)
+    assert (rig.grants(), rig.sync_error(key), len(rig.claims)) == (S_READ, "", 1)
+
+
+async def test_blocked_edit_revokes_what_was_removed_and_keeps_the_rest(rig: AccessRig) -> None:
+    key = await rig.synced({"schemas": [{"name": "D.S", "level": "Write"}]})
+    rig.apply_provider_config(allowedWarehouses=["X"])
+    await rig.reconcile(rig.access({**READS_S, "warehouses": [{"name": "W", "level": "Use"}]}))
+    assert rig.sync_error(key).startswith("ObjectNotAllowed: spec.warehouses[0].name")
+    assert rig.grants() == S_READ
+    assert "remain until" in rig.condition(key, "RevokePending")
+
+
+async def test_removing_the_last_entry_revokes_it(rig: AccessRig) -> None:
+    await rig.synced(READS_S)
+    await rig.synced({})
+    assert rig.grants() == set()
+
+
+async def test_removal_waits_for_the_grace_period(rig: AccessRig) -> None:
+    key = await rig.synced(READS_S)
+    rig.apply_provider_config(deletion={"gracePeriod": "15s"})
+    assert await rig.reconcile(rig.access({})) == []
+    assert rig.sync_error(key).startswith("GracePeriod")
+
+
+@pytest.mark.parametrize(("policies", "left"), [({}, {"SELECT D.S.A", "USAGE D"}), (ADOPT, set())])
+async def test_baseline_survives_an_edit_and_is_spared(rig: AccessRig, policies: Any, left: set[str]) -> None:
+    for each in ("SELECT ON TABLE D.S.A", "SELECT ON TABLE D.S.B", "USAGE ON DATABASE D"):
+        rig.sql(f"GRANT {each} TO ROLE READER")
+    await rig.synced({**READS_S, **policies})
+    rig.sql("CREATE OR REPLACE TABLE D.S.B (N INT)", "R")
+    key = await rig.synced({"schemas": [{"name": "D.S", "level": "Write"}], **policies})
+    await rig.reconcile(rig.delete(key))
+    assert rig.grants() == left
+
+
+async def test_adoption_writes_nothing_and_reads_three_listings_of_the_role(rig: AccessRig) -> None:
+    spec = {"schemas": [{"name": "D.*", "level": "Write"}], "members": {"users": ["JANE"]}, "deletionPolicy": "Orphan"}
+    await rig.reconcile(rig.delete(await rig.synced(spec)))
+    for each in ("TABLES IN SCHEMA D.S", "VIEWS IN SCHEMA D.S", "TABLES IN SCHEMA D.P", "VIEWS IN SCHEMA D.P"):
+        privileges = "SELECT, INSERT, UPDATE, DELETE, TRUNCATE, REFERENCES" if "TABLES" in each else "SELECT"
+        rig.sql(f"GRANT {privileges} ON FUTURE {each} TO ROLE READER")
+    rig.queries.clear()
+    assert await rig.reconcile(key := rig.access({**spec, **ADOPT}, "second")) == []
+    shown = [each for each in rig.queries if each.startswith("SHOW")]
+    assert (rig.sync_error(key), len(shown), sum('"READER"' in each for each in shown)) == ("", 6, 3)
+
+
+OTHER_KINDS = {
+    "single": (GRANT, {"accountRole": "READER", "privileges": ["SELECT"], **ON_A}, {"SELECT D.S.A"}),
+    "all": (
+        GRANT,
+        {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": {"all": TABLES}},
+        {"SELECT D.S.A", "SELECT D.S.B"},
+    ),
+    "future": (
+        GRANT,
+        {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": {"future": TABLES}},
+        {"SELECT D.S.<TABLE>"},
+    ),
+    "database": (
+        GRANT,
+        {
+            "accountRole": "READER",
+            "privileges": ["USAGE"],
+            "onAccountObject": {"objectType": "DATABASE", "objectName": "D"},
+        },
+        {"USAGE D"},
+    ),
+    "memberOf": ("AccountRoleAssignment", {"roleName": "OTHER", "toRole": "READER"}, {"USAGE OTHER"}),
+    "member": ("AccountRoleAssignment", {"roleName": "READER", "toUser": "JANE"}, {"MEMBER JANE"}),
+    "other side": ("RoleAccess", {"roleName": "OTHER", "members": {"roles": ["READER"]}}, {"USAGE OTHER"}),
+    "entry": (
+        "RoleAccess",
+        {"roleName": "READER", "objects": [{"type": "TABLE", "name": "D.S.A*", "level": "Read"}]},
+        {"SELECT D.S.A"},
+    ),
+}
+
+
+@pytest.mark.parametrize("deleted_first", [0, 1])
+@pytest.mark.parametrize("applied_first", [0, 1])
+@pytest.mark.parametrize("case", OTHER_KINDS)
+async def test_overlap_gives_the_union_and_leaves_nothing(
+    rig: AccessRig, case: str, applied_first: int, deleted_first: int
+) -> None:
+    kind, spec, given = OTHER_KINDS[case]
+    specs = [("RoleAccess", {"roleName": "READER", **READS_S, "memberOf": ["OTHER"], "members": {"users": ["JANE"]}})]
+    specs.append((kind, spec))
+    grants, keys = [{*S_READ, "USAGE OTHER", "MEMBER JANE"}, given], {}
+    for index in (applied_first, 1 - applied_first):
+        keys[index] = rig.apply(specs[index][0], f"r{index}", specs[index][1])
+        await rig.reconcile(keys[index])
+        assert rig.sync_error(keys[index]) == ""
+    await rig.reconcile(rig.delete(keys[deleted_first]))
+    assert rig.grants() == grants[1 - deleted_first]
+    await rig.reconcile(rig.delete(keys[1 - deleted_first]))
+    assert (rig.grants(), rig.claims) == (set(), [])
+
+
+async def test_without_manage_grants_new_objects_are_granted_at_resync() -> None:
+    rig = AccessRig(manages_grants=False)
+    key = await rig.synced(READS_S)
+    assert rig.grants() == {each for each in S_READ if "<" not in each}
+    assert 'role "R" may not make future grants in "D"."S"' in rig.condition(key, "FutureGrantsSkipped")
+    rig.create("TABLE D.S.C (N INT)")
+    assert await rig.reconcile(key) == ['GRANT SELECT ON TABLE "D"."S"."C" TO ROLE "READER"']
+    await rig.reconcile(rig.delete(key))
+    assert (rig.grants(), rig.claims) == (set(), [])
+
+
+async def test_objects_that_the_role_may_not_grant_on_are_counted() -> None:
+    rig = AccessRig(manages_grants=False)
+    rig.sql("GRANT OWNERSHIP ON TABLE D.S.B TO ROLE OTHER")
+    rig.sql("GRANT REFERENCES ON TABLE D.S.B TO ROLE R")
+    await rig.reconcile(key := rig.access(READS_S))
+    assert rig.sync_error(key).startswith(
+        'GrantNotExecuted: role access "READER": 1 of 7 grants cannot be made: SELECT ON TABLE "D"."S"."B"'
+    )
+    assert "SELECT D.S.A" in rig.grants()
+
+
+async def test_missing_object_does_not_block_the_other_entries(rig: AccessRig) -> None:
+    await rig.reconcile(key := rig.access({**READS_S, "warehouses": [{"name": "GONE", "level": "Operate"}]}))
+    assert (rig.sync_error(key).partition(":")[0], rig.grants()) == ("DependencyNotReady", S_READ)
+    await rig.reconcile(rig.delete(key))
+    assert (rig.grants(), rig.claims) == (set(), [])
+
+
+async def test_future_grant_that_would_shut_out_other_roles_is_not_made(rig: AccessRig) -> None:
+    rig.sql("GRANT SELECT ON FUTURE TABLES IN DATABASE D TO ROLE OTHER")
+    key = await rig.synced(READS_S)
+    assert rig.grants() == S_READ - {"SELECT D.S.<TABLE>"}
+    assert 'no future grant is made in "D"."S"' in rig.condition(key, "FutureGrantsSkipped")
+    rig.sql("GRANT INSERT ON FUTURE TABLES IN SCHEMA D.S TO ROLE OTHER")
+    await rig.reconcile(key)
+    assert (rig.grants(), rig.condition(key, "FutureGrantsSkipped")) == (S_READ, "")
+
+
+async def test_whole_database_gets_future_grants_on_schemas_only_where_they_are_needed(rig: AccessRig) -> None:
+    rig.sql("GRANT SELECT ON FUTURE TABLES IN SCHEMA D.P TO ROLE OTHER")
+    key = await rig.synced({"schemas": [{"name": "D.*", "level": "Read"}]})
+    futures = {"USAGE D.<SCHEMA>", "SELECT D.<TABLE>", "SELECT D.<VIEW>", "SELECT D.P.<TABLE>"}
+    assert ({each for each in rig.grants() if "<" in each}, rig.condition(key, "FutureGrantsSkipped")) == (futures, "")
+    rig.create("SCHEMA D.NEW", "TABLE D.NEW.T (N INT)")
+    await rig.reconcile(rig.delete(key))
+    assert rig.grants() == set()
+
+
+@pytest.fixture
+async def owned(rig: AccessRig) -> dict[str, Any]:
+    """Adopt the role, give it undeclared grants and return a spec that revokes them."""
+    await rig.reconcile(rig.apply("AccountRole", "reader", {"name": "READER", **ADOPT}))
+    for each in ("INSERT ON TABLE D.S.A", "MONITOR USAGE ON ACCOUNT", "SELECT ON FUTURE VIEWS IN SCHEMA D.P"):
+        rig.sql(f"GRANT {each} TO ROLE READER")
+    rig.sql("GRANT ROLE READER TO USER JANE")
+    rig.sql("GRANT OWNERSHIP ON TABLE D.P.A TO ROLE READER")
+    await rig.reconcile(rig.apply(GRANT, "update", {"accountRole": "READER", "privileges": ["UPDATE"], **ON_A}))
+    return {**READS_S, "members": {}, "undeclared": "Revoke"}
+
+
+async def test_undeclared_grants_are_reported_or_revoked(rig: AccessRig, owned: dict[str, Any]) -> None:
+    key = await rig.synced({**owned, "undeclared": "Report"})
+    assert 'role "READER" has 4 grants that no resource declares' in rig.condition(key, "UndeclaredGrants")
+    await rig.synced({**owned, "undeclared": "Ignore"})
+    assert rig.condition(key, "UndeclaredGrants") == ""
+    await rig.synced(owned)
+    assert rig.grants() == {*S_READ, "OWNERSHIP D.P.A", "UPDATE D.S.A"}
+    assert rig.condition(key, "UndeclaredGrants") == ""
+
+
+async def test_undeclared_revocations_count_as_drops(rig: AccessRig, owned: dict[str, Any]) -> None:
+    rig.apply_provider_config(deletion={"maxPerHour": 3})
+    sent = await rig.reconcile(key := rig.access(owned), key)
+    assert sum(each.startswith("REVOKE") for each in sent) == 3
+    assert "deletion.maxPerHour of 3" in rig.sync_error(key)
+
+
+async def test_undeclared_revoke_needs_a_role_of_the_namespace(rig: AccessRig) -> None:
+    assert await rig.reconcile(key := rig.access({**READS_S, "undeclared": "Revoke"})) == []
+    assert 'Revoke is not allowed for role "READER" until an AccountRole in namespace n owns it' in rig.sync_error(key)
+
+
+async def test_cut_listing_is_read_by_object_and_revokes_nothing_undeclared(
+    rig: AccessRig, owned: dict[str, Any], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(role_access, "SHOW_ROW_LIMIT", 20)
+
+    def cut(text: str, rows: Sequence[Row]) -> Iterable[Row]:
+        return [rows[0]] * 20 if text == 'SHOW GRANTS TO ROLE "READER"' else rows
+
+    before, rig.rewrite_rows = rig.grants(), cut
+    key = await rig.synced(owned)
+    assert (rig.grants(), await rig.reconcile(key)) == (before | S_READ, [])
+    assert "not looked for" in rig.condition(key, "UndeclaredGrants")
+    await rig.reconcile(rig.delete(key))
+    assert rig.grants() == before
+
+
+async def test_read_only_and_observe_only_send_nothing(rig: AccessRig) -> None:
+    assert await rig.reconcile(key := rig.access(READS_S), read_only=True) == []
+    planned = rig.stored(key)["status"]["plan"]
+    observer = rig.access({**READS_S, "managementPolicies": {"observeOnly": True}}, "observer")
+    assert (await rig.reconcile(observer), rig.claims) == ([], [])
+    assert "lacks 7 grants" in rig.condition(observer, "Ready")
+    assert sorted(await rig.reconcile(key)) == sorted(planned)
+    await rig.reconcile(observer)
+    assert rig.condition(observer, "Ready") == 'role access "READER" exists'
+
+
+async def test_detect_only_grants_on_new_objects_and_restores_nothing(rig: AccessRig) -> None:
+    spec = {"objects": [{"type": "TABLE", "name": "D.S.*", "except": ["D.S.X"], "level": "Read"}]}
+    key = await rig.synced({**spec, "managementPolicies": {"driftPolicy": "detect-only"}})
+    rig.sql("REVOKE SELECT ON TABLE D.S.A FROM ROLE READER")
+    rig.create("TABLE D.S.C (N INT)")
+    assert await rig.reconcile(key) == ['GRANT SELECT ON TABLE "D"."S"."C" TO ROLE "READER"']
+    assert 'lacks SELECT ON TABLE "D"."S"."A"' in rig.condition(key, "DriftDetected")
+
+
+async def test_renamed_exception_stays_excluded_and_nothing_is_revoked(rig: AccessRig) -> None:
+    def spec(excluded: str) -> dict[str, Any]:
+        return {"schemas": [{"name": "D.*", "except": [excluded], "level": "Read"}], "deletionPolicy": "Orphan"}
+
+    await rig.reconcile(schema := rig.apply("Schema", "p", {"databaseName": "D", "name": "P", **ADOPT}))
+    key = await rig.synced(spec("D.P"))
+    rig.stored(schema)["spec"] |= {"name": "Q", "previousName": "P"}
+    await rig.reconcile(schema)
+    for _ in range(2):
+        assert await rig.reconcile(key) == []
+        assert rig.sync_error(key).startswith("IdentityChanged")
+        await rig.follow_pointers()
+    assert await rig.reconcile(rig.access(spec("D.Q"))) == []
+    assert (rig.sync_error(key), rig.grants(), len(rig.claims)) == ("", S_READ, 2)
+
+
+async def test_baseline_follows_a_renamed_table(rig: AccessRig) -> None:
+    table = {"databaseName": "D", "schemaName": "S", "name": "A", "columns": [{"name": "N", "type": "INT"}], **ADOPT}
+    await rig.reconcile(renamed := rig.apply("Table", "a", table))
+    rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+    key = await rig.synced(READS_S)
+    rig.stored(renamed)["spec"] |= {"name": "Z", "previousName": "A"}
+    await rig.reconcile(renamed)
+    await rig.reconcile(rig.delete(key))
+    assert rig.grants() == {"SELECT D.S.Z"}

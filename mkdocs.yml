@@ -144,6 +144,7 @@ nav:
           - reference/kinds/grantprivilegestoaccountrole.md
           - reference/kinds/grantprivilegestodatabaserole.md
           - reference/kinds/grantprivilegestoshare.md
+          - reference/kinds/roleaccess.md
       - "Iceberg":
           - reference/kinds/catalogintegration.md
           - reference/kinds/externalvolume.md

@@ -24,11 +24,12 @@ admission:
     materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
     oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
     procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
-    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
-    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
-    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
-    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
-    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
+    resourcemonitors, roleaccesses, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations,
+    secondaryconnections, secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements,
+    storageintegrationawses, storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables,
+    streamonexternaltables, streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users,
+    views, warehouses, webhooknotificationintegrations]
   scope: Namespaced
 kinds:
   account: [APIAuthenticationIntegrationWithAuthorizationCodeGrant, APIAuthenticationIntegrationWithClientCredentials, APIAuthenticationIntegrationWithJWTBearer,
@@ -36,9 +37,9 @@ kinds:
     ComputePool, Database, DatabaseRole, DatabaseRoleAssignment, EmailNotificationIntegration, ExternalAccessIntegration,
     ExternalOAuthIntegration, ExternalVolume, FailoverGroup, GrantOwnership, GrantPrivilegesToAccountRole, GrantPrivilegesToDatabaseRole,
     GrantPrivilegesToShare, NetworkPolicy, NetworkPolicyAttachment, OAuthIntegrationForCustomClients, OAuthIntegrationForPartnerApplications,
-    PasswordPolicyAttachment, PrimaryConnection, QueueNotificationIntegration, ResourceMonitor, SAML2Integration, SCIMIntegration,
-    SecondaryConnection, SecondaryDatabase, SessionPolicyAttachment, Share, SharedDatabase, StorageIntegrationAWS, StorageIntegrationAzure,
-    StorageIntegrationGCS, User, Warehouse, WebhookNotificationIntegration]
+    PasswordPolicyAttachment, PrimaryConnection, QueueNotificationIntegration, ResourceMonitor, RoleAccess, SAML2Integration,
+    SCIMIntegration, SecondaryConnection, SecondaryDatabase, SessionPolicyAttachment, Share, SharedDatabase, StorageIntegrationAWS,
+    StorageIntegrationAzure, StorageIntegrationGCS, User, Warehouse, WebhookNotificationIntegration]
   postgres: [PostgresCluster, PostgresClusterClass, PostgresDatabase]
   schema: [Alert, AuthenticationPolicy, CortexSearchService, DynamicTable, ExternalFunction, ExternalStage, ExternalTable,
     FieldExport, FileFormat, FunctionJava, FunctionJavascript, FunctionPython, FunctionSQL, FunctionScala, GitRepository,
@@ -65,11 +66,12 @@ webhook:
     materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
     oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
     procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
-    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
-    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
-    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
-    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
-    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
+    resourcemonitors, roleaccesses, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations,
+    secondaryconnections, secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements,
+    storageintegrationawses, storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables,
+    streamonexternaltables, streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users,
+    views, warehouses, webhooknotificationintegrations]
   verbs: [get]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountroles, databaseroles, databases, providerconfigs, schemas, shares, tables, tags, users, views]
@@ -95,11 +97,12 @@ account:
     materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
     oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
     procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
-    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
-    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
-    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
-    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
-    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
+    resourcemonitors, roleaccesses, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations,
+    secondaryconnections, secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements,
+    storageintegrationawses, storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables,
+    streamonexternaltables, streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users,
+    views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountparameters, accountroleassignments, accountroles, apiauthenticationintegrationwithauthorizationcodegrants,
@@ -107,9 +110,9 @@ account:
     catalogintegrations, computepools, databaseroleassignments, databaseroles, databases, emailnotificationintegrations, externalaccessintegrations,
     externaloauthintegrations, externalvolumes, failovergroups, grantownerships, grantprivilegestoaccountroles, grantprivilegestodatabaseroles,
     grantprivilegestoshares, networkpolicies, networkpolicyattachments, oauthintegrationforcustomclients, oauthintegrationforpartnerapplications,
-    passwordpolicyattachments, primaryconnections, providerconfigs, queuenotificationintegrations, resourcemonitors, saml2integrations,
-    scimintegrations, secondaryconnections, secondarydatabases, sessionpolicyattachments, shareddatabases, shares, storageintegrationawses,
-    storageintegrationazures, storageintegrationgcses, users, warehouses, webhooknotificationintegrations]
+    passwordpolicyattachments, primaryconnections, providerconfigs, queuenotificationintegrations, resourcemonitors, roleaccesses,
+    saml2integrations, scimintegrations, secondaryconnections, secondarydatabases, sessionpolicyattachments, shareddatabases,
+    shares, storageintegrationawses, storageintegrationazures, storageintegrationgcses, users, warehouses, webhooknotificationintegrations]
   verbs: [patch]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountparameters/status, accountroleassignments/status, accountroles/status, apiauthenticationintegrationwithauthorizationcodegrants/status,
@@ -119,9 +122,10 @@ account:
     externalvolumes/status, failovergroups/status, grantownerships/status, grantprivilegestoaccountroles/status, grantprivilegestodatabaseroles/status,
     grantprivilegestoshares/status, networkpolicies/status, networkpolicyattachments/status, oauthintegrationforcustomclients/status,
     oauthintegrationforpartnerapplications/status, passwordpolicyattachments/status, primaryconnections/status, providerconfigs/status,
-    queuenotificationintegrations/status, resourcemonitors/status, saml2integrations/status, scimintegrations/status, secondaryconnections/status,
-    secondarydatabases/status, sessionpolicyattachments/status, shareddatabases/status, shares/status, storageintegrationawses/status,
-    storageintegrationazures/status, storageintegrationgcses/status, users/status, warehouses/status, webhooknotificationintegrations/status]
+    queuenotificationintegrations/status, resourcemonitors/status, roleaccesses/status, saml2integrations/status, scimintegrations/status,
+    secondaryconnections/status, secondarydatabases/status, sessionpolicyattachments/status, shareddatabases/status, shares/status,
+    storageintegrationawses/status, storageintegrationazures/status, storageintegrationgcses/status, users/status, warehouses/status,
+    webhooknotificationintegrations/status]
   verbs: [patch]
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
@@ -146,8 +150,8 @@ account:
     primaryconnections.snowflake.freehold.dev, procedurejavas.snowflake.freehold.dev, procedurejavascripts.snowflake.freehold.dev,
     procedurepythons.snowflake.freehold.dev, procedurescalas.snowflake.freehold.dev, proceduresqls.snowflake.freehold.dev,
     providerconfigs.snowflake.freehold.dev, queuenotificationintegrations.snowflake.freehold.dev, resourcemonitors.snowflake.freehold.dev,
-    rowaccesspolicies.snowflake.freehold.dev, rowaccesspolicyapplications.snowflake.freehold.dev, saml2integrations.snowflake.freehold.dev,
-    schemas.snowflake.freehold.dev, scimintegrations.snowflake.freehold.dev, secondaryconnections.snowflake.freehold.dev,
+    roleaccesses.snowflake.freehold.dev, rowaccesspolicies.snowflake.freehold.dev, rowaccesspolicyapplications.snowflake.freehold.dev,
+    saml2integrations.snowflake.freehold.dev, schemas.snowflake.freehold.dev, scimintegrations.snowflake.freehold.dev, secondaryconnections.snowflake.freehold.dev,
     secondarydatabases.snowflake.freehold.dev, secretwithauthorizationcodegrants.snowflake.freehold.dev, secretwithbasicauthentications.snowflake.freehold.dev,
     secretwithclientcredentials.snowflake.freehold.dev, secretwithgenericstrings.snowflake.freehold.dev, sequences.snowflake.freehold.dev,
     services.snowflake.freehold.dev, sessionpolicies.snowflake.freehold.dev, sessionpolicyattachments.snowflake.freehold.dev,
@@ -197,11 +201,12 @@ schema:
     materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
     oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
     procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
-    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
-    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
-    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
-    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
-    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
+    resourcemonitors, roleaccesses, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations,
+    secondaryconnections, secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements,
+    storageintegrationawses, storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables,
+    streamonexternaltables, streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users,
+    views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports]
@@ -252,8 +257,8 @@ schema:
     primaryconnections.snowflake.freehold.dev, procedurejavas.snowflake.freehold.dev, procedurejavascripts.snowflake.freehold.dev,
     procedurepythons.snowflake.freehold.dev, procedurescalas.snowflake.freehold.dev, proceduresqls.snowflake.freehold.dev,
     providerconfigs.snowflake.freehold.dev, queuenotificationintegrations.snowflake.freehold.dev, resourcemonitors.snowflake.freehold.dev,
-    rowaccesspolicies.snowflake.freehold.dev, rowaccesspolicyapplications.snowflake.freehold.dev, saml2integrations.snowflake.freehold.dev,
-    schemas.snowflake.freehold.dev, scimintegrations.snowflake.freehold.dev, secondaryconnections.snowflake.freehold.dev,
+    roleaccesses.snowflake.freehold.dev, rowaccesspolicies.snowflake.freehold.dev, rowaccesspolicyapplications.snowflake.freehold.dev,
+    saml2integrations.snowflake.freehold.dev, schemas.snowflake.freehold.dev, scimintegrations.snowflake.freehold.dev, secondaryconnections.snowflake.freehold.dev,
     secondarydatabases.snowflake.freehold.dev, secretwithauthorizationcodegrants.snowflake.freehold.dev, secretwithbasicauthentications.snowflake.freehold.dev,
     secretwithclientcredentials.snowflake.freehold.dev, secretwithgenericstrings.snowflake.freehold.dev, sequences.snowflake.freehold.dev,
     services.snowflake.freehold.dev, sessionpolicies.snowflake.freehold.dev, sessionpolicyattachments.snowflake.freehold.dev,
@@ -292,11 +297,12 @@ view:
     materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
     oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
     procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
-    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
-    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
-    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
-    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
-    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
+    resourcemonitors, roleaccesses, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations,
+    secondaryconnections, secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements,
+    storageintegrationawses, storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables,
+    streamonexternaltables, streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users,
+    views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 edit:
 - apiGroups: [freehold.dev]
@@ -316,11 +322,12 @@ edit:
     materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
     oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
     procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
-    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
-    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
-    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
-    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
-    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
+    resourcemonitors, roleaccesses, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations,
+    secondaryconnections, secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements,
+    storageintegrationawses, storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables,
+    streamonexternaltables, streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users,
+    views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports]
@@ -339,11 +346,11 @@ edit:
     materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
     oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
     procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
-    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
-    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
-    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, storageintegrationawses, storageintegrationazures,
-    storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables, streamontables,
-    streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
+    resourcemonitors, roleaccesses, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations,
+    secondaryconnections, secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
+    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [create, update, patch, delete, deletecollection]
 admin:
 - apiGroups: [freehold.dev]
@@ -363,11 +370,12 @@ admin:
     materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
     oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
     procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
-    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
-    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
-    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements, storageintegrationawses,
-    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
-    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
+    resourcemonitors, roleaccesses, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations,
+    secondaryconnections, secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, sqlstatements,
+    storageintegrationawses, storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables,
+    streamonexternaltables, streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users,
+    views, warehouses, webhooknotificationintegrations]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [fieldexports]
@@ -386,11 +394,11 @@ admin:
     materializedviews, networkpolicies, networkpolicyattachments, networkrules, notebooks, oauthintegrationforcustomclients,
     oauthintegrationforpartnerapplications, passwordpolicies, passwordpolicyattachments, pipes, primaryconnections, procedurejavas,
     procedurejavascripts, procedurepythons, procedurescalas, proceduresqls, providerconfigs, queuenotificationintegrations,
-    resourcemonitors, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations, secondaryconnections,
-    secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials, secretwithgenericstrings,
-    sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, storageintegrationawses, storageintegrationazures,
-    storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables, streamontables,
-    streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
+    resourcemonitors, roleaccesses, rowaccesspolicies, rowaccesspolicyapplications, saml2integrations, schemas, scimintegrations,
+    secondaryconnections, secondarydatabases, secretwithauthorizationcodegrants, secretwithbasicauthentications, secretwithclientcredentials,
+    secretwithgenericstrings, sequences, services, sessionpolicies, sessionpolicyattachments, shareddatabases, shares, storageintegrationawses,
+    storageintegrationazures, storageintegrationgcses, streamlits, streamondirectorytables, streamondynamictables, streamonexternaltables,
+    streamontables, streamonviews, tableconstraints, tables, tagassociations, tags, tasks, users, views, warehouses, webhooknotificationintegrations]
   verbs: [create, update, patch, delete, deletecollection]
 postgresclusterclasses-edit:
 - apiGroups: [postgres.freehold.dev]

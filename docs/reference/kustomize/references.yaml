@@ -49,6 +49,7 @@ nameReference:
   - {group: snowflake.freehold.dev, kind: OAuthIntegrationForCustomClients, path: spec/preAuthorizedRoleRefs/name}
   - {group: snowflake.freehold.dev, kind: OAuthIntegrationForPartnerApplications, path: spec/allowedRoleRefs/name}
   - {group: snowflake.freehold.dev, kind: OAuthIntegrationForPartnerApplications, path: spec/blockedRoleRefs/name}
+  - {group: snowflake.freehold.dev, kind: RoleAccess, path: spec/roleRef/name}
   - {group: snowflake.freehold.dev, kind: SCIMIntegration, path: spec/runAsRoleRef/name}
   - {group: snowflake.freehold.dev, kind: SessionPolicy, path: spec/allowedSecondaryRoleRefs/name}
   - {group: snowflake.freehold.dev, kind: SessionPolicy, path: spec/blockedSecondaryRoleRefs/name}
@@ -171,6 +172,7 @@ nameReference:
   - {group: snowflake.freehold.dev, kind: GrantOwnership, path: spec/objectRef/name}
   - {group: snowflake.freehold.dev, kind: GrantOwnership, path: spec/databaseRoleRef/name}
   - {group: snowflake.freehold.dev, kind: GrantPrivilegesToDatabaseRole, path: spec/databaseRoleRef/name}
+  - {group: snowflake.freehold.dev, kind: RoleAccess, path: spec/databaseRoleRef/name}
   - {group: snowflake.freehold.dev, kind: TagAssociation, path: spec/objectRef/name}
 - group: snowflake.freehold.dev
   kind: DynamicTable
@@ -512,6 +514,7 @@ nameReference:
   - {group: snowflake.freehold.dev, kind: ProcedureScala, path: spec/providerRef/name}
   - {group: snowflake.freehold.dev, kind: QueueNotificationIntegration, path: spec/providerRef/name}
   - {group: snowflake.freehold.dev, kind: ResourceMonitor, path: spec/providerRef/name}
+  - {group: snowflake.freehold.dev, kind: RoleAccess, path: spec/providerRef/name}
   - {group: snowflake.freehold.dev, kind: RowAccessPolicy, path: spec/providerRef/name}
   - {group: snowflake.freehold.dev, kind: RowAccessPolicyApplication, path: spec/providerRef/name}
   - {group: snowflake.freehold.dev, kind: SAML2Integration, path: spec/providerRef/name}

@@ -17,7 +17,6 @@ from freehold.admission.subject import SnowflakeSubject
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identifiers import qualified
 from freehold.base.identity import Binding, Identity, Name
 from freehold.base.text import pluralize
 from freehold.claims.model import Claim, ClaimSpec, CreateAttempt

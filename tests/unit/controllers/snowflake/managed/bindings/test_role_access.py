@@ -166,7 +166,8 @@ async def test_adoption_writes_nothing_and_reads_three_listings_of_the_role(rig:
         privileges = "SELECT, INSERT, UPDATE, DELETE, TRUNCATE, REFERENCES" if "TABLES" in each else "SELECT"
         rig.sql(f"GRANT {privileges} ON FUTURE {each} TO ROLE READER")
     rig.queries.clear()
-    assert await rig.reconcile(key := rig.access({**spec, **ADOPT}, "second")) == []
+    key = rig.access({**spec, **ADOPT}, "second")
+    assert await rig.reconcile(key) == []
     shown = [each for each in rig.queries if each.startswith("SHOW")]
     assert (rig.sync_error(key), len(shown), sum('"READER"' in each for each in shown)) == ("", 6, 3)
 
@@ -302,7 +303,8 @@ async def test_undeclared_revocations_count_as_drops(rig: AccessRig, owned: dict
 
 
 async def test_undeclared_revoke_needs_a_role_of_the_namespace(rig: AccessRig) -> None:
-    assert await rig.reconcile(key := rig.access({**READS_S, "undeclared": "Revoke"})) == []
+    key = rig.access({**READS_S, "undeclared": "Revoke"})
+    assert await rig.reconcile(key) == []
     assert 'Revoke is not allowed for role "READER" until an AccountRole in namespace n owns it' in rig.sync_error(key)
 
 
@@ -323,7 +325,8 @@ async def test_cut_listing_is_read_by_object_and_revokes_nothing_undeclared(
 
 
 async def test_read_only_and_observe_only_send_nothing(rig: AccessRig) -> None:
-    assert await rig.reconcile(key := rig.access(READS_S), read_only=True) == []
+    key = rig.access(READS_S)
+    assert await rig.reconcile(key, read_only=True) == []
     planned = rig.stored(key)["status"]["plan"]
     observer = rig.access({**READS_S, "managementPolicies": {"observeOnly": True}}, "observer")
     assert (await rig.reconcile(observer), rig.claims) == ([], [])

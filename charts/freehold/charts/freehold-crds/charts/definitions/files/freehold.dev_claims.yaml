@@ -428,7 +428,7 @@ spec:
                 type: array
                 description: For a grant on all objects, the quoted names of those on which the grantee had the privilege
                   before, without any claim. It is not revoked there. An object leaves the list when its grant is found missing.
-                  Unset if there are none.
+                  Unset if there are none. For an entry of a RoleAccess, it lists the grants themselves.
               grantOptionBaseline:
                 items:
                   type: string
@@ -511,6 +511,10 @@ spec:
                 type: string
                 description: Name of the object before its last rename. If the holder returns to that name, the object is
                   renamed back.
+              movedFrom:
+                type: string
+                description: For an entry of a RoleAccess, its identity before an object that it names was renamed. Unset
+                  once the holder's spec has the new name. Until then, the entry does not count as removed.
             required:
             - identity
             - holder

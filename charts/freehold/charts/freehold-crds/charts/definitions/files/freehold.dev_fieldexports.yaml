@@ -132,6 +132,7 @@ spec:
                         - ProcedureScala
                         - QueueNotificationIntegration
                         - ResourceMonitor
+                        - RoleAccess
                         - RowAccessPolicy
                         - RowAccessPolicyApplication
                         - SAML2Integration

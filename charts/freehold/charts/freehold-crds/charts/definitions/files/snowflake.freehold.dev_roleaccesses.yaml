@@ -1,0 +1,622 @@
+# Generated from the kind declarations by `make generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: roleaccesses.snowflake.freehold.dev
+spec:
+  group: snowflake.freehold.dev
+  scope: Namespaced
+  names:
+    kind: RoleAccess
+    listKind: RoleAccessList
+    plural: roleaccesses
+    singular: roleaccess
+    shortNames:
+    - ra
+    categories:
+    - freehold
+    - snowflake
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: READY
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      type: string
+    - name: SYNCED
+      jsonPath: .status.conditions[?(@.type=="Synced")].status
+      type: string
+    - name: ROLE
+      jsonPath: .status.fullyQualifiedName
+      type: string
+    - name: GRANTS
+      jsonPath: .status.showOutput.grants
+      type: string
+    - name: UNDECLARED
+      jsonPath: .status.showOutput.undeclared
+      type: string
+    - name: PROVIDER
+      jsonPath: .spec.providerRef.name
+      type: string
+      priority: 1
+    - name: REASON
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      type: string
+    - name: MESSAGE
+      jsonPath: .status.conditions[?(@.type=="Synced")].message
+      type: string
+      priority: 1
+    - name: AGE
+      jsonPath: .metadata.creationTimestamp
+      type: date
+    subresources:
+      status: {}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: 'Declares the access of one role: its memberships, and its privileges by level or by name.'
+        required:
+        - spec
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: 'Declares the access of one role: its memberships, and its privileges by level or by name.'
+            properties:
+              providerRef:
+                description: ProviderConfig that supplies the account and credentials.
+                properties:
+                  name:
+                    description: Name of the ProviderConfig.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    default: default
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the ProviderConfig, which must allow the namespace of this resource. Defaults
+                      to the namespace of this resource.
+                type: object
+                default:
+                  name: default
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Role that owns and manages the object. Must be allowed by the ProviderConfig. Defaults to the
+                  ProviderConfig's role. Changing it does not transfer the ownership of an existing object.
+              deletionPolicy:
+                enum:
+                - Delete
+                - Orphan
+                type: string
+                description: Whether the object is dropped, or the grant or attachment removed, when the resource is deleted.
+                  Delete removes it and Orphan keeps it. An adopted object that holds data is dropped only if Delete is set
+                  here. Defaults to the ProviderConfig's deletion.default, or else to the default of the kind. The default
+                  of this kind is Delete.
+              paused:
+                description: If true, no statements are sent to Snowflake, including DROP.
+                type: boolean
+                default: false
+              managementPolicies:
+                description: Policies for adoption, drift, observation and updates.
+                properties:
+                  adoptionPolicy:
+                    description: Action to take if the object already exists and is not managed by this resource. adopt takes
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                    enum:
+                    - adopt
+                    - fail-if-exists
+                    type: string
+                    default: fail-if-exists
+                  driftPolicy:
+                    description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
+                      only reports it.
+                    enum:
+                    - correct
+                    - detect-only
+                    type: string
+                    default: correct
+                  missingPolicy:
+                    enum:
+                    - Stop
+                    - Recreate
+                    type: string
+                    description: Action to take if the object no longer exists. Stop reports an error. Recreate creates a
+                      new, empty object. Defaults to Stop if the object holds data or driftPolicy is detect-only, and to Recreate
+                      otherwise.
+                  observeOnly:
+                    description: If true, the object is only observed. It is never claimed, created, altered or dropped.
+                    type: boolean
+                    default: false
+                  createOrAlter:
+                    type: boolean
+                    description: If true, updates use a single CREATE OR ALTER instead of ALTER, provided that the account
+                      supports it and no setting omitted from the spec would be lost. Defaults to false.
+                type: object
+                default:
+                  adoptionPolicy: fail-if-exists
+                  driftPolicy: correct
+                  observeOnly: false
+              roleName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the account role in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
+                  to the same object.
+              roleRef:
+                description: Reference to an AccountRole resource. Alternative to roleName. Once the object exists, an edit
+                  must resolve to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              databaseRole:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                description: Name of a database role, as DATABASE.ROLE. Case-sensitive. Alternative to roleName. Once the
+                  object exists, an edit must resolve to the same object.
+              databaseRoleRef:
+                description: Reference to a DatabaseRole resource. Alternative to databaseRole. Once the object exists, an
+                  edit must resolve to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
+              memberOf:
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 1000
+                type: array
+                description: Roles that are granted to this role. Case-sensitive. DATABASE.ROLE is a database role.
+              members:
+                description: Users and roles that this role is granted to.
+                properties:
+                  users:
+                    items:
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    description: Names of the users. Case-sensitive.
+                  roles:
+                    items:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    description: Names of the roles. Case-sensitive. DATABASE.ROLE is a database role.
+                type: object
+              warehouses:
+                items:
+                  description: Access to warehouses.
+                  properties:
+                    privileges:
+                      items:
+                        maxLength: 255
+                        minLength: 1
+                        pattern: ^[A-Z][A-Z0-9 ._]*$
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      description: Privileges on the matching objects themselves, such as USAGE. Alternative to level.
+                    except:
+                      items:
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      maxItems: 100
+                      type: array
+                      description: Names or patterns that the pattern in name does not apply to. They have as many parts as
+                        name.
+                    name:
+                      description: Name of the warehouse, in which * matches any characters. Case-sensitive.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    level:
+                      enum:
+                      - Use
+                      - Operate
+                      type: string
+                      description: Use gives USAGE. Operate adds OPERATE and MONITOR.
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of level and privileges must be set
+                    rule: '(has(self.level) ? 1 : 0) + (has(self.privileges) ? 1 : 0) == 1'
+                maxItems: 1000
+                type: array
+                description: Access to warehouses.
+              databases:
+                items:
+                  description: Access to databases, without their schemas.
+                  properties:
+                    privileges:
+                      items:
+                        maxLength: 255
+                        minLength: 1
+                        pattern: ^[A-Z][A-Z0-9 ._]*$
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      description: Privileges on the matching objects themselves, such as USAGE. Alternative to level.
+                    except:
+                      items:
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      maxItems: 100
+                      type: array
+                      description: Names or patterns that the pattern in name does not apply to. They have as many parts as
+                        name.
+                    name:
+                      description: Name of the database, in which * matches any characters. Case-sensitive.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    level:
+                      enum:
+                      - Read
+                      - Write
+                      type: string
+                      description: Read gives USAGE. Write adds MONITOR and CREATE SCHEMA.
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of level and privileges must be set
+                    rule: '(has(self.level) ? 1 : 0) + (has(self.privileges) ? 1 : 0) == 1'
+                maxItems: 1000
+                type: array
+                description: Access to databases themselves.
+              schemas:
+                items:
+                  description: Access to schemas.
+                  properties:
+                    privileges:
+                      items:
+                        maxLength: 255
+                        minLength: 1
+                        pattern: ^[A-Z][A-Z0-9 ._]*$
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      description: Privileges on the matching objects themselves, such as USAGE. Alternative to level.
+                    except:
+                      items:
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      maxItems: 100
+                      type: array
+                      description: Names or patterns that the pattern in name does not apply to. They have as many parts as
+                        name.
+                    name:
+                      description: Name of the schema, as DATABASE.SCHEMA, in which * matches any characters. Case-sensitive.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    level:
+                      enum:
+                      - Read
+                      - Write
+                      type: string
+                      description: Read gives USAGE on the schema and its database, and SELECT on present and future tables
+                        and views. Write adds INSERT, UPDATE, DELETE, TRUNCATE and REFERENCES on the tables, MONITOR on the
+                        schema, and the privileges to create tables, views, stages, file formats, sequences, functions and
+                        pipes.
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of level and privileges must be set
+                    rule: '(has(self.level) ? 1 : 0) + (has(self.privileges) ? 1 : 0) == 1'
+                maxItems: 1000
+                type: array
+                description: Access to schemas. A pattern also applies to schemas that are created later, from the next resync
+                  on.
+              objects:
+                items:
+                  description: Access to other objects. It does not include USAGE on their database or schema.
+                  properties:
+                    privileges:
+                      items:
+                        maxLength: 255
+                        minLength: 1
+                        pattern: ^[A-Z][A-Z0-9 ._]*$
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      description: Privileges on the matching objects themselves, such as USAGE. Alternative to level.
+                    except:
+                      items:
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      maxItems: 100
+                      type: array
+                      description: Names or patterns that the pattern in name does not apply to. They have as many parts as
+                        name.
+                    type:
+                      description: Type of the objects.
+                      enum:
+                      - AGENT
+                      - AGGREGATION POLICY
+                      - ALERT
+                      - APPLICATION SERVICE
+                      - ARTIFACT REPOSITORY
+                      - AUTHENTICATION POLICY
+                      - COMPUTE POOL
+                      - CONNECTION
+                      - CONTACT
+                      - CORTEX EXTENSION
+                      - CORTEX SEARCH SERVICE
+                      - DATA METRIC FUNCTION
+                      - DATASET
+                      - DBT PROJECT
+                      - DYNAMIC TABLE
+                      - EVENT TABLE
+                      - EXPERIMENT
+                      - EXTERNAL TABLE
+                      - EXTERNAL VOLUME
+                      - FAILOVER GROUP
+                      - FILE FORMAT
+                      - FUNCTION
+                      - GATEWAY
+                      - GIT REPOSITORY
+                      - HYBRID TABLE
+                      - ICEBERG TABLE
+                      - IMAGE REPOSITORY
+                      - INTEGRATION
+                      - INTERACTIVE TABLE
+                      - JOIN POLICY
+                      - MASKING POLICY
+                      - MATERIALIZED VIEW
+                      - MCP SERVER
+                      - MODEL
+                      - MODEL MONITOR
+                      - NETWORK RULE
+                      - NOTEBOOK
+                      - NOTEBOOK PROJECT
+                      - ONLINE FEATURE TABLE
+                      - PACKAGES POLICY
+                      - PASSWORD POLICY
+                      - PIPE
+                      - PRIVACY POLICY
+                      - PROCEDURE
+                      - PROJECTION POLICY
+                      - REPLICATION GROUP
+                      - RESOURCE MONITOR
+                      - RESTRICTED SESSION SCOPE
+                      - ROW ACCESS POLICY
+                      - SECRET
+                      - SEMANTIC VIEW
+                      - SEQUENCE
+                      - SERVICE
+                      - SESSION POLICY
+                      - SNAPSHOT
+                      - SNAPSHOT POLICY
+                      - SNAPSHOT SET
+                      - SNOWFLAKE INTELLIGENCE
+                      - STAGE
+                      - STORAGE LIFECYCLE POLICY
+                      - STREAM
+                      - STREAMLIT
+                      - TABLE
+                      - TAG
+                      - TASK
+                      - TYPE
+                      - USER
+                      - VIEW
+                      - WORKSPACE
+                      type: string
+                    name:
+                      description: 'Name of the object. Case-sensitive. For a function or procedure, add the argument types:
+                        DB.S.F(NUMBER). In DATABASE.SCHEMA.NAME, * matches any characters, and a last part of * includes future
+                        objects.'
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    level:
+                      enum:
+                      - Read
+                      - Write
+                      type: string
+                      description: For tables and views, the privileges that the same level on a schema gives on them.
+                  required:
+                  - type
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of level and privileges must be set
+                    rule: '(has(self.level) ? 1 : 0) + (has(self.privileges) ? 1 : 0) == 1'
+                maxItems: 1000
+                type: array
+                description: Access to objects of all other types.
+              undeclared:
+                description: Action to take on grants to the role that no resource declares, and on its other members if members
+                  is set. Report lists them in the UndeclaredGrants condition. Revoke also revokes them, except for ownership,
+                  and requires an AccountRole or DatabaseRole in this namespace that manages the role.
+                enum:
+                - Ignore
+                - Report
+                - Revoke
+                type: string
+                default: Report
+            type: object
+            x-kubernetes-validations:
+            - rule: '(has(self.roleName) ? 1 : 0) + (has(self.roleRef) ? 1 : 0) + (has(self.databaseRole) ? 1 : 0) + (has(self.databaseRoleRef)
+                ? 1 : 0) == 1'
+              message: exactly one of roleName, roleRef, databaseRole and databaseRoleRef must be set
+          status:
+            description: Most recently observed state of the object.
+            properties:
+              observedGeneration:
+                type: integer
+                description: The metadata.generation that the conditions are based on.
+                format: int64
+              conditions:
+                items:
+                  description: A standard Kubernetes condition that describes one aspect of the resource's state.
+                  properties:
+                    type:
+                      description: Type of the condition, such as Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: 'Status of the condition: True, False or Unknown.'
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    reason:
+                      description: Machine-readable reason for the last transition.
+                      maxLength: 1024
+                      type: string
+                    message:
+                      description: Human-readable details, including any action to take.
+                      maxLength: 32768
+                      type: string
+                    lastTransitionTime:
+                      description: Time at which the status of the condition last changed.
+                      format: date-time
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation that the condition is based on.
+                      format: int64
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  type: object
+                type: array
+                description: Conditions of the resource. Ready means that the object matches the spec. Synced means that the
+                  last reconcile succeeded.
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              fullyQualifiedName:
+                type: string
+                description: Fully qualified name of the object, as used in SQL.
+              account:
+                type: string
+                description: Account that contains the object, as ORGANIZATION.ACCOUNT.
+              lastAppliedSpecHash:
+                type: string
+                description: Hash of the field values that were last applied.
+              trackedParameters:
+                type: object
+                description: Fields that were sent to Snowflake and are reset when they are removed from the spec. Each maps
+                  to a short hash of its last applied value, which distinguishes drift from a spec change. The hash is empty
+                  until that value has been observed.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              plan:
+                items:
+                  type: string
+                type: array
+                description: Statements that would be sent if the controllers were not in ReadOnly mode.
+              showOutput:
+                type: object
+                description: Stable columns of the object's row in the SHOW output.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              parameters:
+                type: object
+                description: Effective values of fields that the spec does not set, as of the last full observation.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              previousKeyExpiresAt:
+                format: date-time
+                type: string
+                description: Time at which the previous public key of a User is removed. Unset if no previous key is kept.
+              unobservableFields:
+                items:
+                  type: string
+                type: array
+                description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
+                  Drift in them is not detected.
+              outputs:
+                type: object
+                description: Values that Snowflake generated for the object and that other systems need, such as the identity
+                  that a cloud provider must trust.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  type: string
+              lastHandledReconcileNow:
+                type: string
+                description: Last handled value of the freehold.dev/reconcile-now annotation.
+              inputs:
+                description: Inputs of a successful reconcile. They are updated with other status fields, or once after a
+                  restart.
+                properties:
+                  hash:
+                    description: Hash of the resource, its claims, its dependencies, its row in the SHOW output and the Freehold
+                      release.
+                    type: string
+                  dependencies:
+                    description: Kubernetes objects that the reconcile read, as kind/namespace/name or kind/name.
+                    items:
+                      type: string
+                    type: array
+                  listings:
+                    type: object
+                    description: Hashes of a table's columns and keys. A change to one of them triggers a full observation.
+                    x-kubernetes-map-type: atomic
+                    additionalProperties:
+                      type: string
+                required:
+                - hash
+                - dependencies
+                type: object
+            type: object
+            default:
+              observedGeneration: -1

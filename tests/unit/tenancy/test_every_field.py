@@ -154,7 +154,7 @@ def test_account_level_kinds_that_a_list_alone_limits() -> None:
         *("Database", "SecondaryDatabase", "SharedDatabase", "Share", "AccountRole", "User"),
         *("Warehouse", "ComputePool", "ResourceMonitor"),
         *("GrantPrivilegesToAccountRole", "GrantPrivilegesToDatabaseRole", "GrantPrivilegesToShare"),
-        *("AccountRoleAssignment", "DatabaseRoleAssignment"),
+        *("AccountRoleAssignment", "DatabaseRoleAssignment", "RoleAccess"),
         *("MaskingPolicyApplication", "RowAccessPolicyApplication", "TagAssociation", "TableConstraint"),
     }
 

@@ -35,6 +35,7 @@ _SCOPE_FIELDS_BY_KIND: Mapping[str, str] = {
     "AccountRoleAssignment": "role(Name|Ref)",
     "DatabaseRoleAssignment": "databaseRole(Ref)?",
     "GrantPrivilegesToShare": "share(Ref)?",
+    "RoleAccess": "role(Name|Ref)|databaseRole(Ref)?",
 }
 """Patterns for the kinds whose bindings are listed by key, role or grantee."""
 

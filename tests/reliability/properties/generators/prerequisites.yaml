@@ -181,6 +181,7 @@ baseSpecs:
     - {<<: *in_share, privileges: [SELECT], onAllTablesInSchema: SALES.RAW}
     - {<<: *in_share, onFunction: SALES.RAW.ONE(NUMBER)}
     - {<<: *in_share, privileges: [READ], onTagRef: {name: twin}}
+  RoleAccess: [{}, {roleRef: null, databaseRoleRef: {name: twin}, warehouses: null}]
   MaterializedView: [{}, {columns: [{name: CUSTOMER, comment: c}, {name: ID}]}]
   MaskingPolicyApplication:
     - {}
@@ -221,6 +222,22 @@ baseSpecs:
 
 # Values to draw, by suffix of `<Kind>.<path>`. The first match applies. For a list, these are its items.
 values:
+  RoleAccess.memberOf: [DATA_STEWARD, OKTA_PROVISIONER, SALES.READER]
+  RoleAccess.members.users: [LOADER]
+  RoleAccess.members.roles: [SYSADMIN, USERADMIN]
+  RoleAccess.warehouses: [{name: READING, level: Use}, {name: "*", except: [READING], level: Operate}]
+  RoleAccess.databases: [{name: SALES, level: Write}, {name: SALES*, privileges: [MONITOR]}]
+  RoleAccess.schemas:
+    - {name: SALES.RAW, level: Write}
+    - {name: SALES.*, level: Read}
+    - {name: SALES.*, except: [SALES.RAW], privileges: [USAGE, MONITOR]}
+  RoleAccess.objects:
+    - {type: TABLE, name: SALES.RAW.ORDERS, privileges: [INSERT, SELECT]}
+    - {type: FUNCTION, name: SALES.RAW.ONE(NUMBER), privileges: [USAGE]}
+    - {type: STREAM, name: SALES.RAW.*, privileges: [SELECT]}
+    - {type: VIEW, name: SALES.*.R*, level: Read}
+  # No resource of the test's namespace owns the roles.
+  RoleAccess.undeclared: [Ignore, Report]
   SCIMIntegration.runAsRole: [OKTA_PROVISIONER, DATA_STEWARD]
   SCIMIntegration.runAsRoleRef: [{name: analyst}]
   # Iceberg tables use the objects of their base specs.

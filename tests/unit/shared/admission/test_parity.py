@@ -225,6 +225,9 @@ CASES = {
         "owners_consent", "Schema", {**BY_NAME, "comment": "new"}, ALLOWED, REFUSED, old=BY_NAME,
         given=[*TWO_TEAMS, *WITH_CONSENT], then=THEIR_DATABASE, policy=NAMES_OWNERS,
     ),
+    "undeclared grants of Freehold's role": Case(
+        "role_owned", "RoleAccess", {"roleName": "R", "undeclared": "Revoke"}, reason="RoleNotAllowed"
+    ),
     "role that matches a pattern": Case(
         "", "AccountRole", {"name": "N_READER", **SHARED}, ALLOWED, "", given=_shared(allowedRoles=["N_*"])
     ),

@@ -62,6 +62,7 @@ from freehold.snowflake.planner.decide import (
 from freehold.snowflake.planner.decide_deletion import check_option_revoked
 from freehold.snowflake.planner.diff import is_row_edit, with_spec_changes
 from freehold.snowflake.planner.overlap import overlap_state
+from freehold.snowflake.planner.role_access import check_spelling
 from freehold.snowflake.planner.state import (
     MAX_UPDATE_ATTEMPTS,
     Absence,
@@ -352,7 +353,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
     managed = replace(managed, takeover=takeover)
     await rename.check_names(deps, managed, identities)
     held, expanded = await _claim(ctx, managed, identities, login, client_for)
-    access.check_spelling(held.stale, identities)
+    raise_if_blocked(check_spelling(held.stale, identities))
     await _confirm_declared(deps, managed, held.handles)
     await record_access(deps, ctx.cached, managed.object, held.handles)
     if await changes.await_revocations(deps, managed.object, identities):

@@ -41,12 +41,14 @@ from freehold.cli.plan.output import PlanAction, PlanEntry, format_statement, pr
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.kube.snapshot import ClusterSnapshot
+from freehold.snowflake.kinds.grants.access_entries import is_pattern, parse_entry
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import find_references, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.role_access import offline_statements
 from freehold.snowflake.planner.simulate import plan_create
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.login_policy import LoginPolicy
@@ -112,7 +114,12 @@ def _create_statements(
     resolved_spec = with_resolved_names(spec, references)
     statements: list[Sql] = []
     warnings = [*annotation_warnings(kind.resource.path, Object(dict(manifest))), *diff.spec_warnings(kind, spec)]
-    for name in _resolve_offline(kind.resolve_names(spec, namespace, KINDS), manifests):
+    names = _resolve_offline(kind.resolve_names(spec, namespace, KINDS), manifests)
+    if entries := list(filter(None, map(parse_entry, names))):
+        if any(is_pattern(each.parts) for each in entries):
+            warnings.append("a pattern also gets grants on the objects that it matches, which are not known offline")
+        return tuple(offline_statements(entries)), tuple(warnings)
+    for name in names:
         if bulk_grant := bulk_grants.parse_bulk_grant(name):
             warnings.append(f"{name} is granted on each object separately; list the objects with {bulk_grant.query}")
             continue

@@ -15,12 +15,13 @@ from itertools import groupby
 from typing import TypeVar
 
 from freehold.admission.permissions import with_deletion_denials
+from freehold.admission.subject import Subject
 from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION, is_force_destroy
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName
-from freehold.base.identity import Binding, Identity, Name, containers_of
+from freehold.base.identity import Binding, Identity, Name, containers_of, is_entry
 from freehold.base.text import format_names
 from freehold.catalog import column_renames, reservations
 from freehold.catalog.conflicts import OwnerDetail, describe, identity_changed_message
@@ -40,6 +41,7 @@ from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.registry import PlanRegistries
 from freehold.cli.plan.renames import PlannedRenames, merge_with_rename, plan_rename
+from freehold.cli.plan.role_access import AccessPlans
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.conditions import get_conditions
 from freehold.kube.errors import Forbidden
@@ -77,6 +79,7 @@ from freehold.snowflake.planner.decide_deletion import (
 from freehold.snowflake.planner.decide_rename import check_rename_lockout
 from freehold.snowflake.planner.diff import required_detail_queries, with_spec_changes
 from freehold.snowflake.planner.overlap import overlap_state
+from freehold.snowflake.planner.role_access import check_spelling
 from freehold.snowflake.planner.scope_grants import with_withdrawal
 from freehold.snowflake.planner.state import (
     Absence,
@@ -91,6 +94,7 @@ from freehold.snowflake.planner.state import (
     Update,
 )
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.query_tag import QueryTag
 
 T = TypeVar("T")
@@ -182,7 +186,11 @@ class SnowflakePlanner:
     claimants: dict[str, Key] = field(default_factory=dict)
     removed: dict[Key, Sequence[Claim]] = field(default_factory=dict)
     started_at: float = field(default_factory=time.monotonic)
+    access: AccessPlans = field(init=False)
     _logins: dict[tuple[str, str, str | None, str], PlanLogin] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        self.access = AccessPlans(self.manifests, self.resources, self.started_at)
 
     @property
     def get(self) -> ResourceGetter:
@@ -218,6 +226,7 @@ class SnowflakePlanner:
 
     async def prune(self, resources: Sequence[Object], on_progress: Callable[[], None]) -> Sequence[PlanEntry]:
         """Plan the deletion of resources that no manifest declares: bindings, then objects from the inside out."""
+        self.access.pruned.update(each.key for each in resources)
         referrers = {needed: key for key, dependencies in sorted(self.dependencies.items()) for needed in dependencies}
 
         async def plan_one(resource: Object) -> None:
@@ -302,6 +311,7 @@ class SnowflakePlanner:
         try:
             return merge_with_rename([each async for each in self._iter_entries(resource, notes)])
         except (ResourceDenied, PrepareError, ConfigurationError, InvalidName, SnowflakeError) as error:
+            self.removed.pop(resource.key, None)
             return (PlanEntry(resource.key, "", PlanAction.DENY, reason=str(error), notes=tuple(notes)),)
 
     async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
@@ -342,6 +352,12 @@ class SnowflakePlanner:
         stale = find_stale_claims([each for each in held if each.name not in expanded.left_alone], identities)
         if stale.pinned:
             yield _plan_identity_change(key, stale.pinned[0], identities[0], tracked or {}, prepared)
+            return
+        self.removed |= {key: stale.bound} if stale.bound else {}
+        if is_entry(identities[0].name):
+            observer = observer_for(identities[0].name)
+            entry = await self._plan_access(resource, resolved, observer, identities, stale.bound, takeover)
+            yield replace(entry, notes=(*notes, *entry.notes))
             return
         for identity in identities:
             # Statements for an object follow the renames. A binding is shown under the names that it is observed by.
@@ -393,8 +409,29 @@ class SnowflakePlanner:
             )
             entry = await self._apply_drop_limit(kind, entry, resolved.provider)
             yield replace(entry, notes=(*notes, *entry.notes))
-        if stale.bound:
-            self.removed[key] = stale.bound
+
+    async def _plan_access(
+        self,
+        resource: Object,
+        resolved: Resolved,
+        observer: Observer,
+        identities: Sequence[Identity],
+        stale: Sequence[Claim],
+        takeover: datetime | None,
+    ) -> PlanEntry:
+        """Plan all entries of a RoleAccess together."""
+        if blocked := check_spelling(stale, identities):
+            raise ResourceDenied(blocked.message)
+        spec, store = resource.parsed(resolved.kind.spec), claim_store(self.kube, self.get)
+        claims: dict[Identity, ClaimSpec | None] = dict.fromkeys(identities)
+        for identity in () if spec.management_policies.observe_only else identities:
+            claims[identity] = await self._dry_run_claim(identity, resolved, resource)
+        policy = replace(ANY_INSTALLATION, registries=lambda: declarations(self.logins.configs, None))
+        subject, config = (
+            Subject(resolved.kind, resource, spec, self.get, policy),
+            await self._get_provider_config(resolved.provider),
+        )
+        return await self.access.plan(store, subject, observer, claims, takeover, config)
 
     async def _check_registry(
         self, resource: Object, spec: SnowflakeSpec, resolved: Resolved, notes: list[str]
@@ -510,7 +547,11 @@ class SnowflakePlanner:
             )
             reconcile_input = with_withdrawal(reconcile_input, resource)
             reconcile_input = await with_deletion_denials(reconcile_input, resource, self.get, ANY_INSTALLATION)
-            if entry := await _plan_deletion(
+            if is_entry(target.binding) and isinstance(decide_deletion(reconcile_input, None), Observe):
+                store = claim_store(self.kube, self.get)
+                if sent := await self.access.plan_removal(store, resource, observer, claim.spec, force=force):
+                    yield PlanEntry(resource.key, str(target), PlanAction.DROP, statements=sent)
+            elif entry := await _plan_deletion(
                 resource.key,
                 observer,
                 reconcile_input,

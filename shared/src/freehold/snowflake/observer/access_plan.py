@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 
@@ -106,7 +106,7 @@ class AccessPlanner:
     Attributes:
         account: Key of the account.
         takeover: As in `ReconcileInput`.
-        planned: Claims that the same plan would add.
+        planned: Returns the claims that the same plan would add for the grantee of an identity.
     """
 
     store: ClaimStore
@@ -115,19 +115,23 @@ class AccessPlanner:
     account: str
     refused_matches: RefusedMatches
     takeover: datetime | None = None
-    planned: Sequence[Overlap] = field(default=())
+    planned: Callable[[Identity], Sequence[Overlap]] = lambda _grant: ()
 
     @property
     def adopts(self) -> bool:
         """True if the grants that exist already become the resource's own."""
         return self.spec.management_policies.adoption_policy == "adopt" or self.takeover is not None
 
-    async def read_claims(self, role: Parts, grants: Iterable[Grant]) -> list[Overlap]:
-        """Read live the claims of the users and roles that receive some grants of a role, without their holders."""
+    def _grantees(self, role: Parts, grants: Iterable[Grant]) -> list[Identity]:
+        """Return one identity for each user or role that receives some grants of a role."""
         entries = {
             Entry(role, e.type, e.parts, None, (MEMBER,)) if e.privilege == MEMBER else Entry(role) for e in grants
         }
-        identities = [Identity(self.account, self.reader.observer.kind.object_class, each.binding) for each in entries]
+        return [Identity(self.account, "", each.binding) for each in entries]
+
+    async def read_claims(self, role: Parts, grants: Iterable[Grant]) -> list[Overlap]:
+        """Read live the claims of the users and roles that receive some grants of a role, without their holders."""
+        identities = self._grantees(role, grants)
 
         async def read() -> list[Overlap]:
             listed = await run_concurrently([partial(self.store.list_by_grantee, each) for each in identities])
@@ -231,7 +235,8 @@ class AccessPlanner:
         own.add(Grant(MEMBER, "ROLE", (observer.role,)))
         if not (candidates := rules.undeclared_candidates(state, entries, desired) - own):
             return set(), state
-        overlaps = [*await self.read_claims(state.role, candidates), *self.planned]
+        overlaps = await self.read_claims(state.role, candidates)
+        overlaps += [each for grantee in self._grantees(state.role, candidates) for each in self.planned(grantee)]
         state = await self.reader.with_subtypes(state, overlaps, candidates)
         state = await self.reader.with_listings(state, [DATABASES])
         return rules.unclaimed(candidates, overlaps, state), state

@@ -12,11 +12,12 @@ from datetime import datetime, timedelta
 from functools import cached_property
 
 from freehold.api.access import WILDCARD
+from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
-from freehold.base.identity import Name, digest
+from freehold.base.identity import Identity, Name, digest
 from freehold.base.sql import Sql
 from freehold.base.text import format_names
-from freehold.claims.model import ClaimSpec
+from freehold.claims.model import Claim, ClaimSpec
 from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baseline_item, parse_binding, role_part
 from freehold.snowflake.model.observation import NO_TIMESTAMP
@@ -116,6 +117,18 @@ class AccessState:
         """Return the hash of the held and the desired grants, and of further inputs."""
         differences = self.held.symmetric_difference(desired)
         return digest("\n".join((*sorted(map(repr, self.held)), "", *sorted(map(repr, differences)), *others)))
+
+
+def check_spelling(stale: Iterable[Claim], declared: Iterable[Identity]) -> Blocked | None:
+    """Block a resource whose spec still has an entry by the name that an object had before its rename."""
+    written = {each.fqn for each in declared}
+    for claim in (each.spec for each in stale if each.spec.moved_from in written):
+        return Blocked(
+            Reason.IDENTITY_CHANGED,
+            f"an object was renamed, so the entry {claim.moved_from} is now {claim.identity.fqn}, but the spec still "
+            "has the old name. Change the spec to the new name.",
+        )
+    return None
 
 
 # --- Other claims ---

@@ -15,6 +15,8 @@ check:
   `last_applied` holds the fields that differed in the last applied spec, and `deleted` marks the resource as deleted.
   `statements` lists the expected statements, and `blocked_reason` is the reason if the reconcile is blocked.
 - `objects`: for a bulk grant, the result of `query`. `create` and `drop` have one statement per object.
+
+For a RoleAccess, `create` has the statements for an account of which nothing is known.
 """
 
 from __future__ import annotations
@@ -33,6 +35,7 @@ from freehold.base.identity import Identity, Name
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, CreateAttempt, Holder, OwnershipProof, new_claim
 from freehold.snowflake.client.reads.show_cache import enclosing_scope
+from freehold.snowflake.kinds.grants.access_entries import parse_entry
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.bulk_grants import parse_bulk_grant
 from freehold.snowflake.model.kind import Kind
@@ -41,6 +44,7 @@ from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.diff import with_spec_changes
+from freehold.snowflake.planner.role_access import offline_statements
 from freehold.snowflake.planner.simulate import plan_statements, simulate
 from freehold.snowflake.planner.state import Absence, Drop, ReconcileInput
 from freehold.snowflake.planner.statements import build_alter, build_create_or_alter
@@ -88,6 +92,9 @@ def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None
     target = targets[0]
     if "claim" in case:
         _check_decision(kind, target, spec, case)
+        return
+    if entries := list(filter(None, (parse_entry(each.binding) for each in targets))):
+        _check_statements(case["create"], list(offline_statements(entries)))
         return
     if "objects" in case:
         bulk_grants = [diffs for each in targets if each.binding and (diffs := parse_bulk_grant(each.binding))]

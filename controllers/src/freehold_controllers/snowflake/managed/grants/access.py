@@ -19,7 +19,7 @@ from freehold.base import sql
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Binding, Identity, Name
 from freehold.base.text import pluralize
-from freehold.claims.model import Claim, ClaimSpec, CreateAttempt
+from freehold.claims.model import ClaimSpec, CreateAttempt
 from freehold.kube.objects import Key
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.kinds.grants.access_entries import Entry, expand, parse_entry
@@ -61,18 +61,6 @@ def state_hash(deps: Dependencies, key: Key, account: str, entries: Collection[E
     role = Identity(account, "", Entry(state.role).binding)
     others = sorted(each.fqn for each, holder in deps.claim_index.may_overlap(role) if holder != key)
     return state.hash(expand(entries, state.inventory), *others)
-
-
-def check_spelling(stale: Iterable[Claim], declared: Sequence[Identity]) -> None:
-    """Raise `ReconcileError` if the spec still has an entry by the name that an object had before its rename."""
-    written = {each.fqn for each in declared}
-    for claim in stale:
-        if claim.spec.moved_from in written:
-            raise ReconcileError(
-                Reason.IDENTITY_CHANGED,
-                f"an object was renamed, so the entry {claim.spec.moved_from} is now {claim.spec.identity.fqn}, but "
-                "the spec still has the old name. Change the spec to the new name.",
-            )
 
 
 @dataclass(frozen=True, slots=True)

@@ -47,6 +47,8 @@ MAX_EXCEPTIONS = 100
 _OWN_LISTS = {"WAREHOUSE": "warehouses", "DATABASE": "databases", "SCHEMA": "schemas"}
 _FORMS = ("NAME", "DATABASE.SCHEMA", "DATABASE.SCHEMA.NAME")
 _MAX_WILDCARDS = 2
+_UNRESOLVED = ""
+"""Takes the place of each name part of a referenced role while a spec is validated."""
 
 _Dotted = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 _ObjectType = Annotated[
@@ -195,7 +197,7 @@ def _membership(field: str, text: str, role: Parts) -> Entry:
         raise InvalidName("PUBLIC is granted to all users and roles automatically; remove the entry")
     if granted == grantee and not is_user:
         raise InvalidName("a role cannot be granted to itself; remove the entry")
-    if grantee[1:] and granted[:-1] != grantee[:-1]:
+    if grantee[1:] and granted[:-1] != grantee[:-1] and _UNRESOLVED not in role:
         raise InvalidName(f"only a role in database {grantee[0]!r} can be granted to role {qualified(grantee)}")
     if is_user and role[1:]:
         raise InvalidName("a database role is granted to roles; list an account role of the user in members.roles")
@@ -207,8 +209,8 @@ def _access(object_type: str, item: Any, role: Parts, path: str) -> Entry:
     with errors_at(f"{path}.name"):
         name = _parse_name(object_type, item.name)
         is_inside = object_type == "DATABASE" or name.parts[1:]
-        if role[1:] and not (is_inside and name.parts[0] == role[0]):
-            raise InvalidName(f"a role in database {role[0]!r} can only be granted privileges in that database")
+        if role[1:] and not (is_inside and role[0] in (name.parts[0], _UNRESOLVED)):
+            raise InvalidName(f"{item.name!r} is not in the database of the role; use an account role")
     excluded = set()
     for index, text in enumerate(item.excluded or ()):
         with errors_at(f"{path}.except[{index}]"):
@@ -290,9 +292,9 @@ def _bindings(spec: RoleAccessSpec, namespace: str, kinds: Mapping[str, Kind]) -
 
 def _validate(spec: RoleAccessSpec) -> Iterator[str]:
     try:
-        # The entries of a referenced database role are checked when its database is known.
-        if not spec.database_role_ref:
-            entries_of(spec, split_exact(spec.database_role) if spec.database_role else (spec.role_name or "",))
+        unresolved = (_UNRESOLVED,) * (2 if spec.database_role_ref else 1)
+        named = split_exact(spec.database_role) if spec.database_role else spec.role_name and (spec.role_name,)
+        entries_of(spec, named or unresolved)
     except InvalidName as error:
         yield str(error)
 
@@ -308,7 +310,7 @@ def _first_grant(binding: Binding) -> tuple[BindingStatements[Any], Binding]:
     """Return the first grant of an entry, and the statements of the kind that makes such a grant on its own."""
     if (entry := parse_entry(binding)) is None:
         raise TypeError(f"{binding} is not an entry")
-    grant = next(entry.written_grants, Grant("USAGE", "ROLE", ("PUBLIC",)))
+    grant = next(entry.written_grants, Grant("USAGE", "DATABASE", entry.role[:1]))
     return ASSIGNMENT_STATEMENTS if grant.is_membership else GRANT_STATEMENTS, grant.binding(role_part(entry.role))
 
 

@@ -83,6 +83,7 @@ DELETED = """
     GrantPrivilegesToAccountRole
     GrantPrivilegesToDatabaseRole
     GrantPrivilegesToShare
+    RoleAccess
     MaskingPolicy
     NetworkPolicy
     NetworkRule

@@ -43,6 +43,7 @@ nav:
   - Guides:
       - guides/authentication.md
       - guides/access.md
+      - guides/role-access.md
       - guides/reviewing-access.md
       - guides/dbt.md
       - guides/tables.md

@@ -13,6 +13,7 @@ from typing import Any
 from freehold.api.annotations import CONFIRM_CHANGE, RECONCILE_NOW
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.grants.access_entries import is_pattern, parse_entry
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN
@@ -73,6 +74,12 @@ class LifecycleRunner:
             self.failures.append("\n".join((f"{kind.name}, life {seed}: {error!r}", *lifecycle.history)))
         else:
             self.completed += 1
+
+
+def _names_one_object(target: Target) -> bool:
+    if entry := parse_entry(target.binding):
+        return bool(entry.type) and not is_pattern(entry.parts)
+    return bulk_grants.parse_bulk_grant(target.binding) is None
 
 
 class Lifecycle:
@@ -229,8 +236,8 @@ class Lifecycle:
     async def _observe(self) -> ObservedValues:
         values, claimed = {}, self._env.claimed(self._kind)
         assert claimed, "no claim exists"
-        # A grant on ALL objects of a type is visible only as grants on the individual objects.
-        for target in (each for each in claimed if not (each.binding and bulk_grants.parse_bulk_grant(each.binding))):
+        # A grant on ALL objects of a type, or on a pattern, is visible only as grants on the individual objects.
+        for target in filter(_names_one_object, claimed):
             try:
                 observed = await self._env.observe(self._kind, target)
             except SnowflakeError as error:
@@ -245,6 +252,8 @@ class Lifecycle:
     def _assert_same(
         self, fields: list[SpecField], observed: ObservedValues, other: ObservedValues, where: str
     ) -> None:
+        # The entries of a RoleAccess come and go with its fields.
+        observed, other = ({k: v for k, v in each.items() if not parse_entry(k.binding)} for each in (observed, other))
         assert observed.keys() == other.keys(), f"unexpected claims {where}"
         for target, name in product(observed, (each.name for each in fields)):
             if observed[target][name] != other[target][name]:

@@ -334,6 +334,7 @@ ROLE_ACCESS = BindingKind(
         matches=_for_first_grant("matches"),
         bind=lambda binding, _spec: sql.sql("GRANT {it}", it=sql.name_sql(_first_grant(binding)[1])),
         unbind=_for_first_grant("unbind"),
+        is_built_in=_for_first_grant("is_built_in"),
         is_grant=True,
     ),
     columns=(

@@ -136,6 +136,7 @@ spec:
                     type: string
                 required: [statement, createdOn]
                 type: object
+              movedFrom: {type: string}
               ownership:
                 properties:
                   createdOn: {format: date-time, type: string}

@@ -30,12 +30,13 @@ spec:
                 enum: [Delete, Orphan]
                 type: string
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: correct, observeOnly: false}
                 properties:
                   adoptionPolicy:
                     default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
+                  assumeApplied: {default: false, type: boolean}
                   createOrAlter: {type: boolean}
                   driftPolicy:
                     default: correct

@@ -97,12 +97,13 @@ spec:
               fileExtension: {maxLength: 256, type: string}
               ignoreUtf8Errors: {type: boolean}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: correct, observeOnly: false}
                 properties:
                   adoptionPolicy:
                     default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
+                  assumeApplied: {default: false, type: boolean}
                   createOrAlter: {type: boolean}
                   driftPolicy:
                     default: correct

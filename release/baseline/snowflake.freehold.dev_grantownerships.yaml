@@ -88,12 +88,13 @@ spec:
                 - {rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'}
                 - {rule: self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: correct, observeOnly: false}
                 properties:
                   adoptionPolicy:
                     default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
+                  assumeApplied: {default: false, type: boolean}
                   createOrAlter: {type: boolean}
                   driftPolicy:
                     default: correct

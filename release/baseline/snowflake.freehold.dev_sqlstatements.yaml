@@ -32,12 +32,13 @@ spec:
               execute: {maxLength: 100000, minLength: 1, type: string}
               idempotent: {default: false, type: boolean}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: correct, observeOnly: false}
                 properties:
                   adoptionPolicy:
                     default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
+                  assumeApplied: {default: false, type: boolean}
                   createOrAlter: {type: boolean}
                   driftPolicy:
                     default: correct

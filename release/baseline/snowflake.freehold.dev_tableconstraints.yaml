@@ -56,12 +56,13 @@ spec:
                 x-kubernetes-validations:
                 - {rule: '(has(self.referencesTableName) ? 1 : 0) + (has(self.referencesTableRef) ? 1 : 0) == 1'}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: correct, observeOnly: false}
                 properties:
                   adoptionPolicy:
                     default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
+                  assumeApplied: {default: false, type: boolean}
                   createOrAlter: {type: boolean}
                   driftPolicy:
                     default: correct

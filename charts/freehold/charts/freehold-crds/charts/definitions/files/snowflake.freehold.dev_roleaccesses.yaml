@@ -117,6 +117,11 @@ spec:
                     - fail-if-exists
                     type: string
                     default: fail-if-exists
+                  assumeApplied:
+                    description: If true, values that Snowflake does not return, such as secrets, are not sent when the object
+                      is adopted. They are sent when they change.
+                    type: boolean
+                    default: false
                   driftPolicy:
                     description: Action to take if the object was changed outside Freehold. correct reverts the change. detect-only
                       only reports it.
@@ -144,6 +149,7 @@ spec:
                 type: object
                 default:
                   adoptionPolicy: fail-if-exists
+                  assumeApplied: false
                   driftPolicy: correct
                   observeOnly: false
               roleName:

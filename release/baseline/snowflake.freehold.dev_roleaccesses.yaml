@@ -1,0 +1,243 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: RoleAccess
+    listKind: RoleAccessList
+    plural: roleaccesses
+    shortNames: [ra]
+    singular: roleaccess
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              databaseRole: {maxLength: 1024, minLength: 1, type: string}
+              databaseRoleRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              databases:
+                items:
+                  properties:
+                    except:
+                      items: {maxLength: 1024, minLength: 1, type: string}
+                      maxItems: 100
+                      type: array
+                    level:
+                      enum: [Read, Write]
+                      type: string
+                    name: {maxLength: 1024, minLength: 1, type: string}
+                    privileges:
+                      items: {maxLength: 255, minLength: 1, pattern: '^[A-Z][A-Z0-9 ._]*$', type: string}
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                  required: [name]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.level) ? 1 : 0) + (has(self.privileges) ? 1 : 0) == 1'}
+                maxItems: 1000
+                type: array
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  assumeApplied: {default: false, type: boolean}
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  missingPolicy:
+                    enum: [Stop, Recreate]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              memberOf:
+                items: {maxLength: 1024, minLength: 1, type: string}
+                maxItems: 1000
+                type: array
+              members:
+                properties:
+                  roles:
+                    items: {maxLength: 1024, minLength: 1, type: string}
+                    maxItems: 1000
+                    type: array
+                  users:
+                    items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    maxItems: 1000
+                    type: array
+                type: object
+              objects:
+                items:
+                  properties:
+                    except:
+                      items: {maxLength: 1024, minLength: 1, type: string}
+                      maxItems: 100
+                      type: array
+                    level:
+                      enum: [Read, Write]
+                      type: string
+                    name: {maxLength: 1024, minLength: 1, type: string}
+                    privileges:
+                      items: {maxLength: 255, minLength: 1, pattern: '^[A-Z][A-Z0-9 ._]*$', type: string}
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                    type:
+                      enum: [AGENT, AGGREGATION POLICY, ALERT, APPLICATION SERVICE, ARTIFACT REPOSITORY, AUTHENTICATION POLICY, COMPUTE POOL, CONNECTION, CONTACT, CORTEX EXTENSION, CORTEX SEARCH SERVICE, DATA METRIC FUNCTION, DATASET, DBT PROJECT, DYNAMIC TABLE, EVENT TABLE, EXPERIMENT, EXTERNAL TABLE, EXTERNAL VOLUME, FAILOVER GROUP, FILE FORMAT, FUNCTION, GATEWAY, GIT REPOSITORY, HYBRID TABLE, ICEBERG TABLE, IMAGE REPOSITORY, INTEGRATION, INTERACTIVE TABLE, JOIN POLICY, MASKING POLICY, MATERIALIZED VIEW, MCP SERVER, MODEL, MODEL MONITOR, NETWORK RULE, NOTEBOOK, NOTEBOOK PROJECT, ONLINE FEATURE TABLE, PACKAGES POLICY, PASSWORD POLICY, PIPE, PRIVACY POLICY, PROCEDURE, PROJECTION POLICY, REPLICATION GROUP, RESOURCE MONITOR, RESTRICTED SESSION SCOPE, ROW ACCESS POLICY, SECRET, SEMANTIC VIEW, SEQUENCE, SERVICE, SESSION POLICY, SNAPSHOT, SNAPSHOT POLICY, SNAPSHOT SET, SNOWFLAKE INTELLIGENCE, STAGE, STORAGE LIFECYCLE POLICY, STREAM, STREAMLIT, TABLE, TAG, TASK, TYPE, USER, VIEW, WORKSPACE]
+                      type: string
+                  required: [type, name]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.level) ? 1 : 0) + (has(self.privileges) ? 1 : 0) == 1'}
+                maxItems: 1000
+                type: array
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              roleName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              roleRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              schemas:
+                items:
+                  properties:
+                    except:
+                      items: {maxLength: 1024, minLength: 1, type: string}
+                      maxItems: 100
+                      type: array
+                    level:
+                      enum: [Read, Write]
+                      type: string
+                    name: {maxLength: 1024, minLength: 1, type: string}
+                    privileges:
+                      items: {maxLength: 255, minLength: 1, pattern: '^[A-Z][A-Z0-9 ._]*$', type: string}
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                  required: [name]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.level) ? 1 : 0) + (has(self.privileges) ? 1 : 0) == 1'}
+                maxItems: 1000
+                type: array
+              undeclared:
+                default: Report
+                enum: [Ignore, Report, Revoke]
+                type: string
+              useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              warehouses:
+                items:
+                  properties:
+                    except:
+                      items: {maxLength: 1024, minLength: 1, type: string}
+                      maxItems: 100
+                      type: array
+                    level:
+                      enum: [Use, Operate]
+                      type: string
+                    name: {maxLength: 1024, minLength: 1, type: string}
+                    privileges:
+                      items: {maxLength: 255, minLength: 1, pattern: '^[A-Z][A-Z0-9 ._]*$', type: string}
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                  required: [name]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.level) ? 1 : 0) + (has(self.privileges) ? 1 : 0) == 1'}
+                maxItems: 1000
+                type: array
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.roleName) ? 1 : 0) + (has(self.roleRef) ? 1 : 0) + (has(self.databaseRole) ? 1 : 0) + (has(self.databaseRoleRef) ? 1 : 0) == 1'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              inputs:
+                properties:
+                  dependencies:
+                    items: {type: string}
+                    type: array
+                  hash: {type: string}
+                  listings:
+                    additionalProperties: {type: string}
+                    type: object
+                    x-kubernetes-map-type: atomic
+                required: [hash, dependencies]
+                type: object
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              previousKeyExpiresAt: {format: date-time, type: string}
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              unobservableFields:
+                items: {type: string}
+                type: array
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

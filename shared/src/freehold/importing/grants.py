@@ -9,16 +9,17 @@ from freehold.claims.model import Claim
 from freehold.importing.access.account import AccountGrants
 from freehold.importing.access.coverage import Coverage
 from freehold.importing.access.folding import Objects
-from freehold.importing.access.held import OWNERSHIP, HeldGrant, Principal
+from freehold.importing.access.held import IMPORTED_PRIVILEGES, OWNERSHIP, PUBLIC, HeldGrant, Principal
 from freehold.importing.access.listing import GrantReader
 from freehold.importing.access.resources import fits_role_access, other_resources, role_resources, why_not_importable
-from freehold.importing.inventory import Inventory
+from freehold.importing.inventory import Inventory, is_system_database
 from freehold.importing.reader import TAG, AccountReader, Progress
 from freehold.importing.result import ImportResult, Skipped
 from freehold.importing.selection import Selection
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.principals.account_role import SYSTEM_ROLES
 from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
+from freehold.snowflake.kinds.registry import KINDS
 
 GRANT_KINDS = (
     "RoleAccess", "GrantPrivilegesToAccountRole", "GrantPrivilegesToDatabaseRole", "GrantPrivilegesToShare",
@@ -26,6 +27,7 @@ GRANT_KINDS = (
 )  # fmt: skip
 """The kinds that `read_access` writes."""
 
+_COMPUTE_KINDS = {"WAREHOUSE": "Warehouse", "COMPUTE POOL": "ComputePool"}
 _INCOMPLETE_NOTE = "The role may have more grants, because they could not all be read. Do not set undeclared: Revoke."
 
 
@@ -38,9 +40,21 @@ def why_left_alone(held: HeldGrant, excluded: Mapping[Principal, str]) -> str:
         return "built-in grant"
     if held.grant.privilege == OWNERSHIP:
         return "ownership is not imported as a grant"
+    if _is_on_system_object(held):
+        return "grant on a system object"
     if held.granted_role and held.grantor in SCIM_PROVISIONER_ROLES:
         return "role granted by SCIM"
     return excluded.get(held.grantee, "")
+
+
+def _is_on_system_object(held: HeldGrant) -> bool:
+    """Return True for a privilege in a database that Snowflake provides, or that of PUBLIC on its compute resources."""
+    grant = held.grant
+    if grant.type == "DATABASE" or grant.future or grant.parts[1:]:
+        is_by_choice = grant.is_membership or grant.privilege == IMPORTED_PRIVILEGES
+        return not is_by_choice and any(map(is_system_database, grant.parts[:1]))
+    kind = _COMPUTE_KINDS.get(grant.type) if held.grantee == PUBLIC else None
+    return kind is not None and KINDS[kind].imports.is_system({"name": grant.parts[0]})
 
 
 async def read_access(

@@ -20,6 +20,7 @@ from freehold.importing.access.held import PUBLIC, HeldGrant, Principal
 from freehold.importing.access.listing import GrantReader
 from freehold.importing.inventory import Inventory
 from freehold.importing.reader import Progress
+from freehold.kube.errors import Forbidden
 from freehold.snowflake.sql.securables import SECURABLES
 
 _MAX_LISTED_OBJECTS = 3
@@ -38,7 +39,7 @@ class Answer:
 
 @dataclass(frozen=True)
 class _Sources:
-    """The origin of each grant. `coverage` is None without a cluster."""
+    """The origin of each grant. `coverage` is None if the claims cannot be read."""
 
     coverage: Coverage | None
 
@@ -116,10 +117,14 @@ def _require_visible(login: Login, account: AccountGrants, listing: str, subject
 
 
 async def _read_sources(login: Login) -> _Sources:
-    if login.cluster is None:
-        console.warning("no cluster with Freehold was found, so the resources that give the grants are not shown")
-        return _Sources(None)
-    return _Sources(Coverage(await read_claims(login)))
+    try:
+        if login.cluster:
+            return _Sources(Coverage(await read_claims(login)))
+        reason = "no cluster with Freehold was found; check --context"
+    except Forbidden:
+        reason = "you may not list claims; ask for the ClusterRole freehold-claims-view"
+    console.warning(f"the resources that give the grants are not shown, because {reason}")
+    return _Sources(None)
 
 
 def _sorted(grants: Iterable[HeldGrant]) -> list[HeldGrant]:
@@ -152,24 +157,20 @@ def _privilege_labels(grants: Iterable[HeldGrant], reach: Reach, sources: _Sourc
     """Yield one label for each object and source, or for all such objects of a container."""
     by_object: defaultdict[tuple[HeldGrant, Label], list[str]] = defaultdict(list)
     for held in grants:
-        target = HeldGrant(held.grantee, held.grant._replace(privilege=""), held.grant_option, held.inherited)
-        remarks = sources.label(held), _no_privilege_on(reach.missing_containers(held))
-        by_object[target._replace(recognized=held.recognized), remarks].append(held.privilege)
-    similar: defaultdict[tuple[object, ...], list[HeldGrant]] = defaultdict(list)
-    labels: dict[tuple[object, ...], tuple[str, Label]] = {}
+        target = held._replace(grant=held.grant._replace(privilege=""), grantor="", created_on=None)
+        by_object[target, (sources.label(held), _no_privilege_on(reach.missing_containers(held)))].append(
+            held.privilege
+        )
+    similar: defaultdict[tuple[HeldGrant, str, Label], list[str]] = defaultdict(list)
     for (target, remarks), privileges in by_object.items():
-        container = target.grant.parts[:-1]
-        is_counted = container and not (expand or target.grant.future)
-        key = container if is_counted else target, target.object_type, target.grant_option, *privileges, remarks
-        similar[key].append(target)
-        labels[key] = ", ".join(privileges), remarks
-    for key, targets in similar.items():
-        first, (listed, remarks) = targets[0], labels[key]
-        names = [f"{each.object_type} {each.object_name}".rstrip() for each in targets]
-        if len(targets) > _MAX_LISTED_OBJECTS:
-            plural = SECURABLES[first.grant.type].plural.lower()
-            names = [f"{len(targets):,} {plural} in {qualified_as_needed(first.grant.parts[:-1])}"]
-        option = " with grant option" if first.grant_option else ""
+        grant = target.grant
+        is_counted = grant.parts[1:] and not (expand or grant.future)
+        group = target._replace(grant=grant._replace(parts=grant.parts[:-1], arguments=None)) if is_counted else target
+        similar[group, ", ".join(privileges), remarks].append(f"{target.object_type} {target.object_name}".rstrip())
+    for (group, listed, remarks), names in similar.items():
+        option = " with grant option" if group.grant_option else ""
+        if len(names) > _MAX_LISTED_OBJECTS:
+            names[:] = [f"{len(names):,} {SECURABLES[group.grant.type].plural.lower()} in {group.object_name}"]
         yield from (((f"{listed} on {each}{option}", ""), *remarks) for each in names)
 
 

@@ -89,11 +89,8 @@ class AccountGrants:
         complete = set(grantees) - self.reader.incomplete
         grants = [each for listing in listings for each in listing]
         added = [each for listing in members for each in listing if each.grantee not in complete]
-        if self.reader.cut:
-            grants = merge((*grants, *added, *await self._read_by_object()))
-        else:
-            grants += added
-        return with_imported_privileges(grants, await self.shared_databases())
+        added += await self._read_by_object() if self.reader.cut else ()
+        return with_imported_privileges(merge((*grants, *added)), await self.shared_databases())
 
     async def _read_by_object(self) -> list[HeldGrant]:
         """Return what the grantees whose listings are cut have on warehouses, databases, schemas, tables and views.

@@ -163,6 +163,8 @@ def _parse_grantee(near: tuple[str, ...], row: Row) -> Principal:
     if member := parse_member_row(near or ("",), row):
         return Principal(member.type, member.parts)
     grantee_type, shown = normalize_type(row.get("granted_to")), str(row.get("grantee_name") or "")
+    if not shown:
+        return Principal("GRANTEE", ("without a name",))
     # Snowflake prefixes a share with its account.
     return Principal(grantee_type, (unquote(shown.partition(".")[2] or shown if grantee_type == "SHARE" else shown),))
 

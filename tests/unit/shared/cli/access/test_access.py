@@ -125,3 +125,18 @@ def test_bad_name_is_reported(question: tuple[str, str], code: int, message: str
     result = run_cli(granted_account(), "access", *question)
     assert (result.exit_code, result.stdout) == (code, "")
     assert message in result.stderr
+
+
+def test_tree_counts_similar_objects_unless_all_are_requested() -> None:
+    estate = granted_account()
+    assert run_cli(estate, "access", "role", "reader").stdout.splitlines()[:8] == [
+        "ROLE READER",
+        "├── USAGE on DATABASE D  [unmanaged]",
+        "├── USAGE on SCHEMA D.S  [unmanaged]",
+        "├── SELECT on FUTURE TABLES IN SCHEMA D.S  [unmanaged]",
+        "├── SELECT on FUTURE VIEWS IN SCHEMA D.S  [unmanaged]",
+        "├── SELECT on 4 tables in D.S  [unmanaged]",
+        "├── SELECT on VIEW D.S.V  [unmanaged]",
+        "└── ROLE PUBLIC  [built-in]",
+    ]
+    assert "SELECT on TABLE D.S.T4" in run_cli(estate, "access", "role", "reader", "--all").stdout

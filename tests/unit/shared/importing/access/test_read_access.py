@@ -139,3 +139,13 @@ async def test_access_that_freehold_depends_on_is_skipped() -> None:
         inventory, excluded = Inventory(reader, Progress()), {Principal.role("R"): "needed"}
         result = await read_access(reader, Selection(roles=("R",)), inventory, Progress(), (), excluded)
     assert (result.resources, [each.reason for each in result.skipped]) == ((), ["needed"] * 2)
+
+
+async def test_grants_that_come_with_a_new_account_are_skipped() -> None:
+    estate = granted_account(
+        "CREATE DATABASE SNOWFLAKE_LEARNING_DB",
+        "GRANT SELECT ON FUTURE TABLES IN DATABASE SNOWFLAKE_LEARNING_DB TO ROLE PUBLIC",
+        "CREATE WAREHOUSE SYSTEM$NOTEBOOK",
+        "GRANT USAGE ON WAREHOUSE SYSTEM$NOTEBOOK TO ROLE PUBLIC",
+    )
+    assert (await read(estate, roles=("PUBLIC",))).resources == ()

@@ -100,7 +100,7 @@ class Coverage:
                     self._add_single(role, grant, holder)
 
     def _add_other(self, binding: Binding, holder: Holder) -> None:
-        """Add ownership, a privilege on the account or an inherited grant. Ignore bindings that are no grants."""
+        """Add ownership or an inherited grant. Ignore bindings that are no grants."""
         match binding.elements:
             case (str(keywords), Name(parts, arguments)) if keywords.startswith(f"{OWNERSHIP} ON "):
                 target = keywords.removeprefix(f"{OWNERSHIP} ON ")
@@ -110,12 +110,11 @@ class Coverage:
                     self._add_single(
                         None, Grant(OWNERSHIP, namespace_class_of(target), parts, False, arguments), holder
                     )
-            case (str(keywords), *_) if bindings.is_inherited(binding) or " ON ACCOUNT TO " in keywords:
-                parsed, inherited = bindings.parse_grant(binding), bindings.is_inherited(binding)
-                object_type = _type_in(str(parsed.securable[0])) if inherited else "ACCOUNT"
+            case _ if bindings.is_inherited(binding):
+                parsed = bindings.parse_grant(binding)
                 privilege = parsed.privilege.removeprefix(f"{bindings.INHERITED} ")
-                grantee = Principal(parsed.grantee_type, parsed.grantee.parts)
-                self._add_single(grantee, Grant(privilege, object_type, parsed.parts, inherited), holder, inherited)
+                grant = Grant(privilege, _type_in(str(parsed.securable[0])), parsed.parts, future=True)
+                self._add_single(Principal(parsed.grantee_type, parsed.grantee.parts), grant, holder, inherited=True)
 
     def _add_single(self, grantee: Principal | None, grant: Grant, holder: Holder, inherited: bool = False) -> None:
         self._single[grantee, _as_shown(grant).canonical, inherited].append(holder)

@@ -36,6 +36,7 @@ def test_each_grant_names_the_resource_that_gives_it() -> None:
         "onAccountObject": {"objectType": "DATABASE", "objectName": "SNOWFLAKE"},
     }
     estate.apply("GrantPrivilegesToAccountRole", "usage", {**grant, **shared})
+    estate.apply("RoleAccess", "reader", {"roleName": "READER", "schemas": [{"name": "D.S", "level": "Read"}], **ADOPT})
     asyncio.run(estate.settle())
     document = ask(estate, "user", "jane")
     sources = {
@@ -46,8 +47,10 @@ def test_each_grant_names_the_resource_that_gives_it() -> None:
     assert sources["JANE", "USAGE", "TEAM"] == ["jane"]
     assert sources["TEAM", "EXECUTE TASK", ""] == ["task"]
     assert sources["TEAM", "IMPORTED PRIVILEGES", "SNOWFLAKE"] == ["usage"]
-    assert sources["READER", "SELECT", "D.S.T1"] == "unmanaged"
+    assert sources["READER", "SELECT", "D.S.T1"] == sources["READER", "USAGE", "D"] == ["reader"]
+    assert sources["TEAM", "INSERT", "D.S.T1"] == "unmanaged"
     assert sources["JANE", "USAGE", "PUBLIC"] == sources["D.DR", "USAGE", "D"] == "built-in"
+    assert "SELECT to ROLE READER  [RoleAccess n/reader]" in run_cli(estate, "access", "table", "D.S.V").stdout
 
 
 def test_privilege_without_the_containers_is_unusable() -> None:

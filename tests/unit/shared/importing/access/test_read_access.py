@@ -6,12 +6,14 @@ from collections.abc import Mapping
 from typing import Any
 
 import pytest
+import yaml
 
 from freehold.claims.store import parse_claim
 from freehold.importing.access import listing
 from freehold.importing.access.held import Principal
 from freehold.importing.grants import read_access
 from freehold.importing.inventory import Inventory
+from freehold.importing.manifests import KUSTOMIZATION, RenderOptions, render_folder
 from freehold.importing.reader import Progress
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import Selection
@@ -54,6 +56,54 @@ async def test_access_is_written_as_role_access_where_it_has_a_field() -> None:
     }
     assert {each.reason for each in result.skipped} == {"built-in grant", "ownership is not imported as a grant"}
     assert not result.not_visible
+
+
+@pytest.mark.parametrize(
+    "statements",
+    [
+        (),
+        (
+            "CREATE SCHEMA D.OTHER",
+            "CREATE SCHEMA D.THIRD",
+            "CREATE TABLE D.OTHER.T (N INT)",
+            "CREATE DYNAMIC TABLE D.S.DYNAMIC TARGET_LAG = '1 hour' WAREHOUSE = W AS SELECT N FROM D.S.T1",
+            'CREATE TABLE D.S."*" (N INT)',
+            "CREATE STAGE D.S.FILES",
+            *(
+                f"GRANT {privilege} ON {scope} {objects} IN DATABASE D TO ROLE READER"
+                for privilege, objects in (
+                    ("USAGE", "SCHEMAS"),
+                    ("SELECT", "TABLES"),
+                    ("SELECT", "VIEWS"),
+                    ("READ", "STAGES"),
+                )
+                for scope in ("ALL", "FUTURE")
+            ),
+            "REVOKE SELECT ON TABLE D.S.T2 FROM ROLE READER",
+            'GRANT SELECT ON TABLE D.S."*" TO ROLE TEAM',
+            "GRANT SELECT ON DYNAMIC TABLE D.S.DYNAMIC TO ROLE TEAM",
+            "CREATE DATABASE ROLE D.LOCAL",
+            *(f"GRANT SELECT ON {each} VIEWS IN SCHEMA D.S TO DATABASE ROLE D.LOCAL" for each in ("ALL", "FUTURE")),
+            "GRANT DATABASE ROLE D.DR TO DATABASE ROLE D.LOCAL",
+            "ALTER ACCOUNT SET FEATURE_RBAC_INHERITED_GRANTS = 'ENABLED'",
+            "GRANT INHERITED UPDATE ON ALL TABLES IN SCHEMA D.S TO ROLE TEAM",
+        ),
+    ],
+    ids=["regular", "irregular"],
+)
+async def test_applying_the_output_writes_nothing_and_leaves_nothing_to_import(statements: tuple[str, ...]) -> None:
+    estate = granted_account(*statements)
+    selection = {"roles": ("READER", "TEAM", "odd.role"), "databases": ("D",)}
+    folder = render_folder(await read(estate, **selection), RenderOptions())
+    assert not folder.result.failures
+    for text in (text for path, text in folder.files.items() if path != KUSTOMIZATION):
+        for manifest in yaml.safe_load_all(text):
+            estate.apply(manifest["kind"], manifest["metadata"]["name"], manifest["spec"])
+    assert (await estate.settle(), estate.errors) == ([], {})
+    assert (await read(estate, **selection)).resources == ()
+
+    estate.sql("GRANT MONITOR ON WAREHOUSE W TO ROLE READER")
+    assert list(role_access(await read(estate, **selection))) == ["READER.2"]
 
 
 async def test_share_and_grant_option_go_to_the_other_kinds() -> None:

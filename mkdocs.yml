@@ -212,6 +212,7 @@ nav:
   - Reference:
       - reference/values.md
       - reference/cli.md
+      - reference/import.md
       - reference/conditions.md
       - reference/reasons.md
       - reference/postgresql-reasons.md

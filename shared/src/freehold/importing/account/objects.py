@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from freehold.base.identity import Identity, Name
 from freehold.importing.account.details import Details
 from freehold.importing.account.scope import LOGIN_REASON, ImportScope, describe
-from freehold.importing.account.values import NotConvertible, ObservedSpec, matching_spec, observed_spec
+from freehold.importing.account.values import NotConvertible, NotReadable, ObservedSpec, matching_spec, observed_spec
 from freehold.importing.inventory import ListedObject, ListedType, is_system_database
 from freehold.importing.result import ImportedResource, ImportResult, Skipped
 from freehold.importing.specs import managed_names
@@ -163,6 +163,8 @@ class ObjectImporter:
             found = self._without_claimed_bindings(
                 kind, target, observed_spec(kind, identity, observation), observation
             )
+        except NotReadable as error:
+            return ImportResult(not_visible=not_visible or (f"{source}: {error}",))
         except NotConvertible as error:
             skipped = () if errors else (Skipped(source, str(error), is_failure=True),)
             return ImportResult(skipped=skipped, not_visible=not_visible)

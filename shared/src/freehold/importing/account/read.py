@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
+from freehold.base.text import format_names
 from freehold.importing.account.bindings import BindingImporter
 from freehold.importing.account.details import Details
 from freehold.importing.account.objects import ObjectImporter, kinds_by_listing
@@ -41,7 +44,8 @@ async def read_account(scope: ImportScope) -> ImportResult:
     ]
     not_visible = await describe_gaps(scope)
     types = tuple(each for each, _ in await objects_without_kind(scope))
-    return ImportResult.merge((*results, ImportResult(types_without_kind=types, not_visible=not_visible)))
+    result = ImportResult.merge((*results, ImportResult(types_without_kind=types, not_visible=not_visible)))
+    return replace(result, not_visible=tuple(_by_cause(result.not_visible)))
 
 
 async def describe_gaps(scope: ImportScope) -> tuple[str, ...]:
@@ -53,6 +57,15 @@ async def describe_gaps(scope: ImportScope) -> tuple[str, ...]:
             "or MANAGE GRANTS"
         )
     return tuple(gaps)
+
+
+def _by_cause(phrases: Iterable[str]) -> Iterator[str]:
+    """Combine the phrases `<subject>: <cause>` that have the same cause, such as a missing warehouse."""
+    subjects = defaultdict[str, set[str]](set)
+    for subject, _, cause in (each.partition(": ") for each in phrases):
+        subjects[cause].add(subject)
+    for cause, each in subjects.items():
+        yield from (f"{format_names(sorted(each))}: {cause}",) if cause else sorted(each)
 
 
 async def check_selection(scope: ImportScope) -> None:

@@ -24,9 +24,15 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner.diff import diff_fields
 from freehold.snowflake.planner.hashes import top_level_name
 
+_MISSING = "is not returned by Snowflake"
+
 
 class NotConvertible(ValueError):
     """No spec describes the object. The message is the reason, and contains no value."""
+
+
+class NotReadable(NotConvertible):
+    """Snowflake has not returned a required value, as for a secure view that another role owns."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,7 +119,8 @@ def matching_spec(kind: Kind, values: Mapping[str, Any], observation: Observatio
             policies = {"managementPolicies": {"assumeApplied": True}} if is_assumed else {}
             return ObservedSpec({**values, **policies}, spec, tuple(notes))
         if not (removable := problems.keys() & optional & values.keys()):
-            raise NotConvertible("; ".join(f"{name} {why}".strip() for name, why in problems.items()))
+            error = NotReadable if _MISSING in problems.values() else NotConvertible
+            raise error("; ".join(f"{name} {why}".strip() for name, why in problems.items()))
         notes += (f"{name} is left out, because it {problems[name]}." for name in sorted(removable))
         values = {key: each for key, each in values.items() if key not in removable}
 
@@ -127,9 +134,7 @@ def _check(
         kind.spec.model_validate(complete)
     except ValidationError as error:
         return None, {
-            str(each["loc"][0]): "is not returned by Snowflake"
-            if each["type"] == "missing"
-            else "has a value that Freehold does not support"
+            str(each["loc"][0]): _MISSING if each["type"] == "missing" else "has a value that Freehold does not support"
             for each in error.errors()
         }
     try:

@@ -1,0 +1,1 @@
+"""Tests of `freehold import` with the real driver."""

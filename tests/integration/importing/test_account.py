@@ -1,0 +1,91 @@
+"""`freehold import` logs in to the emulator without a cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import yaml
+from typer.testing import CliRunner, Result
+
+from freehold.cli.main import app
+from tests.harness.processes.emulator import EmulatorProcess
+
+PASSWORD = "Correct-Horse-7"
+SEED = {
+    "users": {"ADMIN": {"password": PASSWORD, "roles": ["ACCOUNTADMIN"], "default_role": "ACCOUNTADMIN"}},
+    "statements": ["CREATE DATABASE SALES", "CREATE SCHEMA SALES.RAW COMMENT = 'Landing zone'"],
+}
+
+
+@pytest.fixture(scope="module")
+def emulator(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmulatorProcess]:
+    started = EmulatorProcess(tmp_path_factory.mktemp("emulator"), {"accounts": [SEED]})
+    yield started
+    started.stop()
+
+
+@pytest.fixture(autouse=True)
+def logins(emulator: EmulatorProcess, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Write a connection and a ProviderConfig to the current folder."""
+    monkeypatch.chdir(tmp_path)
+    for name, value in (("KUBECONFIG", "none"), ("SNOWFLAKE_HOME", "."), ("SNOWFLAKE_PASSWORD", PASSWORD)):
+        monkeypatch.setenv(name, value)
+    login = {"account": "FREEHOLD-DEVSTACK", "user": "ADMIN", "host": emulator.host, "port": emulator.port}
+    connection = {**login, "custom_root_store_path": str(emulator.ca)}
+    Path("connections.toml").write_text(
+        "[default]\n" + "".join(f"{key} = {each!r}\n" for key, each in connection.items())
+    )
+    spec = {
+        **login,
+        "caBundle": Path(emulator.ca).read_text(),
+        "authenticationType": "UsernamePassword",
+        "credentials": {"secretRef": {"name": "snowflake", "key": "password"}},
+    }
+    Path("config.yaml").write_text(yaml.safe_dump({"kind": "ProviderConfig", "metadata": {"name": "p"}, "spec": spec}))
+
+
+def run(*arguments: str) -> Result:
+    return CliRunner().invoke(app, ["import", *arguments], catch_exceptions=False)
+
+
+def files(folder: str) -> dict[str, str]:
+    return {str(each.relative_to(folder)): each.read_text() for each in Path(folder).rglob("*.yaml")}
+
+
+def test_default_connection_only_reads_and_gives_the_same_bytes_twice(emulator: EmulatorProcess) -> None:
+    start = emulator.sequence
+    result = run("--out", "first")
+    assert result.exit_code == 0, result.output
+    times = [each.time for each in emulator.since(start) if each.kind == "statement"]
+    assert not any(each.changes for each in emulator.since(start) if each.kind == "statement")
+    assert len(times) <= 50 * ((times[-1] - times[0]) / 1000 + 1)
+    assert "useRole: ACCOUNTADMIN" in files("first")["schemas/sales/raw.yaml"]
+    assert run("--out", "second").exit_code == 0
+    assert files("first") == files("second")
+
+
+def test_provider_config_in_a_file_needs_no_use_role_for_its_own_objects(emulator: EmulatorProcess) -> None:
+    result = run("--provider-file", "config.yaml", "--allowed-hosts", emulator.host, "--kind", "Schema,User")
+    assert result.exit_code == 0, result.output
+    assert "the ProviderConfig logs in with it" in result.stdout
+    assert "useRole" not in files("manifests")["schemas/sales/raw.yaml"]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        ("--database TYPO", "--database: no database"),
+        ("--kind Tabel", "did you mean Table?"),
+        ("--connection typo", "use --connection with one of: default"),
+        ("--provider-config prod", "ProviderConfig default/prod not found"),
+        ("--provider-file config.yaml", "add it to --allowed-hosts"),
+        ("--provider-file connections.toml", "is not a valid manifest file"),
+        ("--login-role TYPO", "cannot set up the session for role TYPO"),
+    ],
+)
+def test_error_writes_nothing(arguments: str, message: str) -> None:
+    result = run(*arguments.split())
+    assert (result.exit_code, Path("manifests").exists()) == (2, False)
+    assert message in result.stderr

@@ -1,0 +1,215 @@
+"""Import of an emulated account. The round trip of each kind is in `tests/reliability/properties`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from freehold.base.identity import Identity, Name
+from freehold.claims.store import parse_claim
+from freehold.importing import inventory as inventory_module
+from freehold.importing.account.claimed import read_claimed
+from freehold.importing.account.read import NothingSelected, read_account
+from freehold.importing.account.scope import ImportScope
+from freehold.importing.grants import GRANT_KINDS
+from freehold.importing.inventory import Inventory
+from freehold.importing.reader import AccountReader, Progress
+from freehold.importing.result import ImportResult
+from freehold.importing.selection import Selection
+from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
+from freehold.snowflake.client.reads import show_cache
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.registry.markers import marker_name
+from tests.harness.fakes.emulated_account import ACCOUNT_FACTS
+from tests.harness.fakes.reconciler import SETTINGS
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
+
+SETUP = ("CREATE ROLE R", "CREATE WAREHOUSE W", "CREATE DATABASE D", "CREATE SCHEMA D.S")
+MASKED_TABLE = (
+    "CREATE MASKING POLICY D.S.M AS (V VARCHAR) RETURNS VARCHAR -> V",
+    "CREATE TABLE D.S.T (A VARCHAR MASKING POLICY D.S.M, PRIMARY KEY (A))",
+)
+
+
+def account(*statements: str) -> ReconcilerRig:
+    rig = ReconcilerRig((*SETUP, *statements))
+    rig.role, rig.warehouse = "ACCOUNTADMIN", "W"
+    return rig
+
+
+async def read(rig: ReconcilerRig, **options: Any) -> ImportResult:
+    async with rig.client() as client:
+        session = replace(ACCOUNT_FACTS, role=rig.role)
+        reader = AccountReader(client, SETTINGS.with_role(rig.role), session)
+        inventory = Inventory(reader, Progress())
+        claimed = await read_claimed(reader, inventory, list(map(parse_claim, rig.claims)), None)
+        selection = Selection.parse(**options, known_kinds=KINDS)
+        return await read_account(ImportScope(reader, selection, inventory, Progress(), claimed, "ACCOUNTADMIN"))
+
+
+def specs(result: ImportResult) -> dict[str, Mapping[str, Any]]:
+    return {
+        f"{each.kind} {'.'.join(each.name)}": each.spec for each in result.resources if each.kind not in GRANT_KINDS
+    }
+
+
+def reasons(result: ImportResult) -> dict[str, str]:
+    return {each.source: each.reason for each in result.skipped}
+
+
+async def test_new_objects_have_only_their_names() -> None:
+    result = await read(account("CREATE USER U"))
+    assert specs(result) == {
+        "AccountRole R": {"name": "R"},
+        "Database D": {"name": "D"},
+        "Schema D.S": {"databaseName": "D", "name": "S"},
+        "User U": {"name": "U"},
+        "Warehouse W": {"name": "W"},
+    }
+    assert {reasons(result)[each] for each in ("role SYSADMIN", "database SNOWFLAKE", "schema D.PUBLIC")} == {
+        "system object"
+    }
+    assert (result.failures, result.not_visible, result.types_without_kind) == ((), (), ())
+
+
+async def test_parameter_is_written_only_where_it_is_set() -> None:
+    rig = account(
+        "ALTER ACCOUNT SET DATA_RETENTION_TIME_IN_DAYS = 7", "ALTER SCHEMA D.S SET DATA_RETENTION_TIME_IN_DAYS = 1"
+    )
+    found = specs(await read(rig))
+    assert found["AccountParameter DATA_RETENTION_TIME_IN_DAYS"]["value"] == "7"
+    assert [found[each].get("dataRetentionTimeInDays") for each in ("Database D", "Schema D.S")] == [None, 1]
+
+
+async def test_owner_becomes_use_role_and_can_be_selected() -> None:
+    rig = account(
+        "CREATE NETWORK POLICY P ALLOWED_IP_LIST = ('192.0.2.1')",
+        *(f"GRANT OWNERSHIP ON {each} TO ROLE R" for each in ("SCHEMA D.S", "NETWORK POLICY P")),
+    )
+    found = specs(await read(rig, owners=["r"]))
+    assert {name: each["useRole"] for name, each in found.items()} == {"NetworkPolicy P": "R", "Schema D.S": "R"}
+
+
+async def test_scim_user_is_skipped_and_password_is_only_noted() -> None:
+    rig = account(
+        "CREATE ROLE OKTA_PROVISIONER",
+        "CREATE USER SYNCED",
+        "GRANT OWNERSHIP ON USER SYNCED TO ROLE OKTA_PROVISIONER",
+        "CREATE USER U PASSWORD = 'Correct-Horse-9'",
+    )
+    result = await read(rig, kinds=["User"])
+    assert specs(result) == {"User U": {"name": "U"}}
+    assert result.resources[0].notes[0].startswith("password is set in Snowflake and is not managed")
+    assert "identity provider" in reasons(result)["user SYNCED"]
+
+
+async def test_table_is_imported_on_request_and_then_has_its_policies_and_keys() -> None:
+    rig = account(*MASKED_TABLE)
+    result = await read(rig, schemas=["D.S"])
+    assert reasons(result)["table D.S.T"] == "tables and views need --kind"
+    assert [each.kind for each in result.resources] == ["MaskingPolicy", "Schema", "MaskingPolicyApplication"]
+    found = specs(await read(rig, schemas=["D.S"], kinds=["all"]))
+    assert list(found) == ["MaskingPolicy D.S.M", "Schema D.S", "Table D.S.T"]
+    assert found["Table D.S.T"]["columns"] == [{"name": "A", "type": "VARCHAR", "maskingPolicy": {"policy": "D.S.M"}}]
+
+
+async def test_claimed_objects_and_policies_are_skipped() -> None:
+    rig, adopt = account(*MASKED_TABLE), {"managementPolicies": {"adoptionPolicy": "adopt"}}
+    application = {"policyName": "D.S.M", "tableName": "D.S.T", "columnName": "A", **adopt}
+    await rig.reconcile(
+        rig.apply("Database", "d", {"name": "D", **adopt}), rig.apply("MaskingPolicyApplication", "m", application)
+    )
+    result = await read(rig, databases=["D"], kinds=["all"])
+    assert reasons(result)["database D"] == "already claimed"
+    assert list(specs(result)) == ["MaskingPolicy D.S.M", "Schema D.S", "Table D.S.T"]
+    assert specs(result)["Table D.S.T"]["columns"] == [{"name": "A", "type": "VARCHAR"}]
+
+
+async def test_registry_and_its_marked_objects_are_skipped() -> None:
+    marker = marker_name(Identity(ACCOUNT_FACTS.key, "WAREHOUSE", Name(("W",))).hash)
+    rig = account(
+        f'CREATE VIEW D.S."{marker}" AS SELECT 1 AS ID', "GRANT OWNERSHIP ON ALL VIEWS IN SCHEMA D.S TO ROLE R"
+    )
+    result = await read(rig, kinds=["all"])
+    assert specs(result) == {}
+    assert reasons(result)["warehouse W"] == "already claimed, according to the registry"
+
+
+async def test_types_without_a_kind_and_hidden_objects_are_reported() -> None:
+    rig = account("CREATE EVENT TABLE D.S.E", "CREATE SECURE VIEW D.S.V AS SELECT 1 AS A", "CREATE USER U")
+    assert (await read(rig)).types_without_kind == ("EVENT TABLE",)
+    for each in ("USAGE ON WAREHOUSE W", "USAGE ON DATABASE D", "USAGE ON SCHEMA D.S", "SELECT ON VIEW D.S.V"):
+        rig.sql(f"GRANT {each} TO ROLE R")
+    rig.role = "R"
+    result = await read(rig, kinds=["View", "User"])
+    assert (result.resources, result.failures) == ((), ())
+    assert [each.partition(":")[0][:28] for each in result.not_visible] == [
+        "user U",
+        "view D.S.V",
+        "objects on which role R has ",
+    ]
+
+
+async def test_pattern_without_a_match_is_an_error() -> None:
+    with pytest.raises(NothingSelected, match=r"--schema: no schema .* matches D\.TYPO"):
+        await read(account(), schemas=["D.TYPO"])
+
+
+@pytest.mark.parametrize("is_error", [False, True])
+async def test_list_at_the_row_limit_is_read_by_container_and_in_pages(
+    monkeypatch: pytest.MonkeyPatch, is_error: bool
+) -> None:
+    limit, names = 5, [f"T{number}" for number in range(7)]
+    monkeypatch.setattr(inventory_module, "SHOW_ROW_LIMIT", limit)
+    monkeypatch.setattr(show_cache, "PAGE_SIZE", 2)
+    rig = account(*(f"CREATE TABLE D.S.{each} (A INT)" for each in names))
+
+    def cut(text: str, rows: Sequence[Row]) -> Sequence[Row]:
+        if is_error and len(rows) > limit and text.startswith("SHOW TABLES"):
+            raise SnowflakeError("SQL compilation error: the result exceeds the limit", number=90153)
+        return rows[:limit] if text.startswith("SHOW TABLES") else rows
+
+    rig.rewrite_rows = cut
+    assert list(specs(await read(rig, kinds=["Table"]))) == [f"Table D.S.{each}" for each in names]
+
+
+async def test_statements_grow_only_with_the_objects_that_have_details() -> None:
+    async def count(*statements: str, **options: Any) -> int:
+        await read(rig := account(*statements), **options)
+        return len(rig.queries)
+
+    tables = [f"CREATE TABLE D.S.T{number} (A INT)" for number in range(2)]
+    assert await count("CREATE SCHEMA D.OTHER", *tables) - await count() == 1
+    assert await count(*tables, kinds=["Table"]) - await count(tables[0], kinds=["Table"]) == 2
+
+
+async def test_outage_fails_the_import() -> None:
+    def fail(text: str, rows: Sequence[Row]) -> Sequence[Row]:
+        if text.startswith("SHOW PARAMETERS"):
+            raise OutcomeUnknown("no response")
+        return rows
+
+    (rig := account()).rewrite_rows = fail
+    with pytest.raises(SnowflakeError):
+        await read(rig)
+
+
+@pytest.mark.parametrize("assume_applied", [False, True])
+async def test_adoption_sends_a_secret_unless_it_is_assumed_to_be_applied(assume_applied: bool) -> None:
+    rig = account("CREATE SECRET D.S.K TYPE = GENERIC_STRING SECRET_STRING = 'old'")
+    spec = {"databaseName": "D", "schemaName": "S", "name": "K", "secretString": {"name": "s", "key": "k"}}
+    policies = {"adoptionPolicy": "adopt", "assumeApplied": assume_applied}
+    key, rig.secrets["s"] = (
+        rig.apply("SecretWithGenericString", "k", {**spec, "managementPolicies": policies}),
+        ("1", {"k": "a"}),
+    )
+    assert len(await rig.reconcile(key)) == (not assume_applied)
+    # As after a kill between the proof of ownership and the status.
+    del rig.stored(key)["status"]
+    assert len(await rig.reconcile(key)) == (not assume_applied)
+    rig.secrets["s"] = "1", {"k": "b"}
+    assert len(await rig.reconcile(key)) == 1

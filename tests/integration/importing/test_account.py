@@ -33,13 +33,14 @@ def logins(emulator: EmulatorProcess, tmp_path: Path, monkeypatch: pytest.Monkey
     for name, value in (("KUBECONFIG", "none"), ("SNOWFLAKE_HOME", "."), ("SNOWFLAKE_PASSWORD", PASSWORD)):
         monkeypatch.setenv(name, value)
     login = {"account": "FREEHOLD-DEVSTACK", "user": "ADMIN", "host": emulator.host, "port": emulator.port}
-    connection = {**login, "custom_root_store_path": str(emulator.ca)}
+    Path("ca.pem").write_text(emulator.ca)
+    connection = {**login, "custom_root_store_path": "ca.pem"}
     Path("connections.toml").write_text(
         "[default]\n" + "".join(f"{key} = {each!r}\n" for key, each in connection.items())
     )
     spec = {
         **login,
-        "caBundle": Path(emulator.ca).read_text(),
+        "caBundle": emulator.ca,
         "authenticationType": "UsernamePassword",
         "credentials": {"secretRef": {"name": "snowflake", "key": "password"}},
     }

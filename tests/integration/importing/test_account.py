@@ -62,7 +62,7 @@ def test_default_connection_only_reads_and_gives_the_same_bytes_twice(emulator: 
     times = [each.time for each in emulator.since(start) if each.kind == "statement"]
     assert not any(each.changes for each in emulator.since(start) if each.kind == "statement")
     assert len(times) <= 50 * ((times[-1] - times[0]) / 1000 + 1)
-    assert "useRole: ACCOUNTADMIN" in files("first")["schemas/sales/raw.yaml"]
+    assert "useRole: ACCOUNTADMIN" in files("first")["schemas/sales.raw.yaml"]
     assert run("--out", "second").exit_code == 0
     assert files("first") == files("second")
 
@@ -71,7 +71,7 @@ def test_provider_config_in_a_file_needs_no_use_role_for_its_own_objects(emulato
     result = run("--provider-file", "config.yaml", "--allowed-hosts", emulator.host, "--kind", "Schema,User")
     assert result.exit_code == 0, result.output
     assert "the ProviderConfig logs in with it" in result.stdout
-    assert "useRole" not in files("manifests")["schemas/sales/raw.yaml"]
+    assert "useRole" not in files("manifests")["schemas/sales.raw.yaml"]
 
 
 @pytest.mark.parametrize(

@@ -639,7 +639,13 @@ imports:
     - CatalogIntegration.glueRegion is added
     - SAML2Integration.snowflake(Issuer|ACS)URL is added
     - Warehouse.(enableQueryAcceleration|queryAccelerationMaxScaleFactor) is added
-    - Warehouse.warehouseSize is added in .*'warehouseType'
+    - Warehouse.(warehouseSize|autoSuspend|autoResume) is added in .*'warehouseType'
+  another field gave the same value:
+    - ExternalTable.fileFormatName is added in .*FORMAT_NAME
+    - TagAssociation.objectName is added in .*'objectRef'
+    - Task.overlapPolicy is added in .*'allowOverlappingExecution'
+  a service that suspends itself is not meant to stay suspended:
+    - Service.suspended is omitted in .*'autoSuspendSecs'
   a database from a listing shows the share behind it:
     - SharedDatabase.fromShare is added in .*'fromListing'
   a public key is written as a value:
@@ -651,5 +657,6 @@ imports:
     - 'Service: .*Snowpark Container Services does not support the name'
   the value is the default, given the other fields:
     - MaskingPolicy.returnDataType is omitted
+    - Service.minReadyInstances is omitted
     - MaskingPolicyApplication.usingColumns is omitted in .*'usingColumns'. \['[^']*'\]
     - IcebergTable.catalog is omitted in .*'MANAGED'

@@ -425,13 +425,10 @@ class _BlockTracker:
         return (not last or begins_body) and following not in _TRANSACTION_MARKERS
 
 
-_LIST_TOKEN = re.compile(r""""[^"]*+"?|'(?:[^'\\]|\\.)*+'?|[(),]""", re.DOTALL)
-
-
 def split_list(text: str) -> list[str]:
     """Split SQL that Snowflake has printed at the commas outside quotes and parentheses, up to an unmatched `)`."""
     items, depth, start, end = [], 0, 0, len(text)
-    for token in _LIST_TOKEN.finditer(text):
+    for token in _LEXEMES.finditer(text):
         depth += (token[0] == "(") - (token[0] == ")")
         if depth < 0:
             end = token.start()

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import sys
 import tomllib
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -26,7 +26,10 @@ _ALIASES = {
     "private_key_path": "private_key_file",
     "private_key_passphrase": "private_key_file_pwd",
 }
-_TOKENS = {"PROGRAMMATIC_ACCESS_TOKEN": credentials.ProgrammaticAccessToken, "OAUTH": credentials.OAuthToken}
+_TOKENS: Mapping[str, Callable[[str, str], credentials.Credential]] = {
+    "PROGRAMMATIC_ACCESS_TOKEN": credentials.ProgrammaticAccessToken,
+    "OAUTH": credentials.OAuthToken,
+}
 
 
 class ConnectionNotFound(ConfigurationError):

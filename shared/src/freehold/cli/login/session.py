@@ -93,7 +93,7 @@ async def open_login(options: LoginOptions, provider_config: str | None, namespa
         await stack.enter_async_context(client)
         session = await client.verify(settings)
         configured = strictest_limits(
-            [provider and provider.spec.rate_limit, RateLimitSettings(per_account=RATE_LIMIT)]
+            [provider.spec.rate_limit if provider else None, RateLimitSettings(per_account=RATE_LIMIT)]
         )
         limiter.set_limits(session.key, RateLimits(per_account=configured.per_account))
         reader = AccountReader(client, replace(settings, account_key=session.key), session)

@@ -54,7 +54,7 @@ async def read_claimed(
     reader: AccountReader, inventory: Inventory, claims: Sequence[Claim], registry: RegistrySpec | None
 ) -> Claimed:
     """Read the markers of an account. Without a declared `registry`, they are found among the views by their names."""
-    views, not_visible = None, ()
+    views, not_visible = None, tuple[str, ...]()
     if registry:
         as_registry = Inventory(replace(reader, settings=reader.settings.with_role(registry.role)), Progress())
         try:

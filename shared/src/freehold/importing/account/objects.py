@@ -128,8 +128,8 @@ class ObjectImporter:
         if len(accepted) > 1 or (errors and not accepted):
             return hidden(errors[0] if errors else "only its owner can read its definition")
         if not accepted:
-            reason = denials[first] if len(kinds) == 1 else f"no kind manages this type of {first.object_type.lower()}"
-            return skip(str(reason), is_recognized=False)
+            denial = denials[first] if len(kinds) == 1 else f"no kind manages this type of {first.object_type.lower()}"
+            return skip(str(denial), is_recognized=False)
         if not scope.is_requested(kind := accepted[0]):
             return _Outcome(identity)
         owner = owner if needs_owner else await self.details.owner(kind, target, listed.row)

@@ -72,7 +72,7 @@ class PropertyGroup(Codec):
         return raw
 
     def spec_value(self, observed: Mapping[str, object], /) -> object:
-        values = {}
+        values: dict[str, object] = {}
         for keyword, field in self._fields.items():
             prop, raw, declared = field.property, observed.get(keyword), self._declared[field.attribute]
             if raw is not None and raw is not UNKNOWN and not prop.secret:

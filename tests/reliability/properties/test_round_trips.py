@@ -1,0 +1,36 @@
+"""Creates objects of every kind and imports them. Adopting the manifests must change nothing."""
+
+from __future__ import annotations
+
+import pytest
+
+from freehold.importing.selection import Selection
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from tests.reliability.properties.environment import PropertyEnvironment
+from tests.reliability.properties.generators.schemas import spec_node
+from tests.reliability.properties.round_trips import (
+    IMPORTED_KINDS,
+    RoundTripRunner,
+    assert_adopted_unchanged,
+    import_account,
+)
+
+
+@pytest.mark.parametrize("kind", IMPORTED_KINDS, ids=lambda kind: kind.name)
+async def test_sample_and_random_spec_are_adopted_unchanged(env: PropertyEnvironment, kind: Kind) -> None:
+    runner = RoundTripRunner()
+    await runner.run_sample(env, kind)
+    assert runner.completed or runner.failures, runner.rejected
+    await runner.run_random(env, kind, kind.name, list(spec_node(kind.name).fields)[::2])
+    assert not runner.failures, runner.failures[0]
+
+
+async def test_whole_account_is_adopted_unchanged_by_a_new_cluster(env: PropertyEnvironment) -> None:
+    env.reset()
+    cluster = PropertyEnvironment()
+    cluster.accounts.restore(env.accounts.snapshot())
+    result = await import_account(cluster, Selection(kinds=frozenset(KINDS)))
+    # It allows the prefix `https://`, which a spec cannot.
+    assert [each.source for each in result.failures] == ["api integration SCORING_API"]
+    await assert_adopted_unchanged(cluster, result.resources)

@@ -125,6 +125,7 @@ def ordered(model: type[Model], values: Mapping[str, Any]) -> dict[str, Any]:
 def _ranks(model: type[Model]) -> Mapping[str, int]:
     keys = [info.alias or attribute for attribute, info in model.model_fields.items()]
     last = [info.alias for info in SnowflakeSpec.model_fields.values()] if issubclass(model, SnowflakeSpec) else []
-    first = [each for each in ("kind", *(_FIRST_KEYS if "name" in keys else ())) if each in keys]
+    leading = (*_FIRST_KEYS, *(() if last else ("type",))) if "name" in keys else ()
+    first = [each for each in ("kind", *leading) if each in keys]
     middle = [each for each in keys if each not in first and each not in last]
     return {key: index for index, key in enumerate(filter(None, (*first, *middle, *last)))}

@@ -7,8 +7,7 @@ from typing import NamedTuple
 
 from freehold.base.identifiers import qualified_as_needed, unquote
 from freehold.base.identity import Name
-from freehold.snowflake.kinds.common.grant_rows import is_inherited, normalize_type
-from freehold.snowflake.kinds.grants._assignments import is_system_grant
+from freehold.snowflake.kinds.common.grant_rows import is_inherited, is_system_grant, normalize_type
 from freehold.snowflake.kinds.grants.access_grants import (
     ROLE_TYPES,
     Grant,
@@ -130,13 +129,11 @@ def parse_held(grantee: Principal, row: Row) -> HeldGrant:
         grant = _parse_inherited(privilege, shown_type, row)
     elif grantee.type == "USER" and row.get("role"):
         grant = Grant("USAGE", "ROLE", (unquote(str(row["role"])),))
-    elif (privilege, name) == ("USAGE", _SYSTEM_DATABASE) and shown_type in ("APPLICATION", "DATABASE"):
-        if grantee.type == "DATABASE ROLE":
-            return _held(grantee, Grant(privilege, "DATABASE", (name,)), row)
-        # This grant never has a grantor, and can be revoked.
-        return HeldGrant(grantee, Grant(IMPORTED_PRIVILEGES, "DATABASE", (name,)))
     else:
         grant = parse_future_row(row) if "grant_on" in row else parse_grant_row(row)
+    if grantee.type == "ROLE" and grant == Grant("USAGE", "DATABASE", (_SYSTEM_DATABASE,)):
+        # This grant never has a grantor, and can be revoked.
+        return HeldGrant(grantee, Grant(IMPORTED_PRIVILEGES, "DATABASE", (_SYSTEM_DATABASE,)))
     if grant is None and shown_type == "DATABASE ROLE" and name and row.get("granted_by") == "":
         # The roles that Snowflake grants to PUBLIC are listed without their database.
         grant = Grant(privilege, shown_type, (_SYSTEM_DATABASE, name))

@@ -12,10 +12,10 @@ from freehold.base.identifiers import join_exact
 from freehold.importing.access.folding import Objects, fold
 from freehold.importing.access.held import HeldGrant, Principal
 from freehold.importing.result import ImportedResource, role_group
-from freehold.snowflake.kinds.grants._privileges import single_privilege_error
 from freehold.snowflake.kinds.grants.access_entries import Entry
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant
 from freehold.snowflake.kinds.grants.role_access import MAX_ENTRIES
+from freehold.snowflake.sql.privileges import single_privilege_error
 from freehold.snowflake.sql.securables import SECURABLES
 
 _PRIVILEGE = re.compile(r"[A-Z][A-Z0-9 ._]*")

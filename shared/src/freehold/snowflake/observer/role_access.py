@@ -26,8 +26,13 @@ from freehold.snowflake.client.errors import (
     unrecognized_row_error,
 )
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
-from freehold.snowflake.kinds.common.grant_rows import is_granted_to, is_inherited, show_grants_on, show_grants_to
-from freehold.snowflake.kinds.grants._assignments import is_system_grant
+from freehold.snowflake.kinds.common.grant_rows import (
+    is_granted_to,
+    is_inherited,
+    is_system_grant,
+    show_grants_on,
+    show_grants_to,
+)
 from freehold.snowflake.kinds.grants.access_entries import Entry, Parts, Selector, expand, is_pattern, shut_out
 from freehold.snowflake.kinds.grants.access_grants import (
     MEMBER,

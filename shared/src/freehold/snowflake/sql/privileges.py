@@ -68,6 +68,9 @@ _CONTAINER_DESCRIPTIONS = {"ACCOUNT": "the account", "DATABASE": "a database", "
 _KNOWN_PRIVILEGES = frozenset(
     privilege for privileges in _PRIVILEGES_BY_TYPE.values() for privilege in privileges or ()
 )
+_NON_PRIVILEGE_KEYWORDS = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
+"""Leading keywords of GRANT forms that SHOW GRANTS does not list, so they could be neither observed nor revoked."""
+_SHARE_ONLY_PRIVILEGE = "REFERENCE_USAGE"
 _ALL_SPELLINGS = frozenset({"ALL", "ALL PRIVILEGES"})
 _NOT_IN_ALL = frozenset({"IMPORTED PRIVILEGES", "MANAGE GRANTS", "REFERENCE_USAGE"})
 _UNEXPANDABLE_TYPES = {
@@ -99,6 +102,21 @@ def check_privilege(privilege: str, object_type: str) -> None:
         if securable in ("DATABASE", "SCHEMA"):
             hint += "; to grant on the objects in it, use onSchemaObject"
         raise InvalidPrivilege(f"{normalized} cannot be granted on {securable}; {hint}")
+
+
+def single_privilege_error(privilege: str, securable: str, count: int) -> str:
+    """Return the reason that a normalized privilege cannot be one of `count` on a type, or an empty string."""
+    if privilege.split(maxsplit=1)[0] in _NON_PRIVILEGE_KEYWORDS:
+        return f"{privilege} is not a single privilege; list each privilege, such as SELECT"
+    if privilege == _SHARE_ONLY_PRIVILEGE:
+        return f"{privilege} can only be granted to a share; remove it"
+    if privilege == "IMPORTED PRIVILEGES" and count > 1:
+        return f"{privilege} covers all privileges on a shared database and must be the only privilege listed"
+    try:
+        check_privilege(privilege, securable)
+    except InvalidPrivilege as error:
+        return str(error)
+    return ""
 
 
 def _check_container(privilege: str, securable: str) -> None:

@@ -100,6 +100,7 @@ async def test_applying_the_output_writes_nothing_and_leaves_nothing_to_import(s
         for manifest in yaml.safe_load_all(text):
             estate.apply(manifest["kind"], manifest["metadata"]["name"], manifest["spec"])
     assert (await estate.settle(), estate.errors) == ([], {})
+    assert not [each for each in estate.queries if each.startswith("SHOW GRANTS ON WAREHOUSE")], "read by object"
     assert (await read(estate, **selection)).resources == ()
 
     estate.sql("GRANT MONITOR ON WAREHOUSE W TO ROLE READER")

@@ -13,6 +13,10 @@ from freehold.snowflake.model.observation import Row, parse_argument_types
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
 
+_SYSTEM_ROLES = frozenset(
+    {"ACCOUNTADMIN", "GLOBALORGADMIN", "ORGADMIN", "PUBLIC", "SECURITYADMIN", "SYSADMIN", "USERADMIN"}
+)
+
 
 def normalize_type(shown: object) -> str:
     """Convert an object or grantee type from SHOW GRANTS, which uses underscores, to its SQL form."""
@@ -22,6 +26,11 @@ def normalize_type(shown: object) -> str:
 def is_inherited(row: Row) -> bool:
     """Return whether a row of SHOW GRANTS is an inherited grant, which is made on a container."""
     return str(row.get("is_inherited")).lower() == "true"
+
+
+def is_system_grant(grantee_type: str, grantee: Name, row: Row) -> bool:
+    """Return True for a grant that a system role has in every account. SHOW GRANTS lists it without a grantor."""
+    return grantee_type == "ROLE" and grantee.parts[0] in _SYSTEM_ROLES and row.get("granted_by") == ""
 
 
 def parse_shown_routine(shown: str) -> Name | None:

@@ -9,7 +9,7 @@ from freehold.base import sql
 from freehold.base.identifiers import printed_forms
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common.grant_rows import list_by_object, normalize_type
+from freehold.snowflake.kinds.common.grant_rows import is_system_grant, list_by_object, normalize_type
 from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.fields import custom
@@ -19,16 +19,6 @@ from freehold.snowflake.sql import bindings
 
 _ROLE_TYPES = frozenset({"ROLE", "DATABASE ROLE"})
 """Grantee types that can hold the grant option."""
-
-
-_SYSTEM_ROLES = frozenset(
-    {"ACCOUNTADMIN", "GLOBALORGADMIN", "ORGADMIN", "PUBLIC", "SECURITYADMIN", "SYSADMIN", "USERADMIN"}
-)
-
-
-def is_system_grant(grantee_type: str, grantee: Name, row: Row) -> bool:
-    """Return True for a grant that a system role has in every account. SHOW GRANTS lists it without a grantor."""
-    return grantee_type == "ROLE" and grantee.parts[0] in _SYSTEM_ROLES and row.get("granted_by") == ""
 
 
 def _alter_grant_option(target: Target, desired: bool | None, observed: object) -> Sequence[Sql]:

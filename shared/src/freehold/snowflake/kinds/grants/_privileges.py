@@ -10,6 +10,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import object_references
 from freehold.snowflake.kinds.common.grant_rows import (
     is_inherited,
+    is_system_grant,
     list_by_grantee,
     matches_securable,
     normalize_type,
@@ -17,7 +18,7 @@ from freehold.snowflake.kinds.common.grant_rows import (
 )
 from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
 from freehold.snowflake.kinds.grants import _inherited
-from freehold.snowflake.kinds.grants._assignments import grant_statement, is_system_grant, revoke_statement
+from freehold.snowflake.kinds.grants._assignments import grant_statement, revoke_statement
 from freehold.snowflake.kinds.grants._fields import AllObjects, FutureObjects, GrantSpec, OnSchema, OnSchemaObject
 from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, merge_into_oldest
 from freehold.snowflake.model.kind import Kind
@@ -27,10 +28,7 @@ from freehold.snowflake.sql import bindings, privileges
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import type_for_plural
 
-_NON_PRIVILEGE_KEYWORDS = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
-"""Leading keywords of GRANT forms that SHOW GRANTS does not list, so they could be neither observed nor revoked."""
 _IMPORTED = "IMPORTED PRIVILEGES"
-_SHARE_ONLY_PRIVILEGE = "REFERENCE_USAGE"
 _ONE_SIDED_COLUMNS = frozenset({"granted_by_role_type", "is_inherited"})
 _ACCOUNTADMIN = "ACCOUNTADMIN"
 _ALL_PRIVILEGES_WARNING = (
@@ -141,22 +139,7 @@ def grant_errors(spec: GrantSpec, securable: str) -> Iterator[str]:
 def _privilege_error(privilege: str, spec: GrantSpec, securable: str) -> str:
     if privilege == _IMPORTED and spec.with_grant_option:
         return f"{privilege} does not support the grant option; remove withGrantOption"
-    return single_privilege_error(privilege, securable, len(spec.privileges))
-
-
-def single_privilege_error(privilege: str, securable: str, count: int) -> str:
-    """Return the reason that a normalized privilege cannot be one of `count` on a type, or an empty string."""
-    if privilege.split(maxsplit=1)[0] in _NON_PRIVILEGE_KEYWORDS:
-        return f"{privilege} is not a single privilege; list each privilege, such as SELECT"
-    if privilege == _SHARE_ONLY_PRIVILEGE:
-        return f"{privilege} can only be granted to a share; remove it"
-    if privilege == _IMPORTED and count > 1:
-        return f"{privilege} covers all privileges on a shared database and must be the only privilege listed"
-    try:
-        privileges.check_privilege(privilege, securable)
-    except privileges.InvalidPrivilege as error:
-        return str(error)
-    return ""
+    return privileges.single_privilege_error(privilege, securable, len(spec.privileges))
 
 
 def grant_warnings(spec: GrantSpec, securable: str) -> tuple[str, ...]:

@@ -120,6 +120,9 @@ def parse_grant_row(row: Row) -> Grant | None:
 def _parse_securable(shown_type: str, shown: str) -> tuple[str, tuple[str, ...], tuple[str, ...] | None] | None:
     if shown_type == "ACCOUNT":
         return shown_type, (), None
+    if (shown_type, shown) == ("APPLICATION", "SNOWFLAKE"):
+        # IMPORTED PRIVILEGES is granted on it as on a database.
+        return "DATABASE", (shown,), None
     if (object_type := _TYPE_BY_SHOWN.get(normalize_type(shown_type))) is None:
         return None
     if object_type in _ROUTINE_TYPES:

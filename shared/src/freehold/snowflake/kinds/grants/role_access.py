@@ -26,7 +26,7 @@ from freehold.base.identity import Name as Named
 from freehold.snowflake.kinds.common.object_references import errors_at, parse_object_name
 from freehold.snowflake.kinds.grants._assignments import ASSIGNMENT_STATEMENTS
 from freehold.snowflake.kinds.grants._fields import Privilege
-from freehold.snowflake.kinds.grants._privileges import GRANT_STATEMENTS, single_privilege_error
+from freehold.snowflake.kinds.grants._privileges import GRANT_STATEMENTS
 from freehold.snowflake.kinds.grants.access_entries import PRIVILEGE_SEPARATOR, Entry, Parts, is_pattern, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, depth_of, role_part
 from freehold.snowflake.kinds.grants.access_levels import LEVELS
@@ -36,7 +36,7 @@ from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
-from freehold.snowflake.sql.privileges import privilege_warnings
+from freehold.snowflake.sql.privileges import privilege_warnings, single_privilege_error
 from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords
 
 MAX_ENTRIES = 1000

@@ -124,9 +124,10 @@ def _print_summary(folder: Folder, out: Path) -> None:
     for sentence, lists in folder.requirements.sections:
         _print_heading(f"\n{sentence}")
         console.print_fields([(rule, format_names(entries)) for rule, entries in lists.items()])
+    if folder.requirements.sections:
+        typer.echo(f"The complete lists are at the end of {KUSTOMIZATION}.")
     if folder.files:
-        path = console.escape_unprintable(shlex.quote(str(out)))
-        typer.echo(f"\nThe complete lists are at the end of {KUSTOMIZATION}. Next, run: freehold plan -k {path}")
+        typer.echo(f"\nNext, run: freehold plan -k {console.escape_unprintable(shlex.quote(str(out)))}")
 
 
 def _print_counts(heading: str, column: str, values: Sequence[str]) -> None:

@@ -63,7 +63,7 @@ _FIELDS_BY_ATTRIBUTE: Mapping[str, tuple[str, ...]] = {
 _PREFIX = re.compile(r"^(is|saml2|external_oauth)_")
 
 _COMPUTED = re.compile(
-    r"id|fully_qualified_name|\w+_output|(related_)?parameters|timeouts|owner|created_on|next_value|stale|is_primary"
+    r"id|(fully_)?qualified_name|\w+_output|(related_)?parameters|timeouts|owner|created_on|next_value|stale|is_primary"
     r"|(secret|stage|stream|service)_type|\w+_language|cloud|schema_evolution_record|notification_channel"
     r"|(\w+_)?iam_user(_arn)?|(api_aws|aws|aws_sns|aws_sqs)_external_id|\w+_service_account|azure_consent_url"
     r"|azure_multi_tenant_app_name|has_rsa_public_key"

@@ -151,7 +151,7 @@ def drafts(instance: Instance, databases: parameters.DatabaseLevels) -> Iterator
 def _resource(instance: Instance, draft: Draft) -> tuple[_Resource, list[Omission]]:
     kind = KINDS[draft.kind]
     spec = None if draft.is_partial else _make_valid(kind, draft)
-    notes = [f"Not converted: {each.attribute} ({each.reason})." for each in draft.omissions]
+    notes = [f"Not converted: {each.attribute} ({each.reason})." for each in draft.omissions] + draft.notes
     if instance.alias:
         notes.append(f"Terraform used the provider alias {instance.alias}. Check providerRef and useRole.")
     if instance.is_tainted:

@@ -47,6 +47,7 @@ class Draft:
     values: dict[str, Any]
     spec: dict[str, Any] = field(default_factory=dict)
     omissions: list[Omission] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
     is_partial: bool = False
 
     def take(self, key: str) -> Any:

@@ -59,6 +59,8 @@ def take_parameters(kind: Kind, draft: Draft, databases: DatabaseLevels) -> None
     levels = recorded_levels(draft.values)
     if kind.object_class == "DATABASE":
         levels = dict(databases.get(unquote(draft.values.get("name") or ""), {}))
+    # Since 0.93, the provider reads every parameter of a database, so 0 is not a placeholder there.
+    is_read = "max_data_extension_time_in_days" in draft.values
     for key in list(draft.values):
         field = find_field(kind.spec, key)
         if not (field.property.source.startswith("parameters.") if field else key in levels or _map_field(kind, key)):
@@ -66,9 +68,9 @@ def take_parameters(kind: Kind, draft: Draft, databases: DatabaseLevels) -> None
         value = draft.values.pop(key)
         if levels.get(key) in (kind.object_type, kind.object_class) and value not in (None, ""):
             set_parameter(kind, draft, key, value)
-        elif key not in levels and not _may_be_default(key, value, field):
-            reason = f"the state does not show whether {value!r} is inherited; if it is not, add it to the manifest"
-            draft.omissions.append(Omission(key, reason))
+        elif key not in levels and not _may_be_default(key, value, field, is_read=is_read):
+            set_parameter(kind, draft, key, value)
+            draft.notes.append(f"If {key} is inherited, adoption sets the same value here. The state does not show that.")
 
 
 def set_parameter(kind: Kind, draft: Draft, key: str, value: object) -> None:
@@ -95,5 +97,6 @@ def _map_field(kind: Kind, key: str) -> Field | None:
     return next((each for each in maps if each.property.items and key.upper() in each.property.items.members), None)
 
 
-def _may_be_default(key: str, value: object, field: Field | None) -> bool:
-    return is_unset(key, value, field) or str(value).upper() == str(_DEFAULTS.get(key)).upper()
+def _may_be_default(key: str, value: object, field: Field | None, *, is_read: bool) -> bool:
+    is_zero = is_read and key in _DEFAULTS and value == 0
+    return (is_unset(key, value, field) and not is_zero) or str(value).upper() == str(_DEFAULTS.get(key)).upper()

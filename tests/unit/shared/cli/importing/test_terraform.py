@@ -93,12 +93,16 @@ def test_older_shapes_and_unusual_names(name: str, values: dict[str, Any], specs
     assert ([each.spec for each in result.resources], result.failures) == (specs, ())
 
 
-@pytest.mark.parametrize(("level", "days", "failures"), [("DATABASE", 7, 0), ("ACCOUNT", None, 0), ("SCHEMA", None, 1)])
-def test_a_database_parameter_is_written_only_if_a_schema_shows_its_level(level: str, days: int, failures: int) -> None:
+@pytest.mark.parametrize(
+    ("level", "days", "written", "has_note"),
+    [("DATABASE", 1, 1, False), ("ACCOUNT", 7, None, False), ("SCHEMA", 1, None, False), ("SCHEMA", 0, 0, True)],
+)
+def test_a_schema_shows_whether_its_database_sets_a_parameter(level: str, days: int, written: int, has_note: bool) -> None:
     key = "data_retention_time_in_days"
-    schema = {"database": "D", "name": "S", key: 7, "parameters": [{key: [{"level": level}]}]}
-    result = convert(("database", {"name": "D", key: 7}), ("schema", schema))
-    assert (result.resources[0].spec.get("dataRetentionTimeInDays"), len(result.failures)) == (days, failures)
+    schema = {"database": "D", "name": "S", key: days, "parameters": [{key: [{"level": level}]}]}
+    values = {"name": "D", key: days, "max_data_extension_time_in_days": 14}
+    database = convert(("database", values), ("schema", schema)).resources[0]
+    assert (database.spec.get("dataRetentionTimeInDays"), "is inherited" in database.notes[-1]) == (written, has_note)
 
 
 def test_overlapping_grants_declare_each_privilege_once() -> None:

@@ -348,7 +348,6 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - {rule: self == oldSelf}
-              tls: {type: object, x-kubernetes-preserve-unknown-fields: true}
             required: [provisioner]
             type: object
             x-kubernetes-validations:
@@ -357,7 +356,6 @@ spec:
             - {rule: '!(has(self.config.connectionPooler) && has(self.config.connectionPooler.enabled) && self.config.connectionPooler.enabled) || has(self.cnpg) && has(self.cnpg.connectionPooler)'}
             - {rule: '!(has(self.config.backup) && has(self.config.backup.enabled) && self.config.backup.enabled) || has(self.cnpg) && has(self.cnpg.backup) && (has(self.cnpg.backup.volumeSnapshot) || has(self.cnpg.backup.barmanObjectStore))'}
             - {rule: has(self.config) == has(oldSelf.config)}
-            - {rule: '!has(self.tls)'}
           status:
             default: {observedGeneration: -1}
             properties:

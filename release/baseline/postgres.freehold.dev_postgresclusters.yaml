@@ -52,7 +52,6 @@ spec:
                   enabled: {type: boolean}
                   schedule: {maxLength: 128, pattern: '^(\S+\s+){4}\S+$', type: string}
                 type: object
-              blueGreen: {type: object, x-kubernetes-preserve-unknown-fields: true}
               bootstrapFrom:
                 properties:
                   cluster:
@@ -202,7 +201,6 @@ spec:
                   number: {format: int64, maximum: 9, minimum: 0, type: integer}
                 required: [number]
                 type: object
-              tls: {type: object, x-kubernetes-preserve-unknown-fields: true}
               walStorage: {maxLength: 32, pattern: '^\+?([0-9]+(\.[0-9]*)?|\.[0-9]+)(([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{1,2}))?$', x-kubernetes-int-or-string: true}
             required: [class]
             type: object
@@ -217,8 +215,6 @@ spec:
             - {rule: '!has(oldSelf.postgresVersion) || has(self.postgresVersion) && int(self.postgresVersion.split(''.'')[0]) >= int(oldSelf.postgresVersion.split(''.'')[0])'}
             - {rule: has(self.bootstrapFrom) == has(oldSelf.bootstrapFrom)}
             - {rule: has(self.passwordConfig) == has(oldSelf.passwordConfig)}
-            - {rule: '!has(self.tls)'}
-            - {rule: '!has(self.blueGreen)'}
           status:
             default: {observedGeneration: -1}
             properties:

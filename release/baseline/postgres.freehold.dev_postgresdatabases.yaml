@@ -99,20 +99,6 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - {rule: self == oldSelf}
-                    monitoring:
-                      properties:
-                        customQueriesConfigMap:
-                          items:
-                            properties:
-                              key: {maxLength: 253, minLength: 1, type: string}
-                              name: {maxLength: 253, minLength: 1, type: string}
-                            required: [name, key]
-                            type: object
-                          maxItems: 100
-                          type: array
-                      type: object
-                      x-kubernetes-validations:
-                      - {rule: '!has(self.customQueriesConfigMap)'}
                     name: {maxLength: 30, minLength: 1, pattern: '^[a-z][a-z0-9]*$', type: string}
                     passwordConfig:
                       properties:

@@ -151,7 +151,7 @@ spec:
               transient: {type: boolean}
               useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               userTaskManagedInitialWarehouseSize:
-                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE]
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE]
                 type: string
               userTaskMinimumTriggerIntervalInSeconds: {format: int64, maximum: 604800, minimum: 10, type: integer}
               userTaskTimeoutMs: {format: int64, maximum: 604800000, minimum: 0, type: integer}

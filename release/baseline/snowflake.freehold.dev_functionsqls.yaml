@@ -115,9 +115,6 @@ spec:
                 enum: [ALL, NONE]
                 type: string
               name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
-              nullInputBehavior:
-                enum: [CALLED ON NULL INPUT, RETURNS NULL ON NULL INPUT, STRICT]
-                type: string
               paused: {default: false, type: boolean}
               previousName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               providerRef:
@@ -150,7 +147,6 @@ spec:
             - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
             - {rule: (!has(self.schemaName)) || (has(self.databaseRef) || has(self.databaseName))}
             - {rule: '!has(self.memoizable) || !self.memoizable || !has(self.volatility) || self.volatility == ''IMMUTABLE'''}
-            - {rule: '!has(self.nullInputBehavior)'}
           status:
             default: {observedGeneration: -1}
             properties:

@@ -250,7 +250,6 @@ spec:
               warehouse: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               workloadIdentity:
                 properties:
-                  audience: {maxLength: 1024, type: string}
                   impersonationPath:
                     items: {maxLength: 2048, minLength: 1, type: string}
                     maxItems: 10
@@ -260,11 +259,7 @@ spec:
                     default: OIDC
                     enum: [OIDC, AWS, GCP, Azure]
                     type: string
-                  tokenFilePath: {maxLength: 1024, type: string}
                 type: object
-                x-kubernetes-validations:
-                - {rule: '!has(self.tokenFilePath)'}
-                - {rule: '!has(self.audience)'}
             required: [authenticationType]
             type: object
             x-kubernetes-validations:

@@ -155,10 +155,10 @@ spec:
                 required: [name]
                 type: object
               serverlessTaskMaxStatementSize:
-                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE]
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE]
                 type: string
               serverlessTaskMinStatementSize:
-                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE]
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE]
                 type: string
               sessionParameters:
                 additionalProperties: {maxLength: 4096, type: string}
@@ -181,7 +181,7 @@ spec:
                 type: string
               useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               userTaskManagedInitialWarehouseSize:
-                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE]
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE]
                 type: string
               userTaskMinimumTriggerIntervalInSeconds: {format: int64, maximum: 604800, minimum: 10, type: integer}
               userTaskTimeoutMs: {format: int64, maximum: 604800000, minimum: 0, type: integer}

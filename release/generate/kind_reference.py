@@ -14,7 +14,7 @@ from typing import Any
 
 from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
 from freehold.api.resource import Resource
-from freehold.catalog.crd import NOT_SUPPORTED, build_crd, structural_schema
+from freehold.catalog.crd import build_crd, structural_schema
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.snowflake.kinds.registry import KINDS
@@ -223,11 +223,10 @@ def _field_rows(spec: dict[str, Any], names: Iterable[str]) -> Iterator[FieldRow
 
 
 def _field_properties(fields: Iterable[SpecField]) -> Iterator[tuple[str, Property]]:
-    """Yield each supported field's name and property. A reference uses the property of the field it resolves to."""
+    """Yield each field's name and property. A reference uses the property of the field it resolves to."""
     by_attribute = {each.attribute: each for each in fields}
     for each in by_attribute.values():
-        if not each.property.unsupported:
-            yield each.name, by_attribute.get(each.property.resolves_to or "", each).property
+        yield each.name, by_attribute.get(each.property.resolves_to or "", each).property
 
 
 def _format_destination(kind: str, path: str) -> str:
@@ -244,8 +243,6 @@ def _cells(path: str, node: dict[str, Any], *, required: bool) -> Iterator[Field
     if default not in (None, {}):
         notes.append(f"Default: `{default if isinstance(default, str) else json.dumps(default)}`.")
     yield path, (f"`{path}`" + (" (required)" if required else ""), _format_type(node), " ".join(filter(None, notes)))
-    if description.startswith(NOT_SUPPORTED):
-        return
     for name, child in element.get("properties", {}).items():
         if not (_is_reference(element) and name in _REFERENCE_FIELDS):
             yield from _cells(f"{path}{suffix}.{name}", child, required=name in element.get("required", ()))

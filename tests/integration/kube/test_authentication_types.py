@@ -73,11 +73,6 @@ INVALID = {
         WORKLOAD | {"workloadIdentity": {"impersonationPath": ["a"]}},
         "impersonationPath requires the provider AWS or GCP",
     ),
-    "token file": (
-        WORKLOAD | {"workloadIdentity": {"tokenFilePath": "/var/run/secrets/x"}},
-        "the chart sets the token path",
-    ),
-    "audience": (WORKLOAD | {"workloadIdentity": {"audience": "x"}}, "chart value workloadIdentity.audience"),
     "token URL without TLS": (CLIENT | {"oauth": OAUTH | {"tokenRequestURL": "http://idp.example.com"}}, "^https://"),
     "two Secrets": (
         KEY_PAIR | {"proxy": PROXY | {"credentialsRef": {"name": "other", "key": "proxy"}}},

@@ -90,7 +90,6 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "pooler metrics without pooler": (CLASS, ("config", "connectionPooler"), REMOVE, "requires connectionPooler"),
     "pooler mode statement": (CLASS, ("cnpg", "connectionPooler", "mode"), "statement", "Unsupported value"),
     "a retention in weeks": (CLASS, ("cnpg", "backup", "barmanObjectStore", "retentionPolicy"), "4w", "should match"),
-    "custom certificates": (CLASS, ("tls",), {"certificates": {"mode": "certManager"}}, "NotSupported"),
     "zero storage": (CLASS, ("config", "storage"), "0", "storage must be greater than 0"),
     "invalid quantity": (CLASS, ("config", "storage"), "50 Gi", "should match"),
     "eleven instances": (CLASS, ("config", "instances"), 11, "less than or equal to 10"),
@@ -125,7 +124,6 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
         CLUSTER, (*RESTORE, "recoveryTarget"), {"type": "lsn", "value": "0x30"}, "must be an LSN"
     ),
     "an empty class": (CLUSTER, ("class",), "", "at least 1"),
-    "upgrades by two clusters": (CLUSTER, ("blueGreen",), {"enabled": True}, "NotSupported"),
     "no database": (DATABASE, ("databases",), [], "at least 1 items"),
     "eleven databases": (DATABASE, ("databases",), [{"name": f"d{n}"} for n in range(11)], "at most 10 items"),
     "duplicate database": (DATABASE, ("databases",), [{"name": "a"}, {"name": "a"}], "Duplicate value"),
@@ -144,12 +142,6 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
         DATABASE, (*SECOND, "passwordConfig", "externalRWSecretRef", "name"), "a", "a different Secret"
     ),
     "reader Secret without read-only role": (DATABASE, (*SECOND, "roRoleName"), "reader", "requires readOnlyRole"),
-    "metrics of one database": (
-        DATABASE,
-        (*FIRST, "monitoring"),
-        {"customQueriesConfigMap": [{"name": "a", "key": "b"}]},
-        "NotSupported",
-    ),
 }  # fmt: skip
 
 UPDATES: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {

@@ -32,7 +32,6 @@ from freehold.custom_kind import CustomKind
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import POSTGRES_GROUP
-from freehold.snowflake.kinds.registry import unsupported_fields
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.touched import name_warnings
 from freehold.snowflake.planner import diff, hashes, validation
@@ -75,12 +74,11 @@ def spec_errors(kind: DeclaredKind, spec: Any) -> tuple[str, ...]:
     """Return the errors in a spec that its schema cannot detect, one message each."""
     if isinstance(kind, CustomKind):
         return kind.validate(spec)
-    unsupported = (f"spec.{name}: {reason}" for name, reason in unsupported_fields(spec))
-    return (*unsupported, *validation.validate_spec(kind, spec))
+    return validation.validate_spec(kind, spec)
 
 
 def spec_valid(subject: Subject[Any, Any]) -> Iterator[Finding]:
-    """Deny a spec that breaks the rules of its kind or sets unsupported fields."""
+    """Deny a spec that breaks the rules of its kind."""
     if errors := subject.errors(spec_errors):
         yield error(Cause.INVALID, *errors, tolerable=True)
 
@@ -98,18 +96,12 @@ def _comparable(new: SnowflakeSubject, old: SnowflakeSubject) -> bool:
     if new.comparable is None:
         # A value that both specs have is rendered only once.
         new.comparable = not (
-            _is_invalid(old)
-            or _is_invalid(new)
+            old.errors(spec_errors)
+            or new.errors(spec_errors)
             or new.errors(render_errors)
             or list(render_errors(old.kind, old.spec, diff.differing_fields(new.kind, old.spec, new.spec)))
         )
     return new.comparable
-
-
-def _is_invalid(subject: SnowflakeSubject) -> bool:
-    """Return True if a spec has errors other than unsupported fields, which do not affect a comparison."""
-    errors = subject.errors(spec_errors)
-    return bool(errors) and len(errors) > len(unsupported_fields(subject.spec))
 
 
 def signature_unchanged(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:

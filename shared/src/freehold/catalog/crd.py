@@ -23,9 +23,6 @@ _CHANGE_NOTES = {
 _CONDITIONAL_RECREATE_NOTE = f"Some changes require {_FORCE_NEW_HINT}"
 _IMMUTABLE_HINT = "to change it, create a new resource"
 
-NOT_SUPPORTED = "Not supported"
-"""Prefix of the description of a field that this release rejects."""
-
 
 def build_crd(resource: Resource) -> dict[str, Any]:
     """Return the CustomResourceDefinition of a resource as a dict."""
@@ -92,10 +89,6 @@ def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[R
             _add_rules(node, _derive_rules(inner, node))
     for each in spec_fields(model):
         node = node_schema["properties"][each.name]
-        if reason := each.property.unsupported:
-            node["description"] = f"{NOT_SUPPORTED}: {reason}."
-            yield Rule(f"!has(self.{each.name})", f"NotSupported: {reason}", each.name)
-            continue
         if each.property.immutable:
             node["description"] += " Immutable."
         elif each.property.change in _CHANGE_NOTES:

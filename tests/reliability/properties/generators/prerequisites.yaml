@@ -499,7 +499,6 @@ unobserved:
   - FailoverGroup.allowedExternalVolumes
   - FailoverGroup.errorIntegration
   - FileFormat.snappyCompression
-  - FunctionSQL.nullInputBehavior
   - FunctionSQL.volatility
   - ProcedureSQL.nullInputBehavior
   - ProcedureSQL.volatility

@@ -20,12 +20,6 @@ def _page(kind: str) -> str:
     return page(next(each for each in RESOURCES if each.kind == kind), None)
 
 
-def test_unsupported_field_is_marked_and_not_applied() -> None:
-    rows = [each for each in _page("FunctionSQL").splitlines() if each.startswith("| `nullInputBehavior`")]
-    assert len(rows) == 1
-    assert "| Not supported: " in rows[0]
-
-
 def test_reference_is_one_row() -> None:
     assert _cells("Task", "warehouseRef")["Type"] == "reference"
     assert "`warehouseRef." not in _page("Task")

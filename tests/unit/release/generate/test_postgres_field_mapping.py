@@ -21,19 +21,19 @@ from release.generate.kind_reference import DESTINATIONS
 from tests.harness.postgres_specs import STORE
 
 UNMAPPED_FIELDS = {
-    *(("PostgresClusterClass", field) for field in ("provisioner", "tls")),
+    ("PostgresClusterClass", "provisioner"),
     *(
         ("PostgresCluster", field)
         for field in (
             *("class", "clusterDeletionPolicy", "adoptionPolicy", "postgresMajorUpgradeConfig.allow"),
-            *("postgresMajorUpgradeConfig.strategy", "allowedNamespaces", "paused", "tls", "blueGreen"),
+            *("postgresMajorUpgradeConfig.strategy", "allowedNamespaces", "paused"),
             *("allowedExtensions", "allowedAdoptions"),
         )
     ),
-    *(("PostgresDatabase", field) for field in ("paused", "databases[].adoptionPolicy", "databases[].monitoring")),
+    *(("PostgresDatabase", field) for field in ("paused", "databases[].adoptionPolicy")),
     ("PostgresDatabase", "databases[].deletionPolicy"),
 }
-"""Fields that only control Freehold's behavior, or that are rejected."""
+"""Fields that only control Freehold's behavior."""
 
 CLASS: Mapping[str, Any] = {
     "provisioner": "postgresql.cnpg.io",

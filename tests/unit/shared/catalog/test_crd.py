@@ -12,6 +12,7 @@ from freehold.api.resource import Resource
 from freehold.catalog.crd import build_crd
 from freehold.catalog.registry import RESOURCES
 from freehold.claims.model import CLAIM
+from freehold.snowflake.kinds.common.sizes import SIZE
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
@@ -72,18 +73,19 @@ def test_claim_identity_is_immutable() -> None:
     assert [each["rule"] for each in spec["x-kubernetes-validations"]] == ["self.identity == oldSelf.identity"]
 
 
-def test_unsupported_field_is_declared_and_rejected_with_reason() -> None:
-    spec = _schema(KINDS["FunctionSQL"].resource)["properties"]["spec"]
-    assert "nullInputBehavior" in spec["properties"]
-    (rule,) = (each for each in spec["x-kubernetes-validations"] if each["rule"] == "!has(self.nullInputBehavior)")
-    assert rule["fieldPath"] == ".nullInputBehavior"
-    assert rule["message"].startswith("NotSupported: SQL functions are always called")
+@pytest.mark.parametrize(("kind", "has_field"), [("FunctionSQL", False), ("ProcedureSQL", True)])
+def test_a_field_that_snowflake_rejects_does_not_exist(kind: str, has_field: bool) -> None:
+    spec = _schema(KINDS[kind].resource)["properties"]["spec"]
+    assert ("nullInputBehavior" in spec["properties"]) is has_field
 
 
-def test_descriptions_mark_unsupported_and_immutable_fields() -> None:
+def test_each_warehouse_size_has_one_spelling() -> None:
+    sizes = _schema(KINDS["Warehouse"].resource)["properties"]["spec"]["properties"]["warehouseSize"]["enum"]
+    assert len(sizes) == len(set(map(SIZE.canonical, sizes))) == 10
+
+
+def test_descriptions_mark_immutable_fields() -> None:
     fields = _schema(KINDS["Database"].resource)["properties"]["spec"]["properties"]
-    function_fields = _schema(KINDS["FunctionSQL"].resource)["properties"]["spec"]["properties"]
-    assert function_fields["nullInputBehavior"]["description"].startswith("Not supported: ")
     assert fields["name"]["description"].endswith("an edit must resolve to the same object.")
     assert _schema(PROVIDER_CONFIG)["properties"]["spec"]["properties"]["user"]["description"].endswith("Immutable.")
     force_new_note = "the freehold.dev/force-new annotation, which drops and recreates the object."

@@ -116,7 +116,7 @@ def fields_of(model: type[Model]) -> Mapping[str, Field]:
         name, inner = info.alias or attribute, nested_model(info.annotation)
         prop = properties[name].property if name in properties else Property()
         is_alternative = bool(inner and (issubclass(inner, Reference) or prop.resolves_to))
-        if attribute not in ObjectSpec.model_fields and not is_alternative and not prop.unsupported:
+        if attribute not in ObjectSpec.model_fields and not is_alternative:
             declared = next((each for each in declarations(info).get("value", ()) if isinstance(each, Names)), None)
             fields[normalized(name)] = Field(name, schemas[name], inner, prop, declared, info.is_required())
     return fields

@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from freehold.api.common import ObjectName
-from freehold.api.markers import immutable, unsupported
+from freehold.api.markers import immutable
 from freehold.api.model import Model
 from freehold.api.resource import READY, Domain, PrinterColumn, Resource, Rule
 from freehold.api.text import Content
@@ -28,7 +28,6 @@ from freehold.postgres.api.common import (
     KeySelector,
     LocalReference,
     ObjectReference,
-    Opaque,
     PhasedStatus,
     ShortText,
     grow_only_rule,
@@ -291,12 +290,6 @@ class PostgresClusterSpec(ClusterSettings):
     """Stops all instances and keeps their volumes. Defaults to false."""
     paused: bool = False
     """Pauses reconciliation. No changes are made while this is true."""
-    tls: Opaque | None = unsupported("CloudNativePG issues and renews the certificates; remove tls")
-    """Additional names for the server certificate."""
-    blue_green: Opaque | None = unsupported(
-        "upgrades are performed in place; set postgresMajorUpgradeConfig.allow instead"
-    )
-    """Blue/green upgrades through a second cluster."""
 
 
 def allows_namespace(spec: PostgresClusterSpec, cluster_namespace: str, namespace: str) -> bool:

@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 from pydantic import Field, StringConstraints
 
 from freehold.api.common import ObjectName
-from freehold.api.markers import immutable, unsupported
+from freehold.api.markers import immutable
 from freehold.api.model import Model
 from freehold.api.resource import Domain, PrinterColumn, Resource, Rule, only_when
 from freehold.api.text import Content, Text
@@ -21,7 +21,6 @@ from freehold.postgres.api.common import (
     LAST_COLUMNS,
     PHASE,
     KeySelector,
-    Opaque,
     PhasedStatus,
     ShortText,
     StringMap,
@@ -182,8 +181,6 @@ class PostgresClusterClassSpec(Model):
     """
     cnpg: CnpgConfig | None = None
     """CloudNativePG settings. Clusters cannot override them, and changes apply to all clusters of the class."""
-    tls: Opaque | None = unsupported("CloudNativePG issues and renews the certificates; remove tls")
-    """Source of the server certificates."""
 
 
 class PostgresClusterClassStatus(PhasedStatus):

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
-from pydantic import ConfigDict, Field, StringConstraints, WithJsonSchema
+from pydantic import ConfigDict, Field, StringConstraints
 from pydantic.config import JsonDict
 
 from freehold.api.common import ObjectName, Status
@@ -25,11 +25,6 @@ DATABASES = ResourceType(POSTGRES_GROUP, VERSION, "postgresdatabases", "Postgres
 ShortString = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 ShortText = Annotated[ShortString, Content.TEXT]
 StringMap = Annotated[dict[Text, Annotated[Text, StringConstraints(max_length=4096)]], Field(max_length=500)]
-
-Opaque = Annotated[
-    dict[str, Any], Content.TEXT, WithJsonSchema({"type": "object", "x-kubernetes-preserve-unknown-fields": True})
-]
-"""Type of unsupported fields, which are rejected regardless of their content."""
 
 
 class LocalReference(Model):

@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field, StringConstraints
 
 from freehold.api.common import Reference, ResourceRef
-from freehold.api.markers import immutable, unsupported
+from freehold.api.markers import immutable
 from freehold.api.model import Model
 from freehold.api.resource import READY, Domain, PrinterColumn, Resource, Rule, with_cel_rules
 from freehold.api.text import Content, Names
@@ -118,19 +118,6 @@ class DatabasePasswordConfig(Model):
     """Secret with the password of the read-only role. Requires readOnlyRole. By default the password is generated."""
 
 
-class DatabaseMonitoring(Model):
-    """Metrics settings for a database."""
-
-    custom_queries_config_map: list[KeySelector] | None = unsupported(
-        (
-            "add them to monitoring.customQueriesConfigMap of the PostgresCluster, with this database in "
-            "target_databases"
-        ),
-        max_length=100,
-    )
-    """ConfigMap keys that contain additional metrics queries."""
-
-
 def _locale_provider_rule(field: str, provider: str) -> Rule:
     return Rule(
         f"!has(self.{field}) || has(self.localeProvider) && self.localeProvider == '{provider}'",
@@ -225,8 +212,6 @@ class DatabaseDefinition(Model):
     """Default tablespace of the database."""
     password_config: DatabasePasswordConfig | None = immutable()
     """User-provided passwords for the roles. By default passwords are generated."""
-    monitoring: DatabaseMonitoring | None = None
-    """Metrics settings for the database."""
 
     @property
     def admin_role(self) -> str:

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from functools import cache
 
 from freehold.api.model import Model, nested_model
 from freehold.api.resource import Domain
 from freehold.snowflake.kinds.common.discovery import declared_kinds
 from freehold.snowflake.model.kind import InvalidKind, Kind
 from freehold.snowflake.model.property import spec_fields
-from freehold.snowflake.model.references import iter_items
-from freehold.snowflake.model.spec import SnowflakeSpec
 
 
 def check_named_kinds(by_name: Mapping[str, Kind]) -> None:
@@ -40,30 +37,3 @@ check_named_kinds(KINDS)
 def kinds_in_domain(domain: Domain) -> tuple[Kind, ...]:
     """Return the kinds that the controller of a domain reconciles."""
     return tuple(kind for kind in KINDS.values() if kind.domain is domain)
-
-
-def unsupported_fields(spec: SnowflakeSpec) -> tuple[tuple[str, str], ...]:
-    """Return the manifest path and reason for each unsupported field that a spec sets."""
-    return tuple(_iter_unsupported("", spec))
-
-
-@cache
-def _unsupported_attributes(model: type[Model]) -> tuple[tuple[str, str, str | None], ...]:
-    """Return (attribute, manifest name, reason) of each unsupported field. A field that contains one has no reason."""
-    reasons = {each.attribute: each.property.unsupported for each in spec_fields(model)}
-    return tuple(
-        (attribute, info.alias or attribute, reasons.get(attribute))
-        for attribute, info in model.model_fields.items()
-        if reasons.get(attribute) or ((inner := nested_model(info.annotation)) and _unsupported_attributes(inner))
-    )
-
-
-def _iter_unsupported(prefix: str, model: Model) -> Iterator[tuple[str, str]]:
-    for attribute, name, reason in _unsupported_attributes(type(model)):
-        if (value := getattr(model, attribute)) is None:
-            continue
-        if reason:
-            yield prefix + name, reason
-        else:
-            for path, item in iter_items(prefix + name, value):
-                yield from _iter_unsupported(f"{path}.", item)

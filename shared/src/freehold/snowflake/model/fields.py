@@ -266,11 +266,6 @@ def action(**constraints: Unpack[Constraints]) -> Any:
     return declare(Property(create_only=True, create=False), constraints)
 
 
-def unsupported(reason: str, **constraints: Unpack[Constraints]) -> Any:
-    """Declare a field that exists for manifest compatibility and that this release rejects with `reason`."""
-    return declare(Property(unsupported=reason), constraints)
-
-
 def comment(**options: Unpack[Options]) -> Any:
     """Declare the COMMENT property."""
     options.setdefault("codec", Comment())

@@ -352,7 +352,6 @@ class Property:
         reference: Set for a reference to another resource.
         resolves_to: For a reference to a resource or Secret, the attribute that receives the name or value.
         item: The field is an attribute of a list item.
-        unsupported: Reason this release rejects the field, or None if it is supported.
         derived: Computes the value from the whole spec, if it depends on other fields.
         check: Validates the value, or each list element. Raises ValueError with a user-facing message.
         digest: For a value that cannot be observed, the SHOW column that changes with it. The value has drifted if the
@@ -393,7 +392,6 @@ class Property:
     reference: ReferenceTarget | None = None
     resolves_to: str | None = None
     item: bool = False
-    unsupported: str | None = None
     derived: Callable[[Any], Any] | None = None
     check: Callable[[Any], object] | None = None
     digest: str = ""
@@ -540,7 +538,7 @@ def spec_fields(model: type[BaseModel]) -> tuple[SpecField, ...]:
     for attribute, info in model.model_fields.items():
         prop = info.json_schema_extra
         if isinstance(prop, Marker):
-            prop = Property(immutable=prop.immutable, unsupported=prop.unsupported)
+            prop = Property(immutable=prop.immutable)
         if isinstance(prop, Property):
             targets = {prop.resolves_to or attribute, *(prop.reference.container_fields if prop.reference else ())}
             if unknown := targets - model.model_fields.keys():

@@ -12,7 +12,6 @@ from freehold.api.common import SecretKeyReference
 from freehold.api.model import Model
 from freehold.api.resource import Rule
 from freehold.api.text import Text
-from freehold.snowflake.model.fields import unsupported
 
 AuthenticationType = Literal[
     "KeyPair", "UsernamePassword", "WorkloadIdentity", "ProgrammaticAccessToken", "OAuthToken",
@@ -62,10 +61,6 @@ class WorkloadIdentity(Model):
     """ARNs of AWS roles, or email addresses of GCP service accounts, that the pod's identity assumes in this order. The
     last one logs in. Each must be in the installation's workloadIdentity.allowedImpersonation.
     """
-    token_file_path: Text | None = unsupported("the chart sets the token path; remove this field", max_length=1024)
-    """Path of the token file."""
-    audience: Text | None = unsupported("use the chart value workloadIdentity.audience instead", max_length=1024)
-    """Audience of the token."""
 
 
 class Proxy(Model):

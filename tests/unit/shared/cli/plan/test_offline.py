@@ -64,7 +64,7 @@ def test_plan_prints_the_statements_with_parents_resolved(tmp_path: Path) -> Non
     assert "must double-quote" in result.stderr
 
 
-def test_plan_reports_invalid_and_unsupported_fields(tmp_path: Path) -> None:
+def test_plan_reports_invalid_and_unknown_fields(tmp_path: Path) -> None:
     bad = MANIFESTS.replace("name: RAW}", "name: RAW, logLevel: LOUD}")
     bad += """---
 apiVersion: snowflake.freehold.dev/v1alpha1
@@ -75,7 +75,7 @@ spec: {databaseName: D, schemaName: S, name: F, returns: FLOAT, body: "1", nullI
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _write_manifests(tmp_path, bad)])
     assert result.exit_code == 1
     assert "spec.logLevel: Input should be 'TRACE'" in result.stderr
-    assert "spec.nullInputBehavior: NotSupported: SQL functions are always called" in result.stderr
+    assert "spec.nullInputBehavior: unknown field" in result.stderr
 
 
 def test_kinds_lists_every_kind() -> None:

@@ -104,11 +104,11 @@ ERROR_CASES = [
         HOSTS | _rule("PRIVATE_HOST_PORT", "a.example.com", "b.example.com"),
         "spec.valueList: type PRIVATE_HOST_PORT allows one value, not 2",
     ),
-    ("Task", {"serverlessTaskMinStatementSize": "SMALL", "serverlessTaskMaxStatementSize": "Small"}, None),
+    ("Task", {"serverlessTaskMinStatementSize": "SMALL", "serverlessTaskMaxStatementSize": "SMALL"}, None),
     (
         "Task",
-        {"serverlessTaskMinStatementSize": "LARGE", "serverlessTaskMaxStatementSize": "X-Small"},
-        "spec.serverlessTaskMinStatementSize: LARGE must not be larger than serverlessTaskMaxStatementSize (X-Small)",
+        {"serverlessTaskMinStatementSize": "LARGE", "serverlessTaskMaxStatementSize": "XSMALL"},
+        "spec.serverlessTaskMinStatementSize: LARGE must not be larger than serverlessTaskMaxStatementSize (XSMALL)",
     ),
     (
         "Task",
@@ -120,9 +120,9 @@ ERROR_CASES = [
     ),
     (
         "Task",
-        {"userTaskManagedInitialWarehouseSize": "2X-Large", "serverlessTaskMaxStatementSize": "XLARGE"},
+        {"userTaskManagedInitialWarehouseSize": "XXLARGE", "serverlessTaskMaxStatementSize": "XLARGE"},
         (
-            "spec.userTaskManagedInitialWarehouseSize: 2X-Large must not be larger than "
+            "spec.userTaskManagedInitialWarehouseSize: XXLARGE must not be larger than "
             "serverlessTaskMaxStatementSize (XLARGE)"
         ),
     ),
@@ -202,10 +202,10 @@ SNOWPARK = {"warehouseType": "SNOWPARK-OPTIMIZED"}
 
 WARNING_CASES = [
     ("Warehouse", SNOWPARK, None),
-    ("Warehouse", SNOWPARK | {"warehouseSize": "Small", "resourceConstraint": "MEMORY_1X"}, None),
+    ("Warehouse", SNOWPARK | {"warehouseSize": "SMALL", "resourceConstraint": "MEMORY_1X"}, None),
     (
         "Warehouse",
-        SNOWPARK | {"warehouseSize": "X-Small"},
+        SNOWPARK | {"warehouseSize": "XSMALL"},
         "resourceConstraint MEMORY_16X requires warehouseSize MEDIUM",
     ),
     (

@@ -1,7 +1,7 @@
 """Warehouse sizes and their canonical spellings.
 
-SHOW prints `2X-Large`, while DDL accepts `XXLARGE`, `X2LARGE` and `'2X-LARGE'` (see "CREATE WAREHOUSE"). Snowflake
-rejects `2XLARGE`, but Freehold accepts it because other tools do.
+A spec has one spelling for each size. SHOW prints `2X-Large`, and DDL accepts `XXLARGE`, `X2LARGE` and `'2X-LARGE'`
+(see "CREATE WAREHOUSE"). The codec reads all of these, and also `2XLARGE` from other tools.
 """
 
 from __future__ import annotations
@@ -10,21 +10,12 @@ from typing import Literal, get_args
 
 from freehold.snowflake.model.codecs import Choice
 
-ServerlessSize = Literal[
-    "XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE",
-    "X-Small", "Small", "Medium", "Large", "X-Large", "2X-Large",
-    "X-SMALL", "X-LARGE", "2X-LARGE", "X2LARGE", "2XLARGE",
-]  # fmt: skip
+ServerlessSize = Literal["XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE"]
 """Sizes of serverless tasks, up to XXLARGE (see "Introduction to tasks")."""
 
-Size = Literal[
-    ServerlessSize, "XXXLARGE", "X4LARGE", "X5LARGE", "X6LARGE",
-    "3X-Large", "4X-Large", "5X-Large", "6X-Large",
-    "3X-LARGE", "4X-LARGE", "5X-LARGE", "6X-LARGE", "X3LARGE",
-    "3XLARGE", "4XLARGE", "5XLARGE", "6XLARGE",
-]  # fmt: skip
+Size = Literal[ServerlessSize, "XXXLARGE", "X4LARGE", "X5LARGE", "X6LARGE"]
 
-ORDER = ("XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE", "XXXLARGE", "X4LARGE", "X5LARGE", "X6LARGE")
+ORDER: tuple[str, ...] = get_args(Size)
 """All sizes in ascending order. Each is twice as large as the previous size."""
 
 SIZE = Choice(
@@ -47,8 +38,3 @@ SIZE = Choice(
 def rank(size: str) -> int:
     """Return the index in `ORDER` of a size in any spelling."""
     return ORDER.index(SIZE.canonical(size))
-
-
-def spellings(*sizes: str) -> list[str]:
-    """Return all spellings of the given canonical sizes."""
-    return [each for each in get_args(Size) if SIZE.canonical(each) in sizes]

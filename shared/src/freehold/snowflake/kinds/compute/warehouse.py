@@ -17,7 +17,7 @@ from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split_exact, split_in_schema
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank, spellings
+from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
@@ -119,7 +119,7 @@ def _size_rules() -> Iterator[Rule]:
     for size, limit in _MAX_CLUSTERS_BY_SIZE.items():
         yield Rule(
             f"!has(self.maxClusterCount) || self.maxClusterCount <= {limit} || "
-            f"{size_unset_or}!(self.warehouseSize in {spellings(size)})",
+            f"{size_unset_or}self.warehouseSize != '{size}'",
             f"maxClusterCount must be at most {limit} for warehouseSize {size}",
             "maxClusterCount",
         )
@@ -128,12 +128,12 @@ def _size_rules() -> Iterator[Rule]:
         sizes = ORDER[ORDER.index(smallest) : ORDER.index(largest) + 1]
         yield Rule(
             f"!has(self.resourceConstraint) || self.resourceConstraint != '{constraint}' || "
-            f"{size_unset_or}self.warehouseSize in {spellings(*sizes)}",
+            f"{size_unset_or}self.warehouseSize in {list(sizes)}",
             f"resourceConstraint {constraint} requires a warehouseSize from {smallest} to {largest}",
             "warehouseSize",
         )
     yield Rule(
-        f"{size_unset_or}!(self.warehouseSize in {spellings(*_LARGEST_SIZES)}) || "
+        f"{size_unset_or}!(self.warehouseSize in {list(_LARGEST_SIZES)}) || "
         f"!(has(self.generation) && self.generation == '2') && !({_type_is(INTERACTIVE)})",
         f"sizes {' and '.join(_LARGEST_SIZES)} do not support generation 2 or warehouseType {INTERACTIVE}",
         "warehouseSize",
@@ -256,7 +256,7 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
     INTERACTIVE.
     """
     warehouse_size: Size | None = prop("WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP)
-    """Size of the warehouse, in any spelling that Snowflake uses. Removing the field keeps the current size."""
+    """Size of the warehouse. Removing the field keeps the current size."""
     max_cluster_count: int | None = prop(
         "MAX_CLUSTER_COUNT",
         show="max_cluster_count",

@@ -39,6 +39,7 @@ from freehold.snowflake.model.capabilities import (
     Query,
     ShowOptions,
     StepRewriter,
+    manifest_names,
 )
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Comment
 from freehold.snowflake.model.fields import (
@@ -511,6 +512,7 @@ def routine_kind(
         yield from language.validate(found)
         yield from validate(found)
 
+    fields = manifest_names(spec)
     return ObjectKind(
         spec=spec,
         domain=Domain.SCHEMA,
@@ -523,7 +525,7 @@ def routine_kind(
         queries=(DESCRIBE,),
         write_only={
             "arguments.defaultValue": (_argument_defaults, None),
-            **(_SQL_WRITE_ONLY_FIELDS if keyword == "SQL" else {}),
+            **{name: each for name, each in _SQL_WRITE_ONLY_FIELDS.items() if keyword == "SQL" and name in fields},
         },
         show=replace(ROUTINE_SHOW, parameters=True),
         # The syntax of a SQL function has no LANGUAGE clause.

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from typing import ClassVar
 
 from freehold.api.resource import Rule
 from freehold.api.text import SqlText
 from freehold.snowflake.kinds.routines import _common
-from freehold.snowflake.model.fields import keyword, unsupported
+from freehold.snowflake.model.fields import keyword
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import ClausePosition
 from freehold.snowflake.sql import datatypes, returns
@@ -17,10 +18,8 @@ from freehold.snowflake.sql import datatypes, returns
 class FunctionSQLSpec(_common.FunctionSpec):
     """A Snowflake user-defined function whose body is a SQL expression or query."""
 
-    null_input_behavior: _common.NullInputBehavior | None = unsupported(
-        "SQL functions are always called, even with NULL arguments; remove the field"
-    )
-    """Behavior if an argument is NULL."""
+    # Snowflake always calls a SQL function, even with NULL arguments, so this kind does not have the field.
+    null_input_behavior: ClassVar[None] = None  # type: ignore[misc]
     memoizable: bool | None = keyword(
         "MEMOIZABLE", position=ClausePosition.PROPERTIES, observe=column("is_memoizable"), source="show.is_memoizable"
     )

@@ -18,7 +18,7 @@
   spec: {name: DB, defaultDDLCollation: ''}
   create: CREATE DATABASE "DB" DEFAULT_DDL_COLLATION = ''
 - case: compute pools are identifiers inside a literal
-  spec: {name: DB, defaultNotebookComputePoolCPU: pool one, userTaskManagedInitialWarehouseSize: 2X-LARGE}
+  spec: {name: DB, defaultNotebookComputePoolCPU: pool one, userTaskManagedInitialWarehouseSize: XXLARGE}
   create: CREATE DATABASE "DB" DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU = '"pool one"' USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE = XXLARGE
 - case: transient false adds no keyword
   spec: {name: DB, transient: false}

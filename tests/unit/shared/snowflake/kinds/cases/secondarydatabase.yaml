@@ -28,7 +28,7 @@
     metricLevel: ALL
     suspendTaskAfterNumFailures: 0
     taskAutoRetryAttempts: 30
-    userTaskManagedInitialWarehouseSize: X2LARGE
+    userTaskManagedInitialWarehouseSize: XXLARGE
     userTaskTimeoutMs: 86400000
     userTaskMinimumTriggerIntervalInSeconds: 10
     quotedIdentifiersIgnoreCase: false

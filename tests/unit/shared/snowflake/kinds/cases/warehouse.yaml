@@ -11,12 +11,6 @@
 - case: lowercase x86 is preserved
   spec: {name: SP, warehouseType: SNOWPARK-OPTIMIZED, resourceConstraint: MEMORY_16X_x86}
   create: CREATE WAREHOUSE "SP" WAREHOUSE_TYPE = 'SNOWPARK-OPTIMIZED' RESOURCE_CONSTRAINT = 'MEMORY_16X_x86'
-- case: SHOW size spelling is converted to DDL spelling
-  spec: {name: WH, warehouseSize: 2X-Large}
-  create: CREATE WAREHOUSE "WH" WAREHOUSE_SIZE = 'XXLARGE'
-- case: size spelling that Snowflake rejects is converted
-  spec: {name: WH, warehouseSize: 3XLARGE}
-  create: CREATE WAREHOUSE "WH" WAREHOUSE_SIZE = 'XXXLARGE'
 - case: interactive warehouse uses CREATE INTERACTIVE WAREHOUSE
   spec: {name: IW, warehouseType: INTERACTIVE, tables: ['DB.S."t.1"', DB.S.A], fallbackWarehouse: WH}
   create: CREATE INTERACTIVE WAREHOUSE "IW" TABLES ("DB"."S"."A", "DB"."S"."t.1") FALLBACK_WAREHOUSE = "WH"
@@ -32,7 +26,7 @@
   show: {type: STANDARD, size: Large, auto_suspend: 60, comment: c, state: STARTED}
   update: [ALTER WAREHOUSE "WH" SET WAREHOUSE_SIZE = 'XLARGE' AUTO_SUSPEND = 600, ALTER WAREHOUSE "WH" UNSET COMMENT]
 - case: size spellings are equal
-  spec: {name: WH, warehouseSize: X2LARGE}
+  spec: {name: WH, warehouseSize: XXLARGE}
   tracked: [warehouseSize]
   show: {size: 2X-Large}
   update: []

@@ -6,14 +6,10 @@ from typing import Any
 
 import pytest
 
-from freehold.api.common import Reference
-from freehold.api.model import Model
-from freehold.snowflake.kinds.registry import KINDS, unsupported_fields
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.kinds.tables import _constraints, column_diff, table_columns
 from freehold.snowflake.kinds.tables._constraints import Constraint
 from freehold.snowflake.kinds.tables.table import TABLE
-from freehold.snowflake.model.fields import ref, unsupported
-from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff, hashes, validation
 
 KEY = {"name": "K", "type": "PrimaryKey", "columns": ["A"]}
@@ -121,27 +117,6 @@ def test_invalid_table_is_rejected_with_field_path(
 ) -> None:
     (message,) = table_errors(*columns, **spec)
     assert message.startswith(error)
-
-
-class _Item(Model):
-    target: str | None = None
-    table_ref: Reference | None = ref("Table", resolves_to="target")
-    legacy: bool | None = unsupported("remove the field")
-
-
-class _Spec(SnowflakeSpec):
-    items: list[_Item]
-    item: _Item
-    legacy: bool | None = unsupported("remove the field")
-
-
-def test_unsupported_fields_are_rejected_with_field_path() -> None:
-    references = {"tableRef": {"name": "x"}}
-    spec = _Spec.model_validate(
-        {"items": [{}, {**references, "legacy": True}], "item": {"legacy": True}, "legacy": True}
-    )
-    expected = {"items[1].legacy", "item.legacy", "legacy"}
-    assert {path for path, _ in unsupported_fields(spec)} == expected
 
 
 def spec(*declared: Any) -> Any:

@@ -803,10 +803,6 @@ spec:
                     type: array
                     description: Constraints on spreading the instances across topology domains.
                 type: object
-              tls:
-                type: object
-                x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: CloudNativePG issues and renews the certificates; remove tls.'
             required:
             - provisioner
             type: object
@@ -827,9 +823,6 @@ spec:
             - rule: has(self.config) == has(oldSelf.config)
               message: config is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .config
-            - rule: '!has(self.tls)'
-              message: 'NotSupported: CloudNativePG issues and renews the certificates; remove tls'
-              fieldPath: .tls
           status:
             description: Observed state of the class.
             properties:

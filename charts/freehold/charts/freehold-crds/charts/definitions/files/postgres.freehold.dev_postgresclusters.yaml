@@ -496,14 +496,6 @@ spec:
                 description: Pauses reconciliation. No changes are made while this is true.
                 type: boolean
                 default: false
-              tls:
-                type: object
-                x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: CloudNativePG issues and renews the certificates; remove tls.'
-              blueGreen:
-                type: object
-                x-kubernetes-preserve-unknown-fields: true
-                description: 'Not supported: upgrades are performed in place; set postgresMajorUpgradeConfig.allow instead.'
             required:
             - class
             type: object
@@ -542,12 +534,6 @@ spec:
             - rule: has(self.passwordConfig) == has(oldSelf.passwordConfig)
               message: passwordConfig is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .passwordConfig
-            - rule: '!has(self.tls)'
-              message: 'NotSupported: CloudNativePG issues and renews the certificates; remove tls'
-              fieldPath: .tls
-            - rule: '!has(self.blueGreen)'
-              message: 'NotSupported: upgrades are performed in place; set postgresMajorUpgradeConfig.allow instead'
-              fieldPath: .blueGreen
           status:
             description: Observed state of the cluster. In addition to Ready, the conditions include Available (CloudNativePG
               reports a healthy primary) and Converged (the cluster matches the spec).

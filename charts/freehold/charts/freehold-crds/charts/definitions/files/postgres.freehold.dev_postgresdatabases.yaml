@@ -301,37 +301,6 @@ spec:
                           != self.externalRWSecretRef.name)
                       - rule: self == oldSelf
                         message: passwordConfig is immutable; to change it, create a new resource
-                    monitoring:
-                      description: Metrics settings for the database.
-                      properties:
-                        customQueriesConfigMap:
-                          items:
-                            description: Reference to a key of a Secret or ConfigMap in the same namespace.
-                            properties:
-                              name:
-                                description: Name of the object.
-                                maxLength: 253
-                                minLength: 1
-                                type: string
-                              key:
-                                description: Key in the object's data.
-                                maxLength: 253
-                                minLength: 1
-                                type: string
-                            required:
-                            - name
-                            - key
-                            type: object
-                          maxItems: 100
-                          type: array
-                          description: 'Not supported: add them to monitoring.customQueriesConfigMap of the PostgresCluster,
-                            with this database in target_databases.'
-                      type: object
-                      x-kubernetes-validations:
-                      - rule: '!has(self.customQueriesConfigMap)'
-                        message: 'NotSupported: add them to monitoring.customQueriesConfigMap of the PostgresCluster, with
-                          this database in target_databases'
-                        fieldPath: .customQueriesConfigMap
                   required:
                   - name
                   type: object

@@ -336,13 +336,6 @@ spec:
               returnsNotNull:
                 type: boolean
                 description: Declares that the result is never NULL. Snowflake does not verify this.
-              nullInputBehavior:
-                enum:
-                - CALLED ON NULL INPUT
-                - RETURNS NULL ON NULL INPUT
-                - STRICT
-                type: string
-                description: 'Not supported: SQL functions are always called, even with NULL arguments; remove the field.'
               volatility:
                 enum:
                 - VOLATILE
@@ -421,9 +414,6 @@ spec:
             - rule: '!has(self.memoizable) || !self.memoizable || !has(self.volatility) || self.volatility == ''IMMUTABLE'''
               message: a VOLATILE function cannot be memoizable; set volatility to IMMUTABLE or remove it
               fieldPath: .memoizable
-            - rule: '!has(self.nullInputBehavior)'
-              message: 'NotSupported: SQL functions are always called, even with NULL arguments; remove the field'
-              fieldPath: .nullInputBehavior
           status:
             description: Most recently observed state of the object.
             properties:

@@ -248,22 +248,7 @@ spec:
                     type: array
                     description: ARNs of AWS roles, or email addresses of GCP service accounts, that the pod's identity assumes
                       in this order. The last one logs in. Each must be in the installation's workloadIdentity.allowedImpersonation.
-                  tokenFilePath:
-                    maxLength: 1024
-                    type: string
-                    description: 'Not supported: the chart sets the token path; remove this field.'
-                  audience:
-                    maxLength: 1024
-                    type: string
-                    description: 'Not supported: use the chart value workloadIdentity.audience instead.'
                 type: object
-                x-kubernetes-validations:
-                - rule: '!has(self.tokenFilePath)'
-                  message: 'NotSupported: the chart sets the token path; remove this field'
-                  fieldPath: .tokenFilePath
-                - rule: '!has(self.audience)'
-                  message: 'NotSupported: use the chart value workloadIdentity.audience instead'
-                  fieldPath: .audience
               allowedNamespaces:
                 items:
                   maxLength: 513

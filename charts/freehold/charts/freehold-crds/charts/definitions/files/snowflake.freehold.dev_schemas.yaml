@@ -374,17 +374,6 @@ spec:
                 - LARGE
                 - XLARGE
                 - XXLARGE
-                - X-Small
-                - Small
-                - Medium
-                - Large
-                - X-Large
-                - 2X-Large
-                - X-SMALL
-                - X-LARGE
-                - 2X-LARGE
-                - X2LARGE
-                - 2XLARGE
                 type: string
                 description: Compute size for the first runs of a serverless task.
               userTaskTimeoutMs:

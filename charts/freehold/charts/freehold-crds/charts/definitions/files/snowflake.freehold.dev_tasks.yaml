@@ -316,17 +316,6 @@ spec:
                 - LARGE
                 - XLARGE
                 - XXLARGE
-                - X-Small
-                - Small
-                - Medium
-                - Large
-                - X-Large
-                - 2X-Large
-                - X-SMALL
-                - X-LARGE
-                - 2X-LARGE
-                - X2LARGE
-                - 2XLARGE
                 type: string
                 description: Compute size for the first runs of a serverless task. Snowflake chooses the size for later runs.
               schedule:
@@ -495,17 +484,6 @@ spec:
                 - LARGE
                 - XLARGE
                 - XXLARGE
-                - X-Small
-                - Small
-                - Medium
-                - Large
-                - X-Large
-                - 2X-Large
-                - X-SMALL
-                - X-LARGE
-                - 2X-LARGE
-                - X2LARGE
-                - 2XLARGE
                 type: string
                 description: Minimum compute size of a serverless task.
               serverlessTaskMaxStatementSize:
@@ -516,17 +494,6 @@ spec:
                 - LARGE
                 - XLARGE
                 - XXLARGE
-                - X-Small
-                - Small
-                - Medium
-                - Large
-                - X-Large
-                - 2X-Large
-                - X-SMALL
-                - X-LARGE
-                - 2X-LARGE
-                - X2LARGE
-                - 2XLARGE
                 type: string
                 description: Maximum compute size of a serverless task.
               after:

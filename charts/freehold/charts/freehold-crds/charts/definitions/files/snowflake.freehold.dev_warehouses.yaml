@@ -258,37 +258,12 @@ spec:
                 - LARGE
                 - XLARGE
                 - XXLARGE
-                - X-Small
-                - Small
-                - Medium
-                - Large
-                - X-Large
-                - 2X-Large
-                - X-SMALL
-                - X-LARGE
-                - 2X-LARGE
-                - X2LARGE
-                - 2XLARGE
                 - XXXLARGE
                 - X4LARGE
                 - X5LARGE
                 - X6LARGE
-                - 3X-Large
-                - 4X-Large
-                - 5X-Large
-                - 6X-Large
-                - 3X-LARGE
-                - 4X-LARGE
-                - 5X-LARGE
-                - 6X-LARGE
-                - X3LARGE
-                - 3XLARGE
-                - 4XLARGE
-                - 5XLARGE
-                - 6XLARGE
                 type: string
-                description: Size of the warehouse, in any spelling that Snowflake uses. Removing the field keeps the current
-                  size.
+                description: Size of the warehouse. Removing the field keeps the current size.
               maxClusterCount:
                 maximum: 300
                 minimum: 1
@@ -479,76 +454,63 @@ spec:
               message: 'warehouseType SNOWPARK-OPTIMIZED does not support enableQueryAcceleration: true; set it to false or
                 remove it'
               fieldPath: .enableQueryAcceleration
-            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 160 || !has(self.warehouseSize) || !(self.warehouseSize
-                in [''LARGE'', ''Large''])'
+            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 160 || !has(self.warehouseSize) || self.warehouseSize
+                != ''LARGE'''
               message: maxClusterCount must be at most 160 for warehouseSize LARGE
               fieldPath: .maxClusterCount
-            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 80 || !has(self.warehouseSize) || !(self.warehouseSize
-                in [''XLARGE'', ''X-Large'', ''X-LARGE''])'
+            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 80 || !has(self.warehouseSize) || self.warehouseSize
+                != ''XLARGE'''
               message: maxClusterCount must be at most 80 for warehouseSize XLARGE
               fieldPath: .maxClusterCount
-            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 40 || !has(self.warehouseSize) || !(self.warehouseSize
-                in [''XXLARGE'', ''2X-Large'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE''])'
+            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 40 || !has(self.warehouseSize) || self.warehouseSize
+                != ''XXLARGE'''
               message: maxClusterCount must be at most 40 for warehouseSize XXLARGE
               fieldPath: .maxClusterCount
-            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 20 || !has(self.warehouseSize) || !(self.warehouseSize
-                in [''XXXLARGE'', ''3X-Large'', ''3X-LARGE'', ''X3LARGE'', ''3XLARGE''])'
+            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 20 || !has(self.warehouseSize) || self.warehouseSize
+                != ''XXXLARGE'''
               message: maxClusterCount must be at most 20 for warehouseSize XXXLARGE
               fieldPath: .maxClusterCount
-            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || !(self.warehouseSize
-                in [''X4LARGE'', ''4X-Large'', ''4X-LARGE'', ''4XLARGE''])'
+            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || self.warehouseSize
+                != ''X4LARGE'''
               message: maxClusterCount must be at most 10 for warehouseSize X4LARGE
               fieldPath: .maxClusterCount
-            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || !(self.warehouseSize
-                in [''X5LARGE'', ''5X-Large'', ''5X-LARGE'', ''5XLARGE''])'
+            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || self.warehouseSize
+                != ''X5LARGE'''
               message: maxClusterCount must be at most 10 for warehouseSize X5LARGE
               fieldPath: .maxClusterCount
-            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || !(self.warehouseSize
-                in [''X6LARGE'', ''6X-Large'', ''6X-LARGE'', ''6XLARGE''])'
+            - rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || self.warehouseSize
+                != ''X6LARGE'''
               message: maxClusterCount must be at most 10 for warehouseSize X6LARGE
               fieldPath: .maxClusterCount
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_1X'' || !has(self.warehouseSize)
-                || self.warehouseSize in [''XSMALL'', ''SMALL'', ''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''X-Small'',
-                ''Small'', ''Medium'', ''Large'', ''X-Large'', ''2X-Large'', ''X-SMALL'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'',
-                ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'',
-                ''3XLARGE'', ''4XLARGE'']'
+                || self.warehouseSize in [''XSMALL'', ''SMALL'', ''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''XXXLARGE'',
+                ''X4LARGE'']'
               message: resourceConstraint MEMORY_1X requires a warehouseSize from XSMALL to X4LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_1X_x86'' || !has(self.warehouseSize)
-                || self.warehouseSize in [''XSMALL'', ''SMALL'', ''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''X-Small'',
-                ''Small'', ''Medium'', ''Large'', ''X-Large'', ''2X-Large'', ''X-SMALL'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'',
-                ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'',
-                ''3XLARGE'', ''4XLARGE'']'
+                || self.warehouseSize in [''XSMALL'', ''SMALL'', ''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''XXXLARGE'',
+                ''X4LARGE'']'
               message: resourceConstraint MEMORY_1X_x86 requires a warehouseSize from XSMALL to X4LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_16X'' || !has(self.warehouseSize)
-                || self.warehouseSize in [''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''Medium'', ''Large'', ''X-Large'',
-                ''2X-Large'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''X5LARGE'',
-                ''X6LARGE'', ''3X-Large'', ''4X-Large'', ''5X-Large'', ''6X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''5X-LARGE'',
-                ''6X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'', ''5XLARGE'', ''6XLARGE'']'
+                || self.warehouseSize in [''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''XXXLARGE'', ''X4LARGE'', ''X5LARGE'',
+                ''X6LARGE'']'
               message: resourceConstraint MEMORY_16X requires a warehouseSize from MEDIUM to X6LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_16X_x86'' || !has(self.warehouseSize)
-                || self.warehouseSize in [''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''Medium'', ''Large'', ''X-Large'',
-                ''2X-Large'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'',
-                ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'
+                || self.warehouseSize in [''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''XXXLARGE'', ''X4LARGE'']'
               message: resourceConstraint MEMORY_16X_x86 requires a warehouseSize from MEDIUM to X4LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_64X'' || !has(self.warehouseSize)
-                || self.warehouseSize in [''LARGE'', ''XLARGE'', ''XXLARGE'', ''Large'', ''X-Large'', ''2X-Large'', ''X-LARGE'',
-                ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'',
-                ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'
+                || self.warehouseSize in [''LARGE'', ''XLARGE'', ''XXLARGE'', ''XXXLARGE'', ''X4LARGE'']'
               message: resourceConstraint MEMORY_64X requires a warehouseSize from LARGE to X4LARGE
               fieldPath: .warehouseSize
             - rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_64X_x86'' || !has(self.warehouseSize)
-                || self.warehouseSize in [''LARGE'', ''XLARGE'', ''XXLARGE'', ''Large'', ''X-Large'', ''2X-Large'', ''X-LARGE'',
-                ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'',
-                ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'
+                || self.warehouseSize in [''LARGE'', ''XLARGE'', ''XXLARGE'', ''XXXLARGE'', ''X4LARGE'']'
               message: resourceConstraint MEMORY_64X_x86 requires a warehouseSize from LARGE to X4LARGE
               fieldPath: .warehouseSize
-            - rule: '!has(self.warehouseSize) || !(self.warehouseSize in [''X5LARGE'', ''X6LARGE'', ''5X-Large'', ''6X-Large'',
-                ''5X-LARGE'', ''6X-LARGE'', ''5XLARGE'', ''6XLARGE'']) || !(has(self.generation) && self.generation == ''2'')
-                && !((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE''))'
+            - rule: '!has(self.warehouseSize) || !(self.warehouseSize in [''X5LARGE'', ''X6LARGE'']) || !(has(self.generation)
+                && self.generation == ''2'') && !((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE''))'
               message: sizes X5LARGE and X6LARGE do not support generation 2 or warehouseType INTERACTIVE
               fieldPath: .warehouseSize
             - rule: '!has(self.queryThroughputMultiplier) || self.queryThroughputMultiplier != 1'

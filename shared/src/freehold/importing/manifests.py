@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
@@ -35,7 +35,12 @@ KUSTOMIZATION = "kustomization.yaml"
 
 _MAX_SPEC_BYTES = 1_000_000
 """The API server stores an object of at most 1.5 MiB, including its status and managed fields."""
-_GROUP_BY_TYPE = {"DATABASE": database_group, "SCHEMA": schema_group, "ROLE": role_group, "DATABASE ROLE": role_group}
+_GROUP_BY_TYPE: Mapping[str, Callable[..., Group]] = {
+    "DATABASE": database_group,
+    "SCHEMA": schema_group,
+    "ROLE": role_group,
+    "DATABASE ROLE": role_group,
+}
 
 
 @dataclass(frozen=True)
@@ -194,7 +199,7 @@ def _group(entry: _Entry) -> Group:
     if entry.resource.group:
         return entry.resource.group
     if entry.parts and entry.kind.object_class in _GROUP_BY_TYPE:
-        return _GROUP_BY_TYPE[entry.kind.object_class](*entry.parts)  # type: ignore[operator]  # the scope fixes the count
+        return _GROUP_BY_TYPE[entry.kind.object_class](*entry.parts)
     if entry.kind.scope is Scope.SCHEMA:
         return schema_group(*entry.parts[:2])
     for each in entry.request.objects if entry.kind.has_bindings else ():

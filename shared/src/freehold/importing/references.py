@@ -69,8 +69,8 @@ class Linker:
             has_kind = issubclass(nested_model(fields[attribute].annotation) or Model, ReferenceWithKind)
             references = [({"kind": each.kind.name} if has_kind else {}) | {"name": each.name} for each in found]
             linked[fields[attribute].alias or attribute] = references if isinstance(value, list) else references[0]
-            for each in (plain, *target.container_fields):
-                linked.pop(fields[each].alias or each, None)
+            for replaced in (plain, *target.container_fields):
+                linked.pop(fields[replaced].alias or replaced, None)
         return linked
 
     def _find(self, spec: Model, model: Model, attribute: str, text: str, target: ReferenceTarget) -> Node | None:

@@ -41,7 +41,9 @@ class Requirements:
 
 def requirements(requests: Iterable[AccessRequest]) -> Requirements:
     """Return the narrowest permissions that allow all requests."""
-    closed = Permissions(ProviderConfigSpec.model_construct(), ("platform", "default"), "tenant")
+    closed = Permissions(
+        ProviderConfigSpec.model_construct(authentication_type="KeyPair"), ("platform", "default"), "tenant"
+    )
     found: dict[str, set[str]] = defaultdict(set)
     uses_role = False
     for request in requests:

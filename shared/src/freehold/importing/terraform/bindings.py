@@ -80,7 +80,7 @@ def policy_attachment(draft: Draft) -> Iterator[Draft]:
     users = [*(draft.take("users") or ()), *filter(None, [draft.take("user_name")])]
     user_types = [each for each in ("person", "service") if draft.take(f"for_all_{each}_users")]
     if draft.values.pop("set_for_account", not users):
-        yield from (draft.variant(target_type="ACCOUNT", user_type=each) for each in user_types or [None])
+        yield from (draft.variant(target_type="ACCOUNT", user_type=each) for each in user_types or [""])
     yield from (draft.variant(target_type="USER", target_name=each) for each in users)
 
 

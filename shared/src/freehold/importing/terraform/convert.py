@@ -27,7 +27,8 @@ from freehold.importing.terraform.resource_types import (
 from freehold.importing.terraform.state import Instance
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.property import Change, Property
+from freehold.snowflake.model.property import Change
+from freehold.snowflake.model.references import find_secret_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 
 _FREE_TEXT = re.compile(
@@ -156,18 +157,17 @@ def _resource(instance: Instance, draft: Draft) -> tuple[_Resource, list[Omissio
         notes.append(f"Terraform used the provider alias {instance.alias}. Check providerRef and useRole.")
     if instance.is_tainted:
         notes.append("Terraform marked this object as tainted, so it may be incomplete.")
-    notes += (
-        f"Snowflake does not report {each.name}, so adoption sends it. Check that it is current."
-        for each in kind.fields
-        if spec and _is_unobservable(each.property) and each.value(spec) is not None
-    )
+    if spec and _has_unobservable_values(kind, spec):
+        # Terraform has applied them. Sending one again could restart a service or undo a rotation.
+        draft.spec["managementPolicies"] = {"assumeApplied": True}
     if _selects_all(draft.spec):
         notes.append(_ALL_OBJECTS)
     return _Resource(kind, draft.spec, [instance.address], notes, draft.is_partial), draft.omissions
 
 
-def _is_unobservable(prop: Property) -> bool:
-    return prop.managed and (bool(prop.digest) or not (prop.observe or prop.secret or prop.diff or prop.items))
+def _has_unobservable_values(kind: Kind, spec: SnowflakeSpec) -> bool:
+    applied = (each.property for each in kind.fields if each.property.managed and each.value(spec) is not None)
+    return bool(find_secret_references(spec)) or any(not (each.observe or each.diff or each.items) for each in applied)
 
 
 def _selects_all(spec: Mapping[str, Any]) -> bool:

@@ -59,8 +59,8 @@ def take_parameters(kind: Kind, draft: Draft, databases: DatabaseLevels) -> None
     levels = recorded_levels(draft.values)
     if kind.object_class == "DATABASE":
         levels = dict(databases.get(unquote(draft.values.get("name") or ""), {}))
-    # Since 0.93, the provider reads every parameter of a database, so 0 is not a placeholder there.
-    is_read = "max_data_extension_time_in_days" in draft.values
+    # If the provider has read the parameters of a database, as it does since 0.93, then 0 is not a placeholder.
+    is_read = kind.object_class == "DATABASE" and bool(draft.values.get("storage_serialization_policy"))
     for key in list(draft.values):
         field = find_field(kind.spec, key)
         if not (field.property.source.startswith("parameters.") if field else key in levels or _map_field(kind, key)):
@@ -70,7 +70,7 @@ def take_parameters(kind: Kind, draft: Draft, databases: DatabaseLevels) -> None
             set_parameter(kind, draft, key, value)
         elif key not in levels and not _may_be_default(key, value, field, is_read=is_read):
             set_parameter(kind, draft, key, value)
-            draft.notes.append(f"If {key} is inherited, adoption sets the same value here. The state does not show that.")
+            draft.notes.append(f"The state does not show whether {key} is inherited. If so, adoption sets it here.")
 
 
 def set_parameter(kind: Kind, draft: Draft, key: str, value: object) -> None:

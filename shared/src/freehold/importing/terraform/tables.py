@@ -19,7 +19,7 @@ _CONSTRAINT_TYPES = {"primary_key": "PrimaryKey", "unique": "Unique", "foreign_k
 def table(draft: Draft) -> None:
     for column in draft.values.get("column") or ():
         default = block(column.pop("default", None))
-        constant = default.get("constant")
+        constant = default.get("constant") or ""
         is_text = constant and _TEXT_TYPE.match(column["type"])
         column["default"] = default.get("expression") or (sql.literal(constant).text if is_text else constant)
         column["sequence"] = default.get("sequence")

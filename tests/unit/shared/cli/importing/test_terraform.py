@@ -97,10 +97,12 @@ def test_older_shapes_and_unusual_names(name: str, values: dict[str, Any], specs
     ("level", "days", "written", "has_note"),
     [("DATABASE", 1, 1, False), ("ACCOUNT", 7, None, False), ("SCHEMA", 1, None, False), ("SCHEMA", 0, 0, True)],
 )
-def test_a_schema_shows_whether_its_database_sets_a_parameter(level: str, days: int, written: int, has_note: bool) -> None:
+def test_a_schema_shows_whether_its_database_sets_a_parameter(
+    level: str, days: int, written: int, has_note: bool
+) -> None:
     key = "data_retention_time_in_days"
     schema = {"database": "D", "name": "S", key: days, "parameters": [{key: [{"level": level}]}]}
-    values = {"name": "D", key: days, "max_data_extension_time_in_days": 14}
+    values = {"name": "D", key: days, "storage_serialization_policy": "OPTIMIZED"}
     database = convert(("database", values), ("schema", schema)).resources[0]
     assert (database.spec.get("dataRetentionTimeInDays"), "is inherited" in database.notes[-1]) == (written, has_note)
 
@@ -166,7 +168,7 @@ def test_a_state_file_has_modules_counts_and_keys() -> None:
     found = read_state(state_file(module='module.m["x"]', instances=instances, provider=provider).encode("utf-16"))
     address = 'module.m["x"].snowflake_account_role.a'
     assert [each.address for each in found] == [address + r'["a\"b"]', f"{address}[0]"]
-    assert (found[0].alias, found[0].sensitive) == ("admin", {"comment"})
+    assert (found[0].alias, found[0].sensitive) == ("admin", frozenset({"comment"}))
 
 
 @pytest.mark.parametrize(("name", "is_outdated"), [("role", True), ("warehouse", True), ("share", False)])

@@ -29,8 +29,6 @@ CASES = yaml.load(
     Path(__file__).with_name("cases.yaml").read_text().replace("CERTIFICATE", CERTIFICATE), yaml.CSafeLoader
 )
 
-SERVICE_SPECIFICATION = CASES["service"]["values"]["from_specification"][0]["text"]
-
 TYPES_WITHOUT_KIND = {
     *("account", "api_integration_external_mcp_dynamic_client", "api_integration_external_mcp_oauth2", "cortex_agent"),
     *("current_organization_account", "execute", "grant_application_role", "hybrid_table", "job_service", "listing"),
@@ -109,7 +107,8 @@ def test_every_kind_that_the_provider_has_is_written_and_no_secret_is() -> None:
 @pytest.mark.parametrize("name", [name for name, each in CASES.items() if "spec" in each])
 def test_spec(name: str) -> None:
     (resource,) = convert_state([instance(name)]).result.resources
-    assert {key: each for key, each in resource.spec.items() if not key.lower().endswith("name")} == CASES[name]["spec"]
+    spec = {key: each for key, each in resource.spec.items() if not key.endswith(("name", "Name", "Policies"))}
+    assert spec == CASES[name]["spec"]
 
 
 def test_every_attribute_of_the_provider_has_a_field_or_is_reported() -> None:
@@ -157,12 +156,4 @@ async def test_the_objects_of_every_type_are_adopted_without_changes() -> None:
         writes += await rig.reconcile(*pending)
         pending = [each for each in pending if rig.sync_error(each)]
     assert {each: rig.sync_error(each) for each in pending} == {}
-    # Snowflake does not report these values, so they are sent once.
-    assert sorted(each for each in writes if "= 's'" not in each) == [
-        'ALTER API INTEGRATION "GIT" SET ALLOWED_AUTHENTICATION_SECRETS = ALL',
-        'ALTER FUNCTION "tf"."raw"."REMOTE"(NUMBER) SET API_INTEGRATION = "ANY_API"',
-        """ALTER ICEBERG TABLE "tf"."raw"."FROM_FILES" REFRESH 'm/v1.metadata.json'""",
-        f'ALTER SERVICE "APPS"."PUBLIC"."SERVICE" FROM SPECIFICATION $${SERVICE_SPECIFICATION}$$',
-    ]
-    noted = re.findall(r"Snowflake does not report (\w+)", "".join(folder.files.values()))
-    assert sorted(noted) == ["allowedAuthenticationSecrets", "apiIntegrationName", "metadataFilePath", "specification"]
+    assert writes == []

@@ -136,6 +136,8 @@ def _item_key(schema: Schema, item: Any) -> str:
 
 def _check_metadata(metadata: Mapping[str, Any]) -> Iterator[str]:
     yield from (f"metadata.{each}: unknown field" for each in metadata if each not in _METADATA_FIELDS)
+    if (namespace := metadata.get("namespace")) and not _NAME.fullmatch(namespace):
+        yield f"metadata.namespace: {namespace!r} is invalid; use lowercase letters, digits and '-'"
     name = metadata["name"]
     if len(name) > _MAX_NAME_LENGTH or not all(map(_NAME.fullmatch, name.split("."))):
         yield (

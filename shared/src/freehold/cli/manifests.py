@@ -67,7 +67,7 @@ def _check_kind(source: str, manifest: Mapping[str, Any]) -> None:
     group, kind = str(manifest.get("apiVersion")).partition("/")[0], str(manifest.get("kind", ""))
     if group in _GROUPS.values() and manifest["apiVersion"] == group:
         raise ManifestError(f"{source}: apiVersion {group} has no version; add /{VERSION}")
-    if group.endswith(FREEHOLD_GROUP) and _GROUPS.get(kind) != group:
+    if FREEHOLD_GROUP in group.lower() and _GROUPS.get(kind) != group:
         hint = "run `freehold kinds` to list the kinds"
         for similar in get_close_matches(kind, _GROUPS, n=1):
             hint = f"did you mean {similar}" + ("?" if _GROUPS[similar] == group else f" in {_GROUPS[similar]}?")

@@ -240,7 +240,7 @@ def plan(
         manifests = select_manifests(documents, *_READ_TYPES)
         set_namespaces(manifests, namespace or context_namespace(context), enforce=bool(namespace))
         manifests = _without_repetitions(manifests)
-    except ManifestError as error:
+    except (ManifestError, OSError, RecursionError) as error:
         raise console.fail(str(error)) from error
     if not (documents or (prune and namespace)):
         raise console.fail("no manifests found; check the paths, or add --recursive")

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from contextlib import suppress
+import time
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any
 
 from freehold.api.resource import ResourceType
 from freehold.base.concurrency import run_concurrently
 from freehold.catalog.resolve import Provider
-from freehold.cli.login.progress import show_progress
+from freehold.cli import console
 from freehold.cli.manifests import apply_manifest, manifest_key
 from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
 from freehold.cli.plan.manifests import RESOURCES_BY_KIND, UNPREDICTABLE, overlay_built_ins, overlay_manifests
@@ -30,7 +31,8 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG, is_shared
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.query_tag import QueryTag
 
-_RESOURCES, _DELETIONS = "planning resources", "planning deletions"
+_LOG_INTERVAL_SECONDS = 10
+"""Time between two lines of progress if standard error is not a terminal, as in a pipeline."""
 
 
 async def plan_snowflake(
@@ -76,11 +78,9 @@ async def plan_snowflake(
         undeclared = await _list_undeclared(kube, namespaces, keys, selector)
         scripts = [each for each in undeclared if each.kind not in KINDS]
         undeclared = [each for each in undeclared if each.kind in KINDS]
-        with show_progress() as progress:
-            progress.add(_RESOURCES, len(resources))
-            entries += await planner.plan(partial(progress.advance, _RESOURCES))
-            progress.add(_DELETIONS, len(undeclared))
-            entries += await planner.prune(undeclared, partial(progress.advance, _DELETIONS))
+        with _progress(len(resources) + len(undeclared)) as advance:
+            entries += await planner.plan(advance)
+            entries += await planner.prune(undeclared, advance)
     return [*entries, *(_plan_revert(each) for each in scripts if each.spec.get("revert"))]
 
 
@@ -115,6 +115,25 @@ async def _verify(snowflake: SnowflakeClient, logins: LoginResolver, config: Obj
             notes.append(f"the roles that inherit a privileged role are not known: {error}")
     entry = PlanEntry(config.key, "", PlanAction.NONE, reason=f"the ProviderConfig {reason}", notes=tuple(notes))
     return Object({**config.raw, "status": status}), entry
+
+
+@contextmanager
+def _progress(total: int) -> Iterator[Callable[[], None]]:
+    """Show progress on standard error. Yields the function that counts one resource."""
+    done, logged_at = 0, time.monotonic()
+
+    def advance() -> None:
+        nonlocal done, logged_at
+        done += 1
+        text = f"planning resources: {done:,} of {total:,}"
+        if console.err.is_terminal:
+            status.update(text)
+        elif time.monotonic() - logged_at >= _LOG_INTERVAL_SECONDS:
+            logged_at = time.monotonic()
+            console.err.print(text)
+
+    with console.err.status("planning resources") as status:
+        yield advance
 
 
 async def _list_if_allowed(kube: KubeClient, path: ResourceType) -> Sequence[Object]:

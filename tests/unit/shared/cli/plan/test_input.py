@@ -119,6 +119,8 @@ def warehouse(fields: str, name: str = "w") -> str:
         (DATABASE.replace("v1alpha1", "v2"), f"is not served; use {API}"),
         (DATABASE.replace("spec:", "data: 1, spec:"), "data: unknown field"),
         (warehouse("comment: a", "Upper_Case"), "metadata.name: 'Upper_Case' is invalid"),
+        (DATABASE.replace(": old", ": Old"), "metadata.namespace: 'Old' is invalid"),
+        (DATABASE.replace("freehold", "Freehold"), "did you mean Database in snowflake.freehold.dev?"),
         (warehouse("autoSuspend: '60'"), "spec.autoSuspend: must be of type integer"),
         (warehouse("auto_suspend: 60"), "spec.auto_suspend: unknown field"),
         (warehouse("minClusterCount: 3, maxClusterCount: 2"), "spec.minClusterCount: minClusterCount must not be"),

@@ -179,6 +179,13 @@ def test_sql_statement_counts_as_a_destructive_change(rig: ReconcilerRig) -> Non
     assert actions([SECRET], "--prune") == {"x": "drop"}
 
 
+@pytest.mark.usefixtures("rig")
+def test_progress_is_logged_without_a_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(session, "_LOG_INTERVAL_SECONDS", 0)
+    result = RUNNER.invoke(app, ["plan", "-f", "-", "-n", "n"], input=yaml.safe_dump(DATABASE))
+    assert result.stderr == "planning resources: 1 of 1\n"
+
+
 def test_requests_are_shared_and_concurrent(rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch) -> None:
     roles = [manifest("AccountRole", f"r{each}", name=f"R{each}") for each in range(60)]
     apply(rig, *roles)

@@ -276,7 +276,7 @@ def _measure(side: Side, settings: Settings) -> Measurements:
         dataset.tenant.wait_ready("ProviderConfig", "default")
         operator: Operator
         if side is Side.FREEHOLD:
-            operator = Freehold(installation, dataset, image_programs("webhook"), stack)
+            operator = Freehold(installation, dataset, image_programs("webhook"))
             # A status covers the UID and the row of its resource, so Freehold must write those of the copies once.
             settle = partial(operator.start, "--account-rate=10000", "--account-burst=10000")
             measure_sync = partial(_measure_freehold_sync, operator)

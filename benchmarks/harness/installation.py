@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
+import asyncio
 import tempfile
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 from prometheus_client.parser import text_string_to_metric_families
 
 from freehold.kube.sharding import SHARD_COUNT
 from freehold_devstack.cluster.controlplane import ControlPlane
-from tests.harness.processes.chart import install_without_pods
+from freehold_devstack.pki import LocalCA
+from tests.harness.processes.chart import NAMESPACE, install_without_pods, register_webhook
 from tests.harness.processes.controllers import BIN, ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.webhook import WebhookDeployment, WebhookProcess, eventually
 from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import Tenant
 
@@ -35,7 +39,7 @@ class Installation:
         identities: The identity of each controller that was started.
     """
 
-    def __init__(self, stack: ExitStack, *options: str, programs: Path = BIN) -> None:
+    def __init__(self, stack: ExitStack, *options: str, programs: Path = BIN, seed: Mapping[str, Any] = SEED) -> None:
         self._stack, self._programs = stack, programs
         self.identities: dict[ControllerProcess, str] = {}
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
@@ -44,22 +48,23 @@ class Installation:
         for component in ("cert-manager", "kube-controller-manager"):
             self.control_plane.stop_component(component)
         install_without_pods(self.control_plane)
-        self.emulator = EmulatorProcess(self.folder, SEED)
+        self.emulator = EmulatorProcess(self.folder, seed)
         stack.callback(self.emulator.stop)
         self._options = (f"--allowed-hosts={self.emulator.host}:{self.emulator.port}", *options)
         self.account = self.start_replica(domain="account")
 
     @classmethod
     @contextmanager
-    def open(cls, *options: str, programs: Path = BIN) -> Iterator[Installation]:
+    def open(cls, *options: str, programs: Path = BIN, seed: Mapping[str, Any] = SEED) -> Iterator[Installation]:
         """Start an installation, and stop all its processes on exit.
 
         Args:
             options: Command-line options for every controller.
             programs: The `bin` folder of the virtual environment that the controllers run from.
+            seed: The initial accounts of the emulator.
         """
         with ExitStack() as stack:
-            yield cls(stack, *options, programs=programs)
+            yield cls(stack, *options, programs=programs, seed=seed)
 
     def start_replica(self, *options: str, domain: str = "schema") -> ControllerProcess:
         """Start a controller with extra options, without waiting for readiness."""
@@ -77,6 +82,21 @@ class Installation:
         controller.launch()
         self._stack.callback(controller.kill)
         return controller
+
+    def start_webhook(self, programs: Path = BIN) -> WebhookProcess:
+        """Start the webhook from the folder `programs`, register it, and wait until it is ready."""
+        site = WebhookDeployment(self.control_plane, "freehold", LocalCA(), self.folder)
+        site.mount(site.issue())
+        kubeconfig = self.control_plane.kubeconfig_for(NAMESPACE, "freehold-webhook")
+        webhook = WebhookProcess(
+            self.control_plane, site.name, self.folder, kubeconfig, program=programs / "freehold-webhook"
+        )
+        webhook.start()
+        site.replicas.append(webhook)
+        self._stack.callback(site.close)
+        register_webhook(self.control_plane, webhook.url, site.authority.pair.certificate)
+        asyncio.run(eventually(webhook.ready, "the webhook to be ready"))
+        return webhook
 
     def create_tenant(self, namespace: str) -> Tenant:
         """Create a namespace with a verified ProviderConfig whose rate limit is never reached."""

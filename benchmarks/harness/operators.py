@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import asyncio
 import signal
 import subprocess
 import urllib.request
 from abc import ABC, abstractmethod
-from contextlib import ExitStack
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -24,10 +22,7 @@ from freehold.snowflake.kinds.databases.schema import SCHEMA
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.kinds.tables.table import TABLE
 from freehold_devstack.base.ports import free_ports
-from freehold_devstack.pki import LocalCA
-from tests.harness.processes.chart import NAMESPACE, register_webhook
 from tests.harness.processes.controllers import ControllerProcess
-from tests.harness.processes.webhook import WebhookDeployment, WebhookProcess, eventually
 from tests.harness.tenants.seed import PASSWORD
 
 GoMode = Literal["reference", "floor"]
@@ -73,22 +68,11 @@ class Operator(ABC):
 class Freehold(Operator):
     """The account and schema controllers, and the webhook, which keeps running while they are stopped."""
 
-    def __init__(self, installation: Installation, dataset: MixedDataset, programs: Path, stack: ExitStack) -> None:
-        """Start the webhook from the folder `programs`, and register it. `stack` stops it."""
+    def __init__(self, installation: Installation, dataset: MixedDataset, programs: Path) -> None:
+        """Start the webhook from the folder `programs`, and register it."""
         super().__init__(installation, dataset)
         self._controllers: dict[str, ControllerProcess] = {}
-        control_plane, folder = installation.control_plane, installation.folder
-        site = WebhookDeployment(control_plane, "freehold", LocalCA(), folder)
-        site.mount(site.issue())
-        kubeconfig = control_plane.kubeconfig_for(NAMESPACE, "freehold-webhook")
-        self._webhook = WebhookProcess(
-            control_plane, site.name, folder, kubeconfig, program=programs / "freehold-webhook"
-        )
-        self._webhook.start()
-        site.replicas.append(self._webhook)
-        stack.callback(site.close)
-        register_webhook(control_plane, self._webhook.url, site.authority.pair.certificate)
-        asyncio.run(eventually(self._webhook.ready, "the webhook to be ready"))
+        self._webhook = installation.start_webhook(programs)
 
     @property
     def running(self) -> bool:

@@ -1,0 +1,190 @@
+"""Import and adoption of an account that Permifrost manages.
+
+The account has 400 roles, 250 users, 300 schemas and 3,000 tables. It is seeded with the GRANT statements that
+Permifrost would send for a generated file, and one role in ten then gets extra grants or loses some.
+`freehold import` reads the account, and kubectl applies its output through the webhook. Statements take 350 ms, and the
+default rate limit and resync interval apply. Freehold's role inherits the owners and has MANAGE GRANTS.
+
+Metrics:
+    resources, claims: The resources that the import wrote, and their claims.
+    lines_ratio: The lines of the RoleAccess manifests, with their comments and separators, to those of the Permifrost
+        file. That file has no comments or blank lines.
+    import_seconds: The run time of the command.
+    adopt_seconds: From the start of `kubectl apply` until all resources are Ready.
+    adopt_writes: The statements other than reads, from the start of the import to the end of the last resync.
+    statements_per_resync: All statements of both controllers in a resync after the first, from the emulator's journal.
+"""
+
+from __future__ import annotations
+
+import re
+import subprocess
+import time
+from collections import Counter
+from collections.abc import Collection, Iterator
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from benchmarks.harness.installation import ROLE, USER, Installation, poll_until, reconcile_count
+from benchmarks.harness.report import BenchmarkReport, Goal
+from benchmarks.harness.results import RecordOption
+from freehold_devstack.base import progress
+from tests.harness.permifrost.estate import generate
+from tests.harness.processes.chart import parse_manifests
+from tests.harness.processes.controllers import BIN, ControllerProcess
+from tests.harness.tenants.seed import PASSWORD
+from tests.harness.tenants.tenant import Tenant
+
+STATEMENT_SECONDS = 0.35
+POLL_SECONDS = 3
+SEED = {
+    "accounts": [
+        {
+            "roles": {ROLE: {}},
+            "users": {USER: {"password": PASSWORD, "roles": [ROLE], "default_role": ROLE}},
+            "statements": [
+                f"GRANT MANAGE GRANTS, RESOLVE ALL ON ACCOUNT TO ROLE {ROLE}",
+                *(f"GRANT ROLE {owner} TO ROLE {ROLE}" for owner in ("SYSADMIN", "USERADMIN")),
+            ],
+        }
+    ]
+}
+
+
+def _import(tenant: Tenant, out: Path) -> None:
+    """Run `freehold import` with the ProviderConfig in the cluster. Its summary goes to standard error."""
+    hosts = f"--allowed-hosts={tenant.emulator.host}:{tenant.emulator.port}"
+    command = (BIN / "freehold", "import", f"--namespace={tenant.namespace}", f"--out={out}", hosts)
+    subprocess.run(command, env=tenant.control_plane.process_environment, check=True)
+
+
+def _documents(folder: Path) -> Iterator[tuple[str, int]]:
+    """Yield the kind and the number of lines of each manifest."""
+    for file in folder.rglob("*.yaml"):
+        if file.name != "kustomization.yaml":
+            for text in re.split(r"(?m)^(?=---$)", file.read_text()):
+                yield from ((each["kind"], text.count("\n")) for each in parse_manifests(text))
+
+
+def _unready(tenant: Tenant, kind: str) -> Iterator[str]:
+    """Yield the name and the reason of each resource of a kind that is not Ready."""
+    for each in tenant.items(kind):
+        ready = next((one for one in each.get("status", {}).get("conditions", ()) if one["type"] == "Ready"), {})
+        if ready.get("status") != "True":
+            yield f"{kind} {each['metadata']['name']}: {ready.get('reason')}: {ready.get('message')}"
+
+
+def _wait_until_ready(tenant: Tenant, kinds: Collection[str], timeout: float) -> list[tuple[float, int]]:
+    """Wait until all resources are Ready, and return the time and the number of unready resources at each poll.
+
+    Raises:
+        TimeoutError: No resource became Ready for `timeout` seconds.
+    """
+    points: list[tuple[float, int]] = []
+
+    def all_ready() -> bool:
+        unready = [each for kind in kinds for each in _unready(tenant, kind)]
+        points.append((time.monotonic(), len(unready)))
+        last_progress, _ = min(points, key=lambda point: point[1])
+        if time.monotonic() - last_progress > timeout:
+            raise TimeoutError("\n".join((f"{len(unready)} resources are not Ready, such as:", *unready[:20])))
+        return not unready
+
+    poll_until(all_ready, "all resources to be Ready", POLL_SECONDS)
+    return points
+
+
+def _measure_resync(tenant: Tenant, controllers: Collection[ControllerProcess], resources: int) -> Counter[str]:
+    """Let one resync pass, and return the statements of the next one, counted by their first words."""
+
+    def wait_for_resync() -> None:
+        goal = sum(map(reconcile_count, controllers)) + resources
+        poll_until(lambda: sum(map(reconcile_count, controllers)) >= goal, "a resync", 1)
+
+    wait_for_resync()
+    sequence = tenant.emulator.sequence
+    wait_for_resync()
+    statements = tenant.emulator.statements(since=sequence)
+    return Counter(re.split(r"""["'(]| LIMIT """, each.text)[0].strip() for each in statements)
+
+
+def run(
+    *,
+    scale: Annotated[float, typer.Option(min=0.05, help="Size of the account, relative to the full size.")] = 1.0,
+    interval: Annotated[int | None, typer.Option(help="Seconds between resyncs, instead of the default.")] = None,
+    timeout: Annotated[int, typer.Option(help="Fail if no resource becomes Ready for this many seconds.")] = 400,
+    record: RecordOption = False,
+) -> None:
+    """Import a generated account, apply the manifests, and measure a resync."""
+    estate = generate(scale)
+    with Installation.open(seed=SEED) as installation:
+        emulator, out = installation.emulator, installation.folder / "manifests"
+        controllers = (installation.account, installation.start_replica())
+        installation.start_webhook()
+        with progress.task("the account"):
+            for role, statement in estate.statements():
+                emulator.sql(statement, role)
+        tenant = installation.create_tenant("bench")
+        tenant.apply_provider(USER, rateLimit=None, resyncInterval=interval and f"{interval}s")
+        tenant.wait_ready("ProviderConfig", "default")
+        poll_until(lambda: all(each.unready_reason() is None for each in controllers), "the controllers")
+        emulator.fault(".*", "delay", times=None, seconds=STATEMENT_SECONDS, user=USER)
+
+        first, started = emulator.sequence, time.monotonic()
+        _import(tenant, out)
+        import_seconds, imported = time.monotonic() - started, emulator.sequence
+        documents = list(_documents(out))
+        kinds = Counter(kind for kind, _ in documents)
+
+        with progress.task(f"the adoption of {len(documents):,} resources"):
+            started = time.monotonic()
+            tenant.kubectl("apply", "--server-side", f"--kustomize={out}")
+            apply_seconds = time.monotonic() - started
+            points = _wait_until_ready(tenant, kinds, timeout)
+        adopted = emulator.sequence
+        with progress.task("two resyncs"):
+            resync = _measure_resync(tenant, controllers, len(documents))
+        writes = [each.text for each in emulator.statements(since=first) if not each.is_read_only]
+        metrics = {
+            "resources": len(documents),
+            "lines_ratio": sum(lines for kind, lines in documents if kind == "RoleAccess") / estate.text.count("\n"),
+            "claims": len(tenant.items("Claim")),
+            "import_seconds": import_seconds,
+            "adopt_seconds": points[-1][0] - started,
+            "adopt_writes": len(writes),
+            "statements_per_resync": resync.total(),
+        }
+
+    title = f"Import of {kinds['AccountRole']:,} roles, {kinds['User']:,} users and {len(estate.schemas):,} schemas"
+    report = BenchmarkReport("estate", title, "metric", "value")
+    details = {
+        "resources": dict(kinds.most_common()),
+        "lines_ratio": {"lines of the Permifrost file": estate.text.count("\n")},
+        "import_seconds": {"statements and logins": imported - first},
+        "adopt_seconds": {"seconds of kubectl apply": apply_seconds, "statements and logins": adopted - imported},
+        "adopt_writes": dict.fromkeys(writes[:5], 1),
+        "statements_per_resync": dict(resync.most_common(8)),
+    }
+    for name, value in metrics.items():
+        report.add_row(name, value)
+        for detail, count in details.get(name, {}).items():
+            report.add_row(f"  {detail}", count)
+    (panel,) = report.add_panels("seconds since the start of kubectl apply", "resources that are Ready")
+    panel.plot([0, *(at - started for at, _ in points)], [0, *(len(documents) - unready for _, unready in points)])
+    report.finish(
+        metrics,
+        Goal("resources", maximum=1_500),
+        Goal("lines_ratio", maximum=1.5),
+        Goal("claims", maximum=10_000),
+        Goal("import_seconds", maximum=180),
+        Goal("adopt_seconds", maximum=420),
+        Goal("adopt_writes", maximum=0),
+        Goal("statements_per_resync", maximum=1_500),
+        record=record,
+    )
+
+
+if __name__ == "__main__":
+    typer.run(run)

@@ -1,0 +1,1 @@
+"""A model of Permifrost and a generator of accounts that it manages. Neither imports the product."""

@@ -83,6 +83,7 @@ nav:
       - security/multi-tenancy.md
   - Migration:
       - migration/terraform.md
+      - migration/permifrost.md
       - migration/snowplane.md
   - Kinds:
       - All kinds: reference/kinds/README.md

@@ -62,7 +62,7 @@ class Estate:
 
     def _irregular(self, grants: Sequence[str]) -> Iterator[str]:
         """Yield the changes by hand: one role in ten gets extra grants, loses some, or both."""
-        chance = random.Random(0)
+        chance = random.Random(0)  # noqa: S311  # test data
         tables = _tables(self.schemas)
         roles = [each for each in entries(self.file, "roles") if each not in SYSTEM_ROLES]
         for number, role in enumerate(roles[::_IRREGULAR_EVERY]):
@@ -85,7 +85,7 @@ class Estate:
 
 
 class _Dumper(yaml.SafeDumper):
-    def ignore_aliases(self, data: object) -> bool:
+    def ignore_aliases(self, _data: object) -> bool:
         return True
 
 
@@ -100,7 +100,7 @@ def generate(scale: float = 1.0) -> Estate:
         scale: The size. 1 means 400 roles, 250 users, 300 schemas, 3,000 tables, 300 views, 83 databases and 25
             warehouses. The minimum is 0.05.
     """
-    chance = random.Random(0)
+    chance = random.Random(0)  # noqa: S311  # test data
 
     def names(prefix: str, count: int) -> list[str]:
         return [f"{prefix}_{number:03}" for number in range(max(1, round(count * scale)))]

@@ -62,11 +62,14 @@ def _defined_names(file: PermifrostFile, definitions: Sequence[Definition[Role]]
     for source, _, settings in definitions:
         for text in getattr(settings, section):
             try:
-                if (name := object_name(text)) not in defined:
-                    raise InvalidName(f"it is not defined; add it to {section}")
-                names.append(name)
+                name = object_name(text)
             except InvalidName as error:
                 file.fail(f"{source}.{section}: {text}", str(error))
+                continue
+            if name in defined:
+                names.append(name)
+            else:
+                file.fail(f"{source}.{section}: {text}", f"it is not defined; add it to {section}")
     return list(dict.fromkeys(names))
 
 

@@ -41,6 +41,7 @@ nav:
       - concepts/deletion.md
       - concepts/architecture.md
   - Guides:
+      - guides/existing-account.md
       - guides/authentication.md
       - guides/access.md
       - guides/role-access.md

@@ -20,6 +20,8 @@ FAILOVER_ACCOUNT = "VAULT"
 """Account whose databases can fail over to the test account."""
 OUTAGE_ACCOUNT = "SILENT"
 """Account that tests may make unresponsive."""
+EXISTING_ACCOUNT = "EXISTING"
+"""Account that one test imports as a whole."""
 TOKEN_ISSUER = Issuer("https://kubernetes.test")
 """Issuer of the controllers' workload identity tokens."""
 WORKLOAD_IDENTITY = {"issuer": TOKEN_ISSUER.url, "subject": "system:serviceaccount:freehold:freehold-account"}
@@ -115,6 +117,7 @@ SEED = {
                 for name in ("SAM", "SUE")
             },
         },
+        {"name": EXISTING_ACCOUNT, "locator": "FH00005"},
     ],
 }
 """Emulator seed.

@@ -6,16 +6,40 @@ import json
 import re
 import shlex
 import subprocess
+from functools import partial
 from pathlib import Path
+
+import yaml
 
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.build import conda
 from tests.harness.doc_examples import code_blocks, fenced_blocks
 from tests.harness.paths import DOCS
+from tests.harness.tenants.seed import EXISTING_ACCOUNT, PASSWORD
 from tests.harness.tenants.tenant import DEADLINE, HIGH_RATE_LIMIT, Tenant
 from tests.harness.terraform import RESOURCES, run_import
 
 WRITES = "^(ALTER|CREATE|DROP|GRANT|REVOKE) "
+
+EXISTING_OBJECTS = {
+    "USERADMIN": ("CREATE ROLE ANALYST", "CREATE USER JANE"),
+    "SYSADMIN": (
+        "CREATE WAREHOUSE REPORTING AUTO_SUSPEND = 60",
+        "CREATE DATABASE SALES",
+        *(f"CREATE SCHEMA SALES.{each}" for each in ("RAW", "PAYROLL")),
+        "CREATE TABLE SALES.RAW.ORDERS (ID INT)",
+    ),
+    "SECURITYADMIN": (
+        "GRANT ROLE ANALYST TO USER JANE",
+        *(f"GRANT USAGE ON {each} TO ROLE ANALYST" for each in ("WAREHOUSE REPORTING", "DATABASE SALES")),
+        "GRANT USAGE ON SCHEMA SALES.RAW TO ROLE ANALYST",
+        *(
+            f"GRANT SELECT ON {each} IN SCHEMA SALES.RAW TO ROLE ANALYST"
+            for each in ("ALL TABLES", "FUTURE TABLES", "FUTURE VIEWS")
+        ),
+    ),
+}
+"""The statements that create the account of the guide "Bring an existing account", by the role that runs them."""
 
 
 def shell(tenant: Tenant, folder: Path, script: str) -> str:
@@ -56,6 +80,44 @@ def test_install_and_quick_start_work_from_key_pair_step(empty_tenant: Tenant, n
     assert emulator.statements('"QUICKSTART"."SHOP"."ORDERS" ADD COLUMN', since=since, outcome="ok")
     wait_until(lambda: "DriftCorrected" in dict(empty_tenant.events("quickstart")), DEADLINE, "the drift Event")
     assert not emulator.exists("DATABASE", "QUICKSTART")
+
+
+def test_existing_account_is_imported_adopted_and_released_without_changes(
+    empty_tenant: Tenant, tmp_path: Path
+) -> None:
+    emulator, namespace = empty_tenant.emulator, empty_tenant.namespace
+    sql = partial(emulator.sql, account=EXISTING_ACCOUNT)
+    (installation,) = code_blocks(DOCS / "install.md", "sql")
+    for statement in installation.replace("TYPE = SERVICE", "").splitlines():
+        if "REGISTRY" not in statement:
+            sql(statement.replace("RSA_PUBLIC_KEY = 'YOUR_KEY'", f"PASSWORD = '{PASSWORD}'").removesuffix(";"))
+    for role, statements in EXISTING_OBJECTS.items():
+        for statement in statements:
+            sql(statement, role)
+    empty_tenant.setup_provider("FREEHOLD", PASSWORD, account=f"FREEHOLD-{EXISTING_ACCOUNT}", role="FREEHOLD")
+    empty_tenant.wait_ready("providerconfig", "default")
+
+    hosts = f"--allowed-hosts={emulator.host}:{emulator.port}"
+    wrapper = f'freehold() {{ command freehold "$@" {hosts} || [ "$1 $?" = "plan 2" ]; }}\n'
+    since, printed = emulator.sequence, list[str]()
+    for language, block in fenced_blocks(DOCS / "guides/existing-account.md"):
+        text = re.sub(r"(namespace:?) data\b", rf"\1 {namespace}", block)
+        if language == "sql":
+            for statement in text.splitlines():
+                sql(statement.removesuffix(";"))
+            since = emulator.sequence
+        elif language == "yaml":
+            assert list(yaml.safe_load_all(printed[-1])) == list(yaml.safe_load_all(text))
+        else:
+            printed.append(shell(empty_tenant, tmp_path, wrapper + text))
+
+    _summary, _manifests, plan, _applied, unmanaged, access, _deleted = printed
+    assert re.search(r"^Plan: \d+ to adopt\.$", plan, re.MULTILINE), plan
+    assert "SALES.RAW.ORDERS" in unmanaged
+    assert "1 object and 0 grants" in unmanaged
+    assert f"USER JANE  [RoleAccess {namespace}/analyst]" in access
+    received = emulator.statements(since=since)
+    assert not [each.text for each in received if each.account == EXISTING_ACCOUNT and not each.is_read_only]
 
 
 def test_terraform_state_is_adopted_and_released_without_changes(tenant: Tenant, tmp_path: Path) -> None:

@@ -195,7 +195,8 @@ def test_role_with_too_many_entries_gets_several_resources() -> None:
 
 def run(folder: Path, text: str) -> Result:
     (folder / "roles.yml").write_text(text)
-    return CliRunner().invoke(app, ["import", "permifrost", str(folder / "roles.yml"), "--out", str(folder / "out")])
+    arguments = [str(folder / "roles.yml"), "--namespace=data", f"--out={folder / 'out'}"]
+    return CliRunner().invoke(app, ["import", "permifrost", *arguments])
 
 
 def test_command_writes_the_example_of_the_guide(tmp_path: Path) -> None:

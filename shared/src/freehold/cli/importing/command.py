@@ -19,6 +19,7 @@ from freehold.cli.importing.output import (
     Output,
     ProviderConfigOption,
 )
+from freehold.cli.importing.permifrost import permifrost
 from freehold.cli.importing.terraform import terraform
 from freehold.cli.login.options import LoginOptions, run_with_login
 from freehold.importing.result import ImportResult
@@ -29,6 +30,7 @@ if TYPE_CHECKING:
     from freehold.cli.login.session import Login
 
 app = typer.Typer(name="import", rich_markup_mode=None)
+app.command()(permifrost)
 app.command()(terraform)
 
 

@@ -20,7 +20,7 @@ from freehold.cli.importing.output import (
 )
 
 
-def import_permifrost(
+def permifrost(
     file: Annotated[Path, typer.Argument(metavar="FILE", help="The Permifrost file, such as roles.yml.")],
     *,
     out: OutOption = DEFAULT_OUT,

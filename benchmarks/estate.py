@@ -19,6 +19,7 @@ from __future__ import annotations
 
 import re
 import subprocess
+import sys
 import time
 from collections import Counter
 from collections.abc import Collection, Iterator
@@ -53,11 +54,10 @@ SEED = {
 }
 
 
-def _import(tenant: Tenant, out: Path) -> None:
+def _import(installation: Installation, namespace: str, out: Path) -> None:
     """Run `freehold import` with the ProviderConfig in the cluster. Its summary goes to standard error."""
-    hosts = f"--allowed-hosts={tenant.emulator.host}:{tenant.emulator.port}"
-    command = (BIN / "freehold", "import", f"--namespace={tenant.namespace}", f"--out={out}", hosts)
-    subprocess.run(command, env=tenant.control_plane.process_environment, check=True)
+    command = (BIN / "freehold", "import", f"--namespace={namespace}", f"--out={out}", installation.allowed_hosts)
+    subprocess.run(command, env=installation.control_plane.process_environment, stdout=sys.stderr, check=True)
 
 
 def _documents(folder: Path) -> Iterator[tuple[str, int]]:
@@ -133,7 +133,7 @@ def run(
         emulator.fault(".*", "delay", times=None, seconds=STATEMENT_SECONDS, user=USER)
 
         first, started = emulator.sequence, time.monotonic()
-        _import(tenant, out)
+        _import(installation, tenant.namespace, out)
         import_seconds, imported = time.monotonic() - started, emulator.sequence
         documents = list(_documents(out))
         kinds = Counter(kind for kind, _ in documents)

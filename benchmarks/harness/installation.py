@@ -36,6 +36,7 @@ class Installation:
     Attributes:
         folder: Holds logs and certificates.
         account: The account controller.
+        allowed_hosts: The option that lets a process or a command accept the emulator's host.
         identities: The identity of each controller that was started.
     """
 
@@ -50,7 +51,8 @@ class Installation:
         install_without_pods(self.control_plane)
         self.emulator = EmulatorProcess(self.folder, seed)
         stack.callback(self.emulator.stop)
-        self._options = (f"--allowed-hosts={self.emulator.host}:{self.emulator.port}", *options)
+        self.allowed_hosts = f"--allowed-hosts={self.emulator.host}:{self.emulator.port}"
+        self._options = (self.allowed_hosts, *options)
         self.account = self.start_replica(domain="account")
 
     @classmethod
@@ -88,9 +90,8 @@ class Installation:
         site = WebhookDeployment(self.control_plane, "freehold", LocalCA(), self.folder)
         site.mount(site.issue())
         kubeconfig = self.control_plane.kubeconfig_for(NAMESPACE, "freehold-webhook")
-        webhook = WebhookProcess(
-            self.control_plane, site.name, self.folder, kubeconfig, program=programs / "freehold-webhook"
-        )
+        options, program = (self.allowed_hosts,), programs / "freehold-webhook"
+        webhook = WebhookProcess(self.control_plane, site.name, self.folder, kubeconfig, options, program)
         webhook.start()
         site.replicas.append(webhook)
         self._stack.callback(site.close)

@@ -50,14 +50,19 @@ def _combinations() -> Estate:
         {"databases": {"read": ["d"]}, "tables": {"read": ["d.a_1.v"]}},
         {"databases": {"write": ["snowflake"]}, "schemas": {"read": ["snowflake.*"]}},
     ]
+    owns = {"databases": ["d"], "schemas": ["d.*"], "tables": ["d.a_1.*", "d.a_2.t"]}
     roles = [{f"role_{number}": {"privileges": each}} for number, each in enumerate(privileges)]
-    return Estate({"databases": [{"d": {"shared": False}}, {"snowflake": {"shared": True}}], "roles": roles}, schemas)
+    file = {
+        "databases": [{"d": {"shared": False}}, {"snowflake": {"shared": True}}],
+        "warehouses": [{"w": {"size": "small"}}],
+        "roles": [*roles, {"owner": {"member_of": ["role_0"], "warehouses": ["w"], "owns": owns}}],
+        "users": [{"jane": {"can_login": False, "member_of": ["owner"]}}],
+    }
+    return Estate(file, schemas)
 
 
-@pytest.mark.parametrize("estate", [_combinations(), generate(0.05)], ids=["combinations", "estate"])
-async def test_account_that_permifrost_has_set_up_is_adopted_without_missing_or_undeclared_grants(
-    estate: Estate,
-) -> None:
+async def test_account_that_permifrost_has_set_up_is_adopted_without_missing_or_undeclared_grants() -> None:
+    estate = _combinations()
     grants = (f"GRANT {each} TO ROLE {OUR_ROLE}" for each in ("MANAGE GRANTS ON ACCOUNT", "ROLE USERADMIN"))
     rig = ReconcilerRig([f"CREATE ROLE {OUR_ROLE}", *grants])
     for role, statement in estate.create_statements():
@@ -71,15 +76,22 @@ async def test_account_that_permifrost_has_set_up_is_adopted_without_missing_or_
         rig.apply(each.kind, f"r{number}", {**each.spec, **adopt}): each.name
         for number, each in enumerate(result.resources)
     }
-    # A membership is undeclared for the granted role until the member's resource has claimed it.
-    assert await rig.reconcile(*keys, *(each for each in keys if each.kind == "RoleAccess")) == []
+    assert await rig.reconcile(*keys) == []
     assert not {name: rig.sync_error(key) for key, name in keys.items() if rig.sync_error(key)}
     assert not {
         name: each["message"]
         for key, name in keys.items()
         for each in rig.stored(key)["status"]["conditions"]
-        if (each["type"], each["status"]) == ("UndeclaredGrants", "True") and name != ("SYSADMIN",)
+        if (each["type"], each["status"]) == ("UndeclaredGrants", "True")
     }
+
+
+def test_estate_of_the_benchmark_has_its_size_and_is_converted_completely() -> None:
+    estate = generate()
+    result = convert(estate.file)
+    assert not result.failures
+    assert (len(specs(result, "AccountRole")), len(specs(result, "User")), len(estate.schemas)) == (400, 250, 300)
+    assert sum(len(each.tables) for each in estate.schemas.values()) == 3_000
 
 
 @pytest.mark.parametrize(

@@ -101,7 +101,7 @@ def test_existing_account_is_imported_adopted_and_released_without_changes(
     wrapper = f'freehold() {{ command freehold "$@" {hosts} || [ "$1 $?" = "plan 2" ]; }}\n'
     since, printed = emulator.sequence, list[str]()
     for language, block in fenced_blocks(DOCS / "guides/existing-account.md"):
-        text = re.sub(r"(namespace:?) data\b", rf"\1 {namespace}", block)
+        text = re.sub(r"(-n|namespace:?) data\b", rf"\1 {namespace}", block)
         if language == "sql":
             for statement in text.splitlines():
                 sql(statement.removesuffix(";"))
@@ -111,7 +111,7 @@ def test_existing_account_is_imported_adopted_and_released_without_changes(
         else:
             printed.append(shell(empty_tenant, tmp_path, wrapper + text))
 
-    _summary, _manifests, plan, _applied, unmanaged, access, _deleted = printed
+    _allowed, _summary, _manifests, plan, _applied, unmanaged, access, _deleted = printed
     assert re.search(r"^Plan: \d+ to adopt\.$", plan, re.MULTILINE), plan
     assert "SALES.RAW.ORDERS" in unmanaged
     assert "1 object and 0 grants" in unmanaged

@@ -206,7 +206,14 @@ class DatabaseTemplate(ResourceTemplate):
 
     @property
     def kinds(self) -> Sequence[Kind]:
-        names = ("Database", "Schema", "Table", "MaskingPolicyApplication", "GrantPrivilegesToAccountRole")
+        names = (
+            "Database",
+            "Schema",
+            "Table",
+            "MaskingPolicyApplication",
+            "GrantPrivilegesToAccountRole",
+            "RoleAccess",
+        )
         return [KINDS[each] for each in names]
 
     def container(self, token: str) -> Parts:
@@ -234,6 +241,13 @@ class DatabaseTemplate(ResourceTemplate):
 
     def declared_grants(self, spec: Mapping[str, Any]) -> set[Grant]:
         on = spec.get("onSchemaObject", {})
+        if "schemas" in spec:
+            # Only the level Read is ever the last one, and Write must leave nothing.
+            return {
+                Grant("USAGE", ()),
+                Grant("USAGE", (SCHEMA,)),
+                *(Grant("SELECT", (SCHEMA,), e) for e in ("all", "future")),
+            }
         if name := on.get("objectName"):
             return {Grant(each, tuple(name.split(".")[1:])) for each in spec["privileges"]}
         return {Grant(each, (SCHEMA,), scope) for scope in on for each in spec["privileges"]}

@@ -82,6 +82,17 @@ async def _delete_everything(case: CrashCase) -> None:
     await asyncio.gather(*map(case.delete, case.existing()))
 
 
+async def _apply_access(case: CrashCase, level: str = "Read") -> None:
+    entry = {"name": f"{case.parts[0]}.{SCHEMA}*", "level": level}
+    await case.apply_resource("access", KINDS["RoleAccess"], {"roleName": f"{case.token}_R", "schemas": [entry]})
+
+
+async def _prepare_access(case: CrashCase, level: str = "Read", *, overlapping: bool = False) -> None:
+    await _create_unmanaged(case, baseline=True)
+    await asyncio.gather(_apply_access(case, level), *([_grant_in_schema(case)] if overlapping else []))
+    await wait_until_available(case)
+
+
 # --- A managed database ---
 
 
@@ -196,6 +207,25 @@ OPERATIONS = (
         variants=_PLAIN,
         forbids=f'REVOKE .*( ALL |"{_FIRST}")',
         resources=3,
+    ),
+    _on_grants("create-access", _apply_access, is_available, partial(_create_unmanaged, baseline=True)),
+    _on_grants(
+        "update-access",
+        _apply_access,
+        is_available,
+        partial(_prepare_access, level="Write"),
+        variants=_PLAIN,
+        forbids="REVOKE .*(SELECT|USAGE)",
+    ),
+    _on_grants("delete-access", _delete_everything, is_available, _prepare_access),
+    _on_grants(
+        "delete-covered-access",
+        partial(CrashCase.delete, resource="access"),
+        is_available,
+        partial(_prepare_access, overlapping=True),
+        variants=_PLAIN,
+        forbids="REVOKE SELECT ON (ALL )?TABLE",
+        resources=2,
     ),
     _on_objects(
         "rename",

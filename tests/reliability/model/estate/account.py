@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from freehold.base import sql
 from tests.harness.fakes.emulated_account import OUR_ROLE, InProcessAccount, SqlAccount, SqlConnection
-from tests.reliability.model.estate.manifests import NAMED, NEIGHBORS_TABLE
+from tests.reliability.model.estate.manifests import NAMED, NEIGHBORS_TABLE, PATTERN
 
 _SHOW = {
     "database": "DATABASES",
@@ -75,9 +75,9 @@ class Access(NamedTuple):
     def targets(self) -> tuple[str, ...]:
         """The targets of the resources that can give it directly."""
         if self.on.type != "table":
-            return ("user" if self.on.type == "user" else "future",)
+            return ("user",) if self.on.type == "user" else ("future", PATTERN)
         single = "neighbor's table" if self.on.parts[-1] == NEIGHBORS_TABLE else "table"
-        return (single, "all in schema", "all in database")
+        return (single, "all in schema", "all in database", PATTERN)
 
 
 @dataclass(frozen=True, slots=True)

@@ -64,7 +64,7 @@ activities = st.tuples(modes, st.integers(0, 999), faults)
 indexes = st.integers(0, 59)
 """Selects a file, modulo the number of files."""
 orders = st.sampled_from(("apply first", "delete first", "delete and reconcile first"))
-grant_targets = st.sampled_from(("all in schema", *TARGETS))
+grant_targets = st.sampled_from(("all in schema", TARGETS[-1], *TARGETS))
 privilege_lists = st.sampled_from((PRIVILEGES[:1], PRIVILEGES, PRIVILEGES[1:]))
 grants = st.tuples(grant_targets, privilege_lists)
 settings = st.sampled_from((

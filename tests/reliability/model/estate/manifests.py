@@ -11,6 +11,7 @@ from freehold.kube.objects import Key
 from tests.harness.permissions import ACCESS_FOR_ALL
 
 GRANT = "GrantPrivilegesToAccountRole"
+ACCESS = "RoleAccess"
 GRANTS = ("grant1", "grant2", "grant3")
 KIND_OF = {
     "database": "Database",
@@ -39,7 +40,9 @@ TOPICS = {
 """Files that are declared together."""
 
 NEIGHBORS_TABLE = "DBT"
-TARGETS = ("table", "neighbor's table", "all in schema", "all in database", "future")
+TARGETS = ("table", "neighbor's table", "all in schema", "all in database", "future", "all and future")
+PATTERN = TARGETS[-1]
+"""The target of a RoleAccess with one entry for all tables of the schema."""
 PRIVILEGES = ("SELECT", "INSERT")
 
 
@@ -81,7 +84,8 @@ class Commit:
         manifest = self.files[file]
         # A grant on another target is another resource, because the identity cannot change.
         target = f"-{TARGETS.index(manifest.target)}" if file in GRANTS else ""
-        return Key(KIND_OF[file], manifest.namespace, f"{file}-{manifest.resource}{target}")
+        kind = ACCESS if file in GRANTS and manifest.target == PATTERN else KIND_OF[file]
+        return Key(kind, manifest.namespace, f"{file}-{manifest.resource}{target}")
 
     def annotations(self, file: str) -> dict[str, str]:
         manifest = self.files[file]
@@ -121,6 +125,9 @@ class Commit:
                 return {**policy, **link("table", "tableName", "tableRef"), "columnName": "C"}
             case "tagging":
                 return {**link("tag", "tagName", "tagRef"), **self._on_table(file), "tagValue": "v"}
+        if manifest.target == PATTERN:
+            entry = {"type": "TABLE", "name": f"{self._qualified('schema')}.*", "privileges": list(manifest.privileges)}
+            return {**link("role", "roleName", "roleRef"), "objects": [entry]}
         tables = {"objectTypePlural": "TABLES"}
         schema = {**tables, **link("schema", "inSchema", "inSchemaRef")}
         targets = {
@@ -170,4 +177,4 @@ def file_of(key: Key) -> str:
 
 def target_of(key: Key) -> str:
     """Return the target of a grant resource, or `user` for a role assignment."""
-    return TARGETS[int(key.name[-1])] if key.kind == GRANT else "user"
+    return TARGETS[int(key.name[-1])] if key.kind in (GRANT, ACCESS) else "user"

@@ -7,8 +7,8 @@ from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.access import AccessInvariant
 from tests.reliability.model.estate.account import Snapshot, apply_neighbor_change
 from tests.reliability.model.estate.data import DataInvariant, Request, removes_protection
-from tests.reliability.model.estate.manifests import GRANT, file_of, target_of
-from tests.reliability.model.estate.resources import gives_access, is_ready, object_of
+from tests.reliability.model.estate.manifests import ACCESS, GRANT, file_of, target_of
+from tests.reliability.model.estate.resources import gives_access, is_ready, listed_privileges, object_of
 from tests.reliability.model.statements import DelayedStatement, ModelListener, WriteStatement
 
 SITUATIONS = (
@@ -27,6 +27,7 @@ SITUATIONS = (
     "revocation beside an overlapping grant",
     "overlapping grants deleted at once",
     "baseline",
+    "entry of a RoleAccess is edited",
     "table replaced during a reconcile",
     "grants copied",
     "user disabled",
@@ -110,7 +111,10 @@ class Observer(ModelListener):
         old, new = before.spec if before else {}, after.spec if after else {}
         if "ownership" not in new:
             return
-        is_grant, passed = new["holder"]["kind"] == GRANT, "ownership" in old and old["holder"] != new["holder"]
+        is_grant, passed = (
+            new["holder"]["kind"] in (GRANT, ACCESS),
+            "ownership" in old and old["holder"] != new["holder"],
+        )
         self._reach("baseline", "baseline" in new)
         self._reach("grant follows a rename", not old and is_grant)
         self._reach("Released claim follows a rename", not old and "released" in new)
@@ -136,9 +140,10 @@ class Observer(ModelListener):
         write = request.write
         self._reach("user disabled", "DISABLED = TRUE" in write.text)
         self._reach("data dropped", write.verb == "DROP" and len(after.of("table")) < len(before.of("table")))
-        if write.verb == "REVOKE" and write.sender.kind == GRANT:
-            grants = [each for each in self._env.users.resources if each.kind == GRANT and each.status]
+        if write.verb == "REVOKE" and write.sender.kind in (GRANT, ACCESS):
+            grants = [each for each in self._env.users.resources if each.kind in (GRANT, ACCESS) and each.status]
             others = [each for each in grants if each.key != write.sender and _overlap(each, request.sender)]
+            self._reach("entry of a RoleAccess is edited", write.sender.kind == ACCESS and not request.sender.deleting)
             self._reach("revocation beside an overlapping grant", others)
             self._reach(
                 "overlapping grants deleted at once", request.sender.deleting and any(e.deleting for e in others)
@@ -161,4 +166,4 @@ class Observer(ModelListener):
 
 def _overlap(one: Object, other: Object) -> bool:
     on_all = any(target_of(each.key).startswith("all") for each in (one, other))
-    return on_all and not set(one.spec["privileges"]).isdisjoint(other.spec["privileges"])
+    return on_all and not listed_privileges(one).isdisjoint(listed_privileges(other))

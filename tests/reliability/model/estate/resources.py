@@ -8,7 +8,7 @@ from freehold.api.common import Condition
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
 from tests.reliability.model.estate.account import Access, Instance, Snapshot
-from tests.reliability.model.estate.manifests import GRANT, KIND_OF, NAMED, file_of, target_of
+from tests.reliability.model.estate.manifests import ACCESS, GRANT, KIND_OF, NAMED, PATTERN, file_of, target_of
 from tests.reliability.model.users import SimulatedUsers
 
 KEPT_BY_DEFAULT = frozenset({"database", "schema", "table", "user", "masking", "tagging"})
@@ -40,12 +40,12 @@ def is_ready(resource: Object) -> bool:
 
 
 def gives_access(resource: Object) -> bool:
-    return resource.kind in (GRANT, KIND_OF["assignment"])
+    return resource.kind in (GRANT, ACCESS, KIND_OF["assignment"])
 
 
 def listed_privileges(resource: Object) -> frozenset[str]:
     """Return the privileges in the spec of a grant resource or role assignment."""
-    return frozenset(resource.spec.get("privileges", ("USAGE",)))
+    return frozenset(_flattened(resource).get("privileges", ("USAGE",)))
 
 
 def privileges_of(resource: Object) -> frozenset[str]:
@@ -103,6 +103,7 @@ def declared_access(users: SimulatedUsers, snapshot: Snapshot, resource: Object)
     securables = [on]
     if target_of(resource.key).startswith("all"):
         securables = [each for each in snapshot.of("table") if each.parts[: len(on.parts)] == on.parts]
+    securables += [on] if target_of(resource.key) == PATTERN else []
     return {Access(role, privilege, each) for privilege in privileges_of(resource) for each in securables}
 
 
@@ -112,5 +113,7 @@ def _named(resource: Object) -> dict[str, str]:
 
 
 def _flattened(resource: Object) -> dict[str, Any]:
+    for entry in resource.spec.get("objects", ()):
+        return {**resource.spec, "privileges": entry["privileges"], "inSchema": entry["name"].removesuffix(".*")}
     on = resource.spec.get("onSchemaObject", {})
     return {**resource.spec, **on, **on.get("all", {}), **on.get("future", {})}

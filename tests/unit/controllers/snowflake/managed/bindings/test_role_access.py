@@ -7,10 +7,11 @@ from typing import Any
 
 import pytest
 
+from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer import role_access
-from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.fakes.estate import Estate, crashed_estates
 
 GRANT = "GrantPrivilegesToAccountRole"
 ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
@@ -24,7 +25,7 @@ ON_A = {"onSchemaObject": {"objectType": "TABLE", "objectName": "D.S.A"}}
 TABLES = {"objectTypePlural": "TABLES", "inSchema": "D.S"}
 
 
-class AccessRig(ReconcilerRig):
+class AccessRig(Estate):
     """An account with database D, whose role READER gets the access."""
 
     def __init__(self, *, manages_grants: bool = True) -> None:
@@ -370,3 +371,70 @@ async def test_baseline_follows_a_renamed_table(rig: AccessRig) -> None:
     await rig.reconcile(renamed)
     await rig.reconcile(rig.delete(key))
     assert rig.grants() == {"SELECT D.S.Z"}
+
+
+WRITES_D = {"schemas": [{"name": "D.*", "except": ["D.X"], "level": "Write"}], "members": {"users": ["JANE"]}}
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [(None, READS_S), ({"objects": [{"type": "TABLE", "name": "D.*.A", "level": "Write"}]}, READS_S), (READS_S, {})],
+)
+async def test_crash_after_each_write_converges(before: Any, after: Any) -> None:
+    async def prepare() -> AccessRig:
+        rig = AccessRig()
+        rig.sql("GRANT SELECT ON TABLE D.S.B TO ROLE READER")
+        if before:
+            await rig.synced(before)
+        rig.access(after)
+        return rig
+
+    async for rig, earlier in crashed_estates(prepare):
+        sent = earlier + await rig.settle()
+        assert (rig.grants(), rig.errors) == (S_READ if after else {"SELECT D.S.B"}, {})
+        assert not (after and any(each.startswith("REVOKE") and "SELECT" in each and '"S"' in each for each in sent))
+        rig.delete(rig.key("reader"))
+        await rig.settle()
+        assert (rig.grants(), rig.claims) == ({"SELECT D.S.B"}, [])
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [(None, WRITES_D), (WRITES_D, READS_S), (READS_S, {**WRITES_D, "undeclared": "Revoke"}), (WRITES_D, None)],
+)
+async def test_plan_shows_the_statements_that_are_sent(
+    rig: AccessRig, owned: dict[str, Any], before: Any, after: Any
+) -> None:
+    del owned
+    key = await rig.synced({**before, "memberOf": ["OTHER"]}) if before else Key("RoleAccess", "n", "reader")
+    specs = {each: rig.stored(each)["spec"] for each in rig.keys if each != key}
+    entries = await rig.plan(specs | ({key: {"roleName": "READER", **after}} if after else {}), prune=True)
+    sent = await rig.reconcile(rig.access(after) if after else rig.delete(key))
+    assert sent
+    assert sorted(text for each in entries for text in each.statements) == sorted(sent)
+
+
+async def test_plan_names_adoption_shut_out_schemas_and_undeclared_grants(rig: AccessRig) -> None:
+    rig.sql("GRANT SELECT ON FUTURE TABLES IN DATABASE D TO ROLE OTHER")
+    rig.sql("GRANT USAGE, MONITOR ON DATABASE D TO ROLE READER")
+    key, spec = Key("RoleAccess", "n", "reader"), {"roleName": "READER", **READS_S, **ADOPT}
+    (entry,) = await rig.plan({key: spec})
+    assert entry.action is PlanAction.ADOPT
+    assert 'no future grant is made in "D"."S"' in entry.notes[0]
+    assert 'declares: MONITOR ON DATABASE "D"' in entry.notes[1]
+    (entry,) = await rig.plan({key: {**spec, "undeclared": "Revoke"}})
+    assert (entry.action, "until an AccountRole" in entry.reason) == (PlanAction.DENY, True)
+
+
+async def test_plan_matches_patterns_against_the_schemas_that_it_creates(rig: AccessRig) -> None:
+    specs: dict[Key, Any] = {
+        Key("AccountRole", "n", "new"): {"name": "NEW"},
+        Key("Schema", "n", "new"): {"databaseName": "D", "name": "NEW"},
+        Key("RoleAccess", "n", "new"): {
+            "roleRef": {"name": "new"},
+            "schemas": [{"name": "D.N*", "privileges": ["USAGE"]}],
+            "undeclared": "Revoke",
+        },
+    }
+    (entry,) = (each for each in await rig.plan(specs) if each.resource.kind == "RoleAccess")
+    assert entry.statements == ('GRANT USAGE ON SCHEMA "D"."NEW" TO ROLE "NEW"',)

@@ -1,0 +1,90 @@
+"""Tests for the validation of RoleAccess, and for the expansion of its entries."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.base.identity import Identity, Name
+from freehold.snowflake.kinds.grants.access_entries import Inventory, expand, parse_entry
+from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS, RoleAccessSpec, entries_of
+
+
+def spec_of(**fields: Any) -> RoleAccessSpec:
+    return RoleAccessSpec.model_validate(fields if "databaseRole" in fields else {"roleName": "R", **fields})
+
+
+def schema(name: str, *excluded: str) -> dict[str, Any]:
+    return {"schemas": [{"name": name, "level": "Read", **({"except": list(excluded)} if excluded else {})}]}
+
+
+def on(object_type: str, name: str, *privileges: str) -> dict[str, Any]:
+    return {"objects": [{"type": object_type, "name": name, "privileges": list(privileges or ["SELECT"])}]}
+
+
+@pytest.mark.parametrize(
+    ("fields", "error"),
+    [
+        (schema("D"), "spec.schemas[0].name: must have the form DATABASE.SCHEMA"),
+        (schema("D.*A*B*"), "at most 2 times"),
+        (schema("D.S", "D.P"), "spec.schemas[0].except[0]: except requires a name with *"),
+        (schema("D.*", "PAYROLL"), "must have the form DATABASE.SCHEMA"),
+        (schema("D.*", "d.PAYROLL"), "does not match the name 'D.*'"),
+        ({"schemas": schema("D.S")["schemas"] * 2}, "spec.schemas[1]: the entry duplicates spec.schemas[0]"),
+        ({"schemas": [{"name": "D.S"}]}, "exactly one of level and privileges"),
+        ({"schemas": [{"name": "D.S", "privileges": ["SELECT"]}]}, "use a level or objects"),
+        ({"objects": [{"type": "STAGE", "name": "D.S.X", "level": "Read"}]}, "type STAGE has no levels"),
+        (on("TABLE", "D.S.T", "OWNERSHIP"), "use a GrantOwnership resource"),
+        (on("TABLE", "D.S.T", "ALL"), "not a single privilege"),
+        (on("TABLE", "D.S.T", "SELECT AND INSERT"), "not a single privilege"),
+        (on("USER", "A*", "MONITOR"), "does not support patterns"),
+        (on("FUNCTION", "D.S.F", "USAGE"), "must include argument types"),
+        ({"databases": [{"name": "D*", "privileges": ["IMPORTED PRIVILEGES"]}]}, "a name without *"),
+        ({"memberOf": ["PUBLIC"]}, "spec.memberOf[0]: PUBLIC is granted to all"),
+        ({"members": {"roles": ["R"]}}, "cannot be granted to itself"),
+        ({"members": {"roles": ["D.R"]}}, "only a role in database 'D'"),
+        ({"databaseRole": "D.R", **schema("E.S")}, "is not in the database of the role"),
+        ({"databaseRole": "D.R", "warehouses": [{"name": "D", "level": "Use"}]}, "is not in the database of the role"),
+    ],
+)
+def test_invalid_entry_is_named(fields: dict[str, Any], error: str) -> None:
+    (message,) = ROLE_ACCESS.validate(spec_of(**fields))
+    assert error in message
+
+
+INVENTORY = Inventory(
+    {
+        object_type: {Name(tuple(each.split("."))) for each in names.split()}
+        for object_type, names in {
+            "DATABASE": "D E",
+            "SCHEMA": "D.A D.B D.INFORMATION_SCHEMA E.B",
+            "TABLE": "D.A.T1 D.A.T2 D.B.T1",
+        }.items()
+    }
+)
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        (on("TABLE", "D.A.*"), "D.A.T1 D.A.T2 D.A.<TABLE>"),
+        (on("TABLE", "D.*.*1"), "D.A.T1 D.B.T1"),
+        (on("TABLE", "D.*.*"), "D.A.T1 D.A.T2 D.B.T1 D.<TABLE> D.A.<TABLE> D.B.<TABLE>"),
+        ({"objects": [{**on("TABLE", "D.*.*")["objects"][0], "except": ["D.A.T1"]}]}, "D.A.T2 D.B.T1 D.B.<TABLE>"),
+        (schema("*.A"), "D D.A D.A.T1 D.A.T2 D.A.<TABLE> D.A.<VIEW>"),
+        (schema("D.*", "D.A"), "D D.B D.B.T1 D.B.<TABLE> D.B.<VIEW>"),
+        ({"schemas": [{"name": "D.*", "privileges": ["USAGE"]}]}, "D.A D.B D.<SCHEMA>"),
+    ],
+)
+def test_expansion(fields: dict[str, Any], expected: str) -> None:
+    (entry,) = entries = entries_of(spec_of(**fields), ("R",))
+    grants = expand(entries, INVENTORY)
+    assert {".".join(each.parts) + f".<{each.type}>" * each.future for each in grants} == set(expected.split())
+    assert all(entry.includes(each, INVENTORY) for each in grants)
+    assert parse_entry(Identity.parse("A", "", str(entry.binding)).name) == entry
+
+
+def test_patterns_of_tables_and_views_are_different_claims() -> None:
+    entries = (entry for each in ("TABLE", "VIEW") for entry in entries_of(spec_of(**on(each, "D.S.*")), ("R",)))
+    assert len({Identity("A", "", each.binding).hash for each in entries}) == 2

@@ -56,7 +56,7 @@ class NameChange:
     def move(self, claim: ClaimSpec) -> ClaimSpec:
         """Return the spec of a claim with the new name in its identity and in all names that it records."""
         identity = claim.identity.identity
-        changes = {
+        changes: dict[str, object] = {
             "identity": claim.identity.model_copy(update={"fqn": self.apply(identity).fqn}),
             "ownership": claim.ownership and self._values(identity, claim.ownership),
             "create_attempt": claim.create_attempt and self._values(identity, claim.create_attempt),

@@ -42,7 +42,7 @@ class AccessPlan:
     """
 
     state: AccessState
-    meant: Mapping[Entry, set[Grant]]
+    meant: Mapping[Entry, frozenset[Grant]]
     allowed: Sequence[Entry]
     needed: frozenset[Grant] = frozenset()
     drifted: frozenset[Grant] = frozenset()
@@ -229,11 +229,10 @@ class AccessPlanner:
         """
         if getattr(self.spec, "undeclared", "Ignore") == "Ignore" or not state.complete:
             return set(), state
-        desired = (grant for each in entries for grant in each.expand(state.inventory))
         observer = self.reader.observer
         own = {Grant(MEMBER, "USER", (each.user,)) for each in observer.logins()}
         own.add(Grant(MEMBER, "ROLE", (observer.role,)))
-        if not (candidates := rules.undeclared_candidates(state, entries, desired) - own):
+        if not (candidates := rules.undeclared_candidates(state, entries) - own):
             return set(), state
         overlaps = await self.read_claims(state.role, candidates)
         overlaps += [each for grantee in self._grantees(state.role, candidates) for each in self.planned(grantee)]

@@ -344,7 +344,8 @@ async def _containing(
     observer: Observer, binding: Binding, overlaps: Iterable[Overlap]
 ) -> tuple[list[Overlap], ScopeState]:
     """Return the overlaps that apply to the object of a single grant, and that object. Names do not show its type."""
-    found, objects = [], {}
+    found: list[Overlap] = []
+    objects: dict[Name, Row] = {}
     name = binding.names[0][1]
     for each in overlaps:
         if (entry := each.entry) and (asked := each.asked):

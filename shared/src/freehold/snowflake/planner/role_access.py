@@ -18,7 +18,7 @@ from freehold.base.identity import Identity, Name, digest
 from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.claims.model import Claim, ClaimSpec
-from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector, exact_prefix
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baseline_item, parse_binding, role_part
 from freehold.snowflake.model.observation import NO_TIMESTAMP
 from freehold.snowflake.planner.scope_grants import MAX_SINGLE_STATEMENTS, Action, Overlap
@@ -48,6 +48,25 @@ class Listing:
 
 ListingKey = tuple[str, Parts]
 """The object type, and the database or () for the account."""
+
+
+class GrantIndex:
+    """Grants by their object and its containers, so that an entry is compared only with those that it can mean."""
+
+    def __init__(self, grants: Iterable[Grant]) -> None:
+        self._by_prefix: dict[Parts, list[Grant]] = {}
+        for grant in grants:
+            for depth in range(len(grant.parts) + 1):
+                self._by_prefix.setdefault(grant.parts[:depth], []).append(grant)
+
+    def meant_by(self, entries: Iterable[Entry], inventory: Inventory) -> set[Grant]:
+        """Return the grants that any of the entries means."""
+        return {
+            grant
+            for selector in {each for entry in entries for each in entry.selectors}
+            for grant in self._by_prefix.get(exact_prefix(selector.parts), ())
+            if selector.includes(grant, inventory)
+        }
 
 
 @dataclass(frozen=True)
@@ -88,15 +107,15 @@ class AccessState:
 
     def missing(self, grants: Iterable[Grant]) -> set[Grant]:
         """Return those of the grants that the role does not have."""
-        return {each for each in grants if self.find(each) is None}
+        return {each for each in frozenset(grants) - self.held if self.find(each) is None}
 
     def held_by(self, entry: Entry) -> set[Grant]:
         """Return the role's grants that an entry means."""
-        if not any(each.is_pattern for each in entry.selectors):
-            return set(filter(None, map(self.find, entry.expand(self.inventory))))
-        prefix = entry.parts[0].partition(WILDCARD)[0]
-        candidates = (each for each in self.held if each.parts and each.parts[0].startswith(prefix))
-        return {each for each in candidates if entry.includes(each, self.inventory)}
+        return self._index.meant_by([entry], self.inventory)
+
+    @cached_property
+    def _index(self) -> GrantIndex:
+        return GrantIndex(self.held)
 
     def created_on(self, grant: Grant) -> datetime:
         """Return the creation time of a grant's object or container, or NO_TIMESTAMP if it is not listed."""
@@ -240,15 +259,11 @@ def take_over(other: Overlap, grants: Collection[Grant]) -> ClaimSpec:
     return claim.model_copy(update={"baseline": baseline or None})
 
 
-def undeclared_candidates(state: AccessState, entries: Collection[Entry], desired: Iterable[Grant]) -> set[Grant]:
+def undeclared_candidates(state: AccessState, entries: Collection[Entry]) -> set[Grant]:
     """Return the grants that no entry means, except for ownership and built-in grants."""
-    extra = state.held.difference(state.built_in, filter(None, map(state.find, desired)))
-    patterns = [each for each in entries if any(selector.is_pattern for selector in each.selectors)]
-    return {
-        grant
-        for grant in extra
-        if grant.privilege != "OWNERSHIP" and not any(each.includes(grant, state.inventory) for each in patterns)
-    }
+    extra = state.held.difference(state.built_in, *(each.expand(state.inventory) for each in entries))
+    revocable = {each for each in extra if each.privilege != "OWNERSHIP"}
+    return revocable - GrantIndex(revocable).meant_by(entries, state.inventory) if revocable else revocable
 
 
 def unclaimed(candidates: Iterable[Grant], overlaps: Iterable[Overlap], state: AccessState) -> set[Grant]:
@@ -397,7 +412,7 @@ def plan_removal(
     own -= spared(claim, entry, own, state)
     left = [(other, grants) for other in overlaps if (grants := covered_by(other, own, state))]
     own = own.difference(*(grants for _, grants in left))
-    awaited = {grant for grant in own if any(each.includes(grant, state.inventory) for each in declared)}
+    awaited = GrantIndex(own).meant_by(declared, state.inventory)
     return Removal(frozenset(own - awaited), left, frozenset(awaited))
 
 

@@ -171,7 +171,7 @@ class AccessReconciler:
             # A renamed object keeps its grants, which would look as if no claim had made them.
             await rename.check_not_renaming(self.deps, self.managed, held[entry].spec)
         await run_concurrently([partial(self._record, held[each], claims[each]) for each in new])
-        origins = [proof.origin for each in new if (proof := claims[each].ownership)]
+        origins: list[str] = [proof.origin for each in new if (proof := claims[each].ownership)]
         for origin, reason in (("adopted", Reason.ADOPTED), ("created", Reason.CREATED)):
             if count := origins.count(origin):
                 self.writer.record_event(reason, f"{self.writer}: {origin} {count} of {len(held)} entries")

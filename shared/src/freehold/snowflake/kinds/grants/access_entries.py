@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
+from itertools import takewhile
 
 from freehold.api.access import WILDCARD, matches
 from freehold.base.identity import ENTRY_KEYWORDS, Binding, Name, is_entry, namespace_class_of
@@ -28,6 +29,16 @@ _UNMATCHED_SCHEMA = "INFORMATION_SCHEMA"
 def is_pattern(parts: Parts) -> bool:
     """Return True if a name has a wildcard."""
     return any(WILDCARD in each for each in parts)
+
+
+def exact_prefix(parts: Parts) -> Parts:
+    """Return the parts before the first one with a wildcard."""
+    return tuple(takewhile(lambda each: WILDCARD not in each, parts))
+
+
+def is_plain(parts: Parts) -> bool:
+    """Return True for an exact name, and for everything in one container."""
+    return set(parts[len(exact_prefix(parts)) :]) <= {WILDCARD}
 
 
 def _matches(pattern: Parts, parts: Parts) -> bool:
@@ -58,6 +69,11 @@ class Inventory:
             for name in names:
                 containers.setdefault(name.parts[:-1], []).append(name)
         return index
+
+    @cached_property
+    def expansions(self) -> dict[Entry, frozenset[Grant]]:
+        """The results of `Entry.expand` so far."""
+        return {}
 
     def find(self, object_type: str, pattern: Parts) -> Iterator[Name]:
         """Yield the objects of a type that match a pattern."""
@@ -117,7 +133,17 @@ class Selector:
 
     def leaves_out(self, parts: Parts) -> bool:
         """Return True if an object is left out, or anything that a container can have."""
-        return any(_matches(each, parts) for each in self.excluded)
+        prefixes, containers, others = self._exclusions
+        if parts in containers or any(parts[:depth] in prefixes for depth in range(len(parts) + 1)):
+            return True
+        return any(_matches(each, parts) for each in others)
+
+    @cached_property
+    def _exclusions(self) -> tuple[set[Parts], set[Parts], list[Parts]]:
+        """The names that are left out with all their contents, the containers of those, and the other patterns."""
+        prefixes = {exact_prefix(each) for each in self.excluded if is_plain(each)}
+        containers = {each[:depth] for each in prefixes for depth in range(1, len(each))}
+        return prefixes, containers, [each for each in self.excluded if not is_plain(each)]
 
     def selects_all(self, object_type: str, schema: Parts) -> bool:
         """Return True if every object of a type in a schema is selected."""
@@ -193,8 +219,13 @@ class Entry:
         )
         return own, Selector(PARENT_PRIVILEGES, "DATABASE", self.parts[:1], whole), *contents
 
-    def expand(self, inventory: Inventory) -> set[Grant]:
+    def expand(self, inventory: Inventory) -> frozenset[Grant]:
         """Return the grants that the entry means."""
+        if (grants := inventory.expansions.get(self)) is None:
+            grants = inventory.expansions[self] = frozenset(self._expand(inventory))
+        return grants
+
+    def _expand(self, inventory: Inventory) -> set[Grant]:
         grants = {grant for each in self.selectors for grant in each.expand(inventory)}
         if self.level and self.type == "SCHEMA" and is_pattern(self.parts[:1]):
             # A database without a matching schema is no parent.
@@ -260,7 +291,7 @@ def expand(entries: Iterable[Entry], inventory: Inventory) -> set[Grant]:
     A pattern for everything in a database means future grants on the database and on each schema, as in Permifrost.
     `shut_out` selects the ones that are not made.
     """
-    return {grant for each in entries for grant in each.expand(inventory)}
+    return set[Grant]().union(*(each.expand(inventory) for each in entries))
 
 
 def shut_out(missing: Iterable[Grant], existing: Collection[tuple[str, Parts]]) -> set[Grant]:

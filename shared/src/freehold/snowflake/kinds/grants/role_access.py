@@ -7,6 +7,7 @@ the Snowflake SQL reference.
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from operator import attrgetter
@@ -27,7 +28,15 @@ from freehold.snowflake.kinds.common.object_references import errors_at, parse_o
 from freehold.snowflake.kinds.grants._assignments import ASSIGNMENT_STATEMENTS
 from freehold.snowflake.kinds.grants._fields import Privilege
 from freehold.snowflake.kinds.grants._privileges import GRANT_STATEMENTS
-from freehold.snowflake.kinds.grants.access_entries import PRIVILEGE_SEPARATOR, Entry, Parts, is_pattern, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import (
+    PRIVILEGE_SEPARATOR,
+    Entry,
+    Parts,
+    exact_prefix,
+    is_pattern,
+    is_plain,
+    parse_entry,
+)
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, depth_of, role_part
 from freehold.snowflake.kinds.grants.access_levels import LEVELS
 from freehold.snowflake.model.capabilities import BindingStatements
@@ -43,6 +52,11 @@ MAX_ENTRIES = 1000
 """Limit on the entries of all lists together. Each has a claim."""
 MAX_EXCEPTIONS = 100
 """Limit on the names in the `except` field of an entry."""
+
+MAX_PATTERNS = 64
+"""Limit on the patterns that start in one container. Each is compared with all objects in it."""
+_MAX_PARTIAL_EXCEPTIONS = 8
+"""Limit on the items of `except` that are compared with each object, because no lookup finds them."""
 
 _OWN_LISTS = {"WAREHOUSE": "warehouses", "DATABASE": "databases", "SCHEMA": "schemas"}
 _FORMS = ("NAME", "DATABASE.SCHEMA", "DATABASE.SCHEMA.NAME")
@@ -164,12 +178,17 @@ def entries_of(spec: RoleAccessSpec, role: Parts) -> dict[Entry, str]:
     Raises:
         InvalidName: An entry is invalid. The message names the field.
     """
-    entries: dict[Entry, str] = {}
+    entries, patterns = dict[Entry, str](), Counter[Parts]()
     for path, entry in _iter_entries(spec, role):
         if entries.setdefault(entry, path) != path:
             raise InvalidName(f"spec.{path}: the entry duplicates spec.{entries[entry]}; remove it")
         if len(entries) > MAX_ENTRIES:
             raise InvalidName(f"spec: the lists have more than {MAX_ENTRIES:,} entries; use patterns or two resources")
+        if entry.type and entry.selectors[0].is_pattern:
+            patterns[container := exact_prefix(entry.parts)] += 1
+            if patterns[container] > MAX_PATTERNS:
+                place = qualified(container) or "the account"
+                raise InvalidName(f"spec.{path}: at most {MAX_PATTERNS} patterns may start in {place}; combine some")
     return entries
 
 
@@ -216,6 +235,10 @@ def _access(object_type: str, item: Any, role: Parts, path: str) -> Entry:
         with errors_at(f"{path}.except[{index}]"):
             excluded.add(_parse_exception(object_type, text, name.parts))
     with errors_at(path):
+        if sum(not is_plain(each) for each in excluded) > _MAX_PARTIAL_EXCEPTIONS:
+            raise InvalidName(
+                f"except may have at most {_MAX_PARTIAL_EXCEPTIONS} items with * inside a name; combine some"
+            )
         if (item.level is None) == (item.privileges is None):
             raise InvalidName("exactly one of level and privileges must be set")
         if item.level and object_type not in LEVELS:

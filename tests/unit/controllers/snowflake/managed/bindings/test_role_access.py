@@ -12,6 +12,7 @@ from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer import role_access
 from tests.harness.fakes.estate import Estate, crashed_estates
+from tests.reliability.model.resync.controller import started
 
 GRANT = "GrantPrivilegesToAccountRole"
 ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
@@ -212,8 +213,8 @@ async def test_overlap_gives_the_union_and_leaves_nothing(
     rig: AccessRig, case: str, applied_first: int, deleted_first: int
 ) -> None:
     kind, spec, given = OTHER_KINDS[case]
-    specs = [("RoleAccess", {"roleName": "READER", **READS_S, "memberOf": ["OTHER"], "members": {"users": ["JANE"]}})]
-    specs.append((kind, spec))
+    access = {"roleName": "READER", **READS_S, "memberOf": ["OTHER"], "members": {"users": ["JANE"]}}
+    specs = [("RoleAccess", access), (kind, spec)]
     grants, keys = [{*S_READ, "USAGE OTHER", "MEMBER JANE"}, given], {}
     for index in (applied_first, 1 - applied_first):
         keys[index] = rig.apply(specs[index][0], f"r{index}", specs[index][1])
@@ -438,3 +439,26 @@ async def test_plan_matches_patterns_against_the_schemas_that_it_creates(rig: Ac
     }
     (entry,) = (each for each in await rig.plan(specs) if each.resource.kind == "RoleAccess")
     assert entry.statements == ('GRANT USAGE ON SCHEMA "D"."NEW" TO ROLE "NEW"',)
+
+
+async def test_resync_shares_listings_and_enqueues_only_what_changed(rig: AccessRig) -> None:
+    roles = [f"R{index}" for index in range(6)]
+    rig.create(*(f"ROLE {each}" for each in roles))
+    wide = {"schemas": [{"name": "D.*", "level": "Read"}], "members": {"users": ["JANE"]}}
+    keys = [rig.access({"roleName": each, **(READS_S if each == "R0" else wide)}, each.lower()) for each in roles]
+    async with started(rig) as controller:
+        await controller.reconcile(*keys)
+        assert await controller.reconcile(*keys) == set(keys)
+        rig.queries.clear()
+        assert await controller.resync() == set()
+        assert len(rig.queries) <= 3 * len(roles) + 6, rig.queries
+        for change, expected in (
+            ("REVOKE SELECT ON TABLE D.S.A FROM ROLE R1", keys[1:2]),
+            ("REVOKE ROLE R2 FROM USER JANE", keys[2:3]),
+            ("GRANT USAGE ON WAREHOUSE W TO ROLE R3", keys[3:4]),
+            ("CREATE SCHEMA D.NEW", keys[1:]),
+        ):
+            rig.sql(change, "R")
+            assert await controller.resync() == set(expected), change
+            await controller.reconcile(*expected)
+            assert await controller.reconcile(*expected) == set(expected)

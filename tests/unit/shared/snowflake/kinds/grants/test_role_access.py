@@ -41,6 +41,8 @@ def on(object_type: str, name: str, *privileges: str) -> dict[str, Any]:
         (on("USER", "A*", "MONITOR"), "does not support patterns"),
         (on("FUNCTION", "D.S.F", "USAGE"), "must include argument types"),
         ({"databases": [{"name": "D*", "privileges": ["IMPORTED PRIVILEGES"]}]}, "a name without *"),
+        ({"schemas": [schema(f"D.S{n}*")["schemas"][0] for n in range(65)]}, 'at most 64 patterns may start in "D"'),
+        (schema("D.*", *(f"D.S{n}*" for n in range(9))), "at most 8 items with * inside a name"),
         ({"memberOf": ["PUBLIC"]}, "spec.memberOf[0]: PUBLIC is granted to all"),
         ({"members": {"roles": ["R"]}}, "cannot be granted to itself"),
         ({"members": {"roles": ["D.R"]}}, "only a role in database 'D'"),

@@ -20,15 +20,15 @@ from freehold.snowflake.client.error_codes import KNOWN_ERRORS, SQLSTATES, Error
 
 def cli_commands() -> dict[str, Any]:
     """Return every runnable command by its full command line."""
-    return dict(_leaf_commands("freehold", get_command(app)))
+    return dict(_runnable_commands("freehold", get_command(app)))
 
 
-def _leaf_commands(invocation: str, command: Any) -> Iterator[tuple[str, Any]]:
+def _runnable_commands(invocation: str, command: Any) -> Iterator[tuple[str, Any]]:
     children = getattr(command, "commands", {})
-    if not children:
+    if not children or command.invoke_without_command:
         yield invocation, command
     for name in sorted(children):
-        yield from _leaf_commands(f"{invocation} {name}", children[name])
+        yield from _runnable_commands(f"{invocation} {name}", children[name])
 
 
 def cli_page() -> str:

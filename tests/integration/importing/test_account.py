@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+import base64
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -9,7 +11,15 @@ import pytest
 import yaml
 from typer.testing import CliRunner, Result
 
+from freehold.base.identity import Identity, Name
+from freehold.catalog.resolve import claim_store
+from freehold.claims.model import Holder, new_claim
 from freehold.cli.main import app
+from freehold.kube.client import KubeClient
+from freehold.kube.objects import SECRETS, Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.processes.emulator import EmulatorProcess
 
 PASSWORD = "Correct-Horse-7"
@@ -74,6 +84,24 @@ def test_provider_config_in_a_file_needs_no_use_role_for_its_own_objects(emulato
     assert "useRole" not in files("manifests")["schemas/sales.raw.yaml"]
 
 
+def test_provider_config_and_claims_come_from_the_cluster(
+    emulator: EmulatorProcess, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    kube = MemoryKube()
+    monkeypatch.setattr(KubeClient, "from_environment", lambda _context=None: kube)
+    kube.put(PROVIDER_CONFIG.path, "default", "team", spec=yaml.safe_load(Path("config.yaml").read_text())["spec"])
+    kube.put(SECRETS, "snowflake", "team", data={"password": base64.b64encode(PASSWORD.encode()).decode()})
+    holder = Holder.of(
+        KINDS["Database"].resource.path, Object({"metadata": {"name": "d", "namespace": "team", "uid": "1"}})
+    )
+    claim = new_claim(Identity("AWS_EU_CENTRAL_1.FH00001", "DATABASE", Name(("SALES",))), "FREEHOLD.DEVSTACK", holder)
+    asyncio.run(claim_store(kube).create(claim))
+    result = run("-n", "team", "--allowed-hosts", emulator.host, "--kind", "Database", "--kind", "Schema")
+    assert result.exit_code == 0, result.output
+    assert "already claimed" in result.stdout
+    assert sorted(files("manifests")) == ["kustomization.yaml", "schemas/sales.raw.yaml"]
+
+
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
@@ -83,6 +111,7 @@ def test_provider_config_in_a_file_needs_no_use_role_for_its_own_objects(emulato
         ("--provider-config prod", "ProviderConfig default/prod not found"),
         ("--provider-file config.yaml", "add it to --allowed-hosts"),
         ("--provider-file connections.toml", "is not a valid manifest file"),
+        ("--database SALES terraform state.json", "--database has no effect before the command terraform"),
         ("--login-role TYPO", "cannot set up the session for role TYPO"),
     ],
 )

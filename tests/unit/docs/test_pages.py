@@ -82,7 +82,7 @@ def test_every_freehold_command_and_option_exists(page: Path) -> None:
     for line in re.findall(r"(?:^ *|[$|] |`|bin/)(freehold [a-z][^`|\n]*)", text, re.MULTILINE):
         matching = [
             each
-            for command_name, each in COMMANDS.items()
+            for command_name, each in reversed(COMMANDS.items())  # a subcommand before its group
             if f"{line} ".startswith(f"{command_name} ") or command_name.startswith(f"{line} ")
         ]
         assert matching, line

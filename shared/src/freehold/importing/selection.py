@@ -9,7 +9,7 @@ from difflib import get_close_matches
 
 from freehold.api.access import WILDCARD, matches
 
-_PART = re.compile(r'"((?:[^"]|"")+)"|([^."\s]+)')
+_PART = re.compile(r'"((?:[^"]|"")++)"?|([^."\s]++)')
 
 
 class InvalidSelection(ValueError):
@@ -108,7 +108,7 @@ def _matches_any(patterns: Iterable[str], name: str) -> bool:
 
 def _split(option: str, text: str, max_parts: int = 1) -> tuple[str, ...]:
     found = list(_PART.finditer(text))
-    if not 0 < len(found) <= max_parts or ".".join(each[0] for each in found) != text:
+    if not 0 < len(found) <= max_parts or ".".join(each[0] for each in found) != text or text.count('"') % 2:
         form = "NAME" if max_parts == 1 else "NAME or DATABASE.NAME"
         raise InvalidSelection(
             f"{option}: invalid name {text!r}; use {form}, and double-quote a name that has lowercase letters, "

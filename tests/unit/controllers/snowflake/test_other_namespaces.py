@@ -13,7 +13,7 @@ from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import Provider, claim_store
 from freehold.claims.model import Holder, OwnershipProof, new_claim
 from freehold.claims.rules import GRACE_PERIOD
-from freehold.cli.plan.login import LoginResolver
+from freehold.cli.login.provider import LoginResolver
 from freehold.kube.client import live_getter
 from freehold.kube.objects import NAMESPACES, Key
 from freehold.snowflake.kinds.registry import KINDS

@@ -10,7 +10,8 @@ import typer
 from freehold.admission.options import with_option_groups
 from freehold.base.identifiers import InvalidName, split
 from freehold.cli import console
-from freehold.cli.login.options import LoginOptions, run_with_login
+from freehold.cli.login.options import LoginOptions
+from freehold.cli.login.run import run_with_login
 
 if TYPE_CHECKING:
     from freehold.cli.access.answer import Answer

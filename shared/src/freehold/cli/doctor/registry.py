@@ -10,7 +10,7 @@ from freehold.base.text import format_names, pluralize
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import Installation
 from freehold.cli.doctor.resources import not_ready_reason
-from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
+from freehold.cli.login.provider import USER_VARIABLE, LoginResolver
 from freehold.cli.plan.registry import open_registry
 from freehold.kube.client import live_getter
 from freehold.snowflake.client.client import SnowflakeClient

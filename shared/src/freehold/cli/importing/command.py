@@ -21,7 +21,8 @@ from freehold.cli.importing.output import (
 )
 from freehold.cli.importing.permifrost import permifrost
 from freehold.cli.importing.terraform import terraform
-from freehold.cli.login.options import LoginOptions, run_with_login
+from freehold.cli.login.options import LoginOptions
+from freehold.cli.login.run import run_with_login
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import InvalidSelection, Selection
 from freehold.snowflake.kinds.registry import KINDS

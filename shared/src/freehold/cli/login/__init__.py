@@ -1,1 +1,1 @@
-"""Logins for the commands that only read an account and need no cluster."""
+"""Logins to Snowflake from the user's machine."""

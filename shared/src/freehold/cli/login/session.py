@@ -22,7 +22,7 @@ from freehold.cli import console
 from freehold.cli.cluster import context_namespace
 from freehold.cli.login.connections import ConnectionNotFound, exact_name, load_connection
 from freehold.cli.login.options import LoginOptions
-from freehold.cli.plan.login import ROLE_VARIABLE, USER_VARIABLE, LoginResolver
+from freehold.cli.login.provider import ROLE_VARIABLE, USER_VARIABLE, LoginResolver
 from freehold.importing.reader import AccountReader
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.configuration import ConfigException

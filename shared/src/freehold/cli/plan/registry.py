@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from freehold.api.reasons import Blocked
 from freehold.base.identity import Identity
 from freehold.catalog.resolve import Provider
-from freehold.cli.plan.login import LoginResolver
+from freehold.cli.login.provider import LoginResolver
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.observer.registry import RegistryClient

@@ -13,8 +13,8 @@ from freehold.api.resource import ResourceType
 from freehold.base.concurrency import run_concurrently
 from freehold.catalog.resolve import Provider
 from freehold.cli import console
+from freehold.cli.login.provider import USER_VARIABLE, LoginResolver
 from freehold.cli.manifests import apply_manifest, manifest_key
-from freehold.cli.plan.login import USER_VARIABLE, LoginResolver
 from freehold.cli.plan.manifests import RESOURCES_BY_KIND, UNPREDICTABLE, overlay_built_ins, overlay_manifests
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.snowflake import SnowflakePlanner

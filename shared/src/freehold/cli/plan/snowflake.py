@@ -35,8 +35,8 @@ from freehold.claims.rules import find_stale_claims
 from freehold.claims.store import ClaimStore
 from freehold.claims.succession import pass_on, takes_reservation
 from freehold.cli.explanation import ANY_INSTALLATION
+from freehold.cli.login.provider import LoginResolver, PlanLogin
 from freehold.cli.plan.grants import plan_scope
-from freehold.cli.plan.login import LoginResolver, PlanLogin
 from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.registry import PlanRegistries

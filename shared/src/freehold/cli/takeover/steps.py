@@ -20,7 +20,7 @@ from freehold.api.annotations import TAKEN_OVER_AT
 from freehold.api.reasons import Blocked
 from freehold.base.text import pluralize
 from freehold.cli import console
-from freehold.cli.plan.login import LoginResolver
+from freehold.cli.login.provider import LoginResolver
 from freehold.cli.plan.registry import open_registry
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.objects import NAMESPACES

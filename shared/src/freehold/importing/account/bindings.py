@@ -88,7 +88,7 @@ class BindingImporter:
         kind, target = lookup.kind, lookup.target
         source = f"{kind.name} of {_describe(target)}"
         try:
-            rows = await self.scope.reader.query(lookup.search.query(target, lookup.database))
+            rows = await self.details.shared(lookup.search.query(target, lookup.database))
             found = {repr(each): each for row in rows for each in lookup.search.read(target, row)}
             return ImportResult.merge([await self._read(kind, each) for each in found.values()])
         except SnowflakeError as error:

@@ -84,6 +84,10 @@ class Details:
         statement = query.build(target)
         if target.binding or statement != query.build(replace(target, parts=(*target.parts[:-1], "OTHER NAME"))):
             return await self.scope.reader.query(statement)
+        return await self.shared(statement)
+
+    async def shared(self, statement: Sql) -> tuple[Row, ...]:
+        """Return the rows of a query that is sent only once."""
         if statement.text not in self._shared:
             self._shared[statement.text] = asyncio.create_task(self.scope.reader.query(statement))
         return await self._shared[statement.text]
@@ -91,7 +95,7 @@ class Details:
     async def _list(self, listing: DetailListing, statement: Sql) -> Mapping[object, list[Row]] | None:
         """Return the rows of a schema by object, or None if they may be incomplete."""
         by_object = defaultdict[object, list[Row]](list)
-        for row in (rows := await self.scope.reader.query(statement)):
+        for row in (rows := await self.shared(statement)):
             by_object[row.get(listing.column)].append(row)
         return by_object if len(rows) < SHOW_ROW_LIMIT and all(by_object) else None
 

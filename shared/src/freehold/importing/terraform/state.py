@@ -91,7 +91,7 @@ def _in_resource(resource: Any) -> Iterator[Instance]:
             index = f"[{json.dumps(each['index_key'], ensure_ascii=False)}]" if "index_key" in each else ""
             yield Instance(
                 address + index,
-                resource["type"],
+                _text(resource["type"]),
                 {**each.get("attributes", {})},
                 _version(each),
                 frozenset(path[0]["value"] for path in each.get("sensitive_attributes") or () if path),

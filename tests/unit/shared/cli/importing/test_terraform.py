@@ -183,6 +183,7 @@ def test_a_provider_before_1_0_gets_a_warning(name: str, is_outdated: bool) -> N
         ("", "not JSON"),
         ("[]", "not a Terraform state"),
         (state_file(instances=[7]), "not a Terraform state"),
+        (state_file(type=None), "not a Terraform state"),
         ('{"version": 3, "modules": []}', "only version 4"),
         ('{"format_version": "1.2", "planned_values": {}}', "this is a plan"),
         ('{"format_version": "1.0"}', "has no Snowflake resources"),

@@ -5,17 +5,17 @@ from __future__ import annotations
 import asyncio
 import math
 import time
-from collections import defaultdict
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
+from collections import defaultdict, deque
+from collections.abc import Awaitable, Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
-from typing import Any
+from typing import Any, Generic, TypeVar
 
 from freehold.api.access import matches
 from freehold.base import sql
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identifiers import printed_forms
+from freehold.base.identifiers import InvalidName, printed_forms
 from freehold.base.identity import Name, namespace_class_of
 from freehold.base.sql import Sql
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -50,32 +50,89 @@ from freehold.snowflake.planner.role_access import AccessState, Listing, Listing
 from freehold.snowflake.planner.scope_grants import Overlap
 from freehold.snowflake.sql.securables import SECURABLES
 
+T = TypeVar("T")
+
 DATABASES: ListingKey = ("DATABASE", ())
 
 _MAX_AGE_SECONDS = 900.0
 """Older listings are evicted, because no reconcile would accept them."""
+_MAX_DATABASE_LISTINGS = 8
+"""After this many databases, a resync lists a type once for the account. A single reconcile rarely needs as many."""
+_LISTED_IN_ACCOUNT = frozenset({"SCHEMA", "TABLE", "VIEW"})
+"""The types that levels need. Their SHOW takes IN ACCOUNT and LIMIT, and returns `database_name`."""
+
+
+class _Cache(Generic[T]):
+    """Results with the monotonic time at which their reads started. Concurrent callers share a read."""
+
+    def __init__(self) -> None:
+        self._results: dict[Hashable, tuple[float, T]] = {}
+        self._locks: defaultdict[Hashable, asyncio.Lock] = defaultdict(asyncio.Lock)
+
+    async def get(
+        self, key: Hashable, not_before: float, read: Callable[[], Awaitable[tuple[float, T]]]
+    ) -> tuple[float, T]:
+        async with self._locks[key]:
+            if key not in self._results or self._results[key][0] < not_before:
+                self._results[key] = await read()
+                self._evict(self._results[key][0] - _MAX_AGE_SECONDS)
+            return self._results[key]
+
+    def _evict(self, cutoff: float) -> None:
+        for key in [key for key, (at, _) in self._results.items() if at < cutoff and not self._locks[key].locked()]:
+            del self._results[key], self._locks[key]
 
 
 class Listings:
     """The parsed listings of a process. Hundreds of roles may need the tables of one database."""
 
     def __init__(self) -> None:
-        self._results: dict[Hashable, tuple[float, Listing]] = {}
-        self._locks: defaultdict[Hashable, asyncio.Lock] = defaultdict(asyncio.Lock)
+        self._by_database = _Cache[Listing]()
+        self._by_account = _Cache[Mapping[Parts, Listing] | None]()
+        self._recent: defaultdict[Hashable, deque[float]] = defaultdict(lambda: deque(maxlen=_MAX_DATABASE_LISTINGS))
+        """The start times of the latest listings of databases, by ProviderConfig and type."""
 
     async def get(self, observer: Observer, listing: ListingKey, not_before: float) -> Listing:
         """Return a listing that was read after `not_before`, a monotonic time. Raises as `list_objects` does."""
-        key, not_before = (observer.settings, listing), min(not_before, time.monotonic())
-        async with self._locks[key]:
-            if key not in self._results or self._results[key][0] < not_before:
-                started = time.monotonic()
-                self._results[key] = started, await _read_listing(observer, *listing)
-                self._evict(started - _MAX_AGE_SECONDS)
-            return self._results[key][1]
+        (object_type, database), not_before = listing, min(not_before, time.monotonic())
 
-    def _evict(self, cutoff: float) -> None:
-        for key in [key for key, (at, _) in self._results.items() if at < cutoff and not self._locks[key].locked()]:
-            del self._results[key], self._locks[key]
+        async def read_account() -> tuple[float, Mapping[Parts, Listing] | None]:
+            return time.monotonic(), await _read_account(observer, object_type)
+
+        async def read() -> tuple[float, Listing]:
+            recent = self._recent[observer.settings.provider, object_type]
+            if object_type in _LISTED_IN_ACCOUNT and len(recent) == recent.maxlen and recent[0] >= not_before:
+                started, found = await self._by_account.get((observer.settings, object_type), not_before, read_account)
+                if found is not None:
+                    return started, found.get(database) or _listing({}, frozenset())
+            recent.append(started := time.monotonic())
+            return started, await _read_listing(observer, object_type, database)
+
+        return (await self._by_database.get((observer.settings, listing), not_before, read))[1]
+
+
+async def _read_account(observer: Observer, object_type: str) -> Mapping[Parts, Listing] | None:
+    """Return the listing of each database. Return None if the SHOW is rejected, cut or not recognized."""
+    securable, by_database = SECURABLES[object_type], defaultdict[Parts, list[Row]](list)
+    plural, limit = sql.keywords(securable.plural), sql.number(SHOW_ROW_LIMIT)
+    try:
+        rows = await observer.query(sql.sql("SHOW {types} IN ACCOUNT LIMIT {rows}", types=plural, rows=limit))
+    except SnowflakeError as error:
+        if not error.outcome_known:
+            raise
+        return None
+    if len(rows) >= SHOW_ROW_LIMIT or not all(row.get("database_name") for row in rows):
+        return None
+    for row in rows:
+        by_database[(str(row["database_name"]),)].append(row)
+    listings = {}
+    for database, own in by_database.items():
+        scope = BulkGrant("", securable, database, ())
+        try:
+            listings[database] = _database_listing(scope, {scope.parse_name(row): row for row in own})
+        except InvalidName:
+            return None
+    return listings
 
 
 async def _read_listing(observer: Observer, object_type: str, database: Parts) -> Listing:
@@ -83,16 +140,22 @@ async def _read_listing(observer: Observer, object_type: str, database: Parts) -
     if database:
         scope = BulkGrant("", securable, database, ())
         try:
-            rows = await list_objects(observer, scope)
+            return _database_listing(scope, await list_objects(observer, scope))
         except SnowflakeError as error:
             if error.number not in NOT_VISIBLE_NUMBERS:
                 raise
-            rows = {}
-        objects = frozenset(name for name, row in rows.items() if scope.applies_to(row))
-    else:
-        listed = await _read_complete(observer, sql.keywords(f"SHOW {securable.plural}"))
-        rows = {Name((str(row["name"]),)): row for row in listed}
-        objects = frozenset(name for name, row in rows.items() if object_type != "DATABASE" or _is_own_database(row))
+            return _database_listing(scope, {})
+    listed = await _read_complete(observer, sql.keywords(f"SHOW {securable.plural}"))
+    rows = {Name((str(row["name"]),)): row for row in listed}
+    own = frozenset(name for name, row in rows.items() if object_type != "DATABASE" or _is_own_database(row))
+    return _listing(rows, own)
+
+
+def _database_listing(scope: BulkGrant, rows: Mapping[Name, Row]) -> Listing:
+    return _listing(rows, frozenset(name for name, row in rows.items() if scope.applies_to(row)))
+
+
+def _listing(rows: Mapping[Name, Row], objects: frozenset[Name]) -> Listing:
     flagged = (
         name
         for name, row in rows.items()

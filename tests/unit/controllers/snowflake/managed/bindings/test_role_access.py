@@ -462,3 +462,24 @@ async def test_resync_shares_listings_and_enqueues_only_what_changed(rig: Access
             assert await controller.resync() == set(expected), change
             await controller.reconcile(*expected)
             assert await controller.reconcile(*expected) == set(expected)
+
+
+@pytest.mark.parametrize(("is_cut", "listings"), [(False, 2), (True, 5)])
+async def test_resync_of_many_databases_lists_the_account(
+    rig: AccessRig, monkeypatch: pytest.MonkeyPatch, is_cut: bool, listings: int
+) -> None:
+    monkeypatch.setattr(role_access, "_MAX_DATABASE_LISTINGS", 1)
+    monkeypatch.setattr(role_access, "SHOW_ROW_LIMIT", 50)
+    rig.rewrite_rows = lambda text, rows: [rows[0]] * 50 if is_cut and "TABLES IN ACCOUNT" in text else rows
+    names = [f"D{index}" for index in range(4)]
+    for each in names:
+        rig.create(f"ROLE {each}", f"DATABASE {each}", f"TABLE {each}.PUBLIC.A (N INT)")
+    keys = [rig.access({"roleName": e, "schemas": [{"name": f"{e}.*", "level": "Read"}]}, e.lower()) for e in names]
+    async with started(rig) as controller:
+        await controller.reconcile(*keys)
+        await controller.reconcile(*keys)
+        rig.queries.clear()
+        assert await controller.resync() == set()
+        assert sum(each.startswith("SHOW TABLES") for each in rig.queries) == listings
+        rig.create("SCHEMA D3.NEW")
+        assert await controller.resync() == {keys[3]}

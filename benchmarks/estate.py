@@ -22,7 +22,7 @@ import subprocess
 import sys
 import time
 from collections import Counter
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
 from typing import Annotated
 
@@ -31,6 +31,7 @@ import typer
 from benchmarks.harness.installation import ROLE, USER, Installation, poll_until, reconcile_count
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
+from benchmarks.harness.usage import ProcessUsage
 from freehold_devstack.base import progress
 from tests.harness.permifrost.estate import generate
 from tests.harness.processes.chart import parse_manifests
@@ -110,6 +111,10 @@ def _measure_resync(tenant: Tenant, controllers: Collection[ControllerProcess], 
     return Counter(re.split(r"""["'(]| LIMIT """, each.text)[0].strip() for each in statements)
 
 
+def _cpu_seconds(pids: Mapping[str, int]) -> Counter[str]:
+    return Counter({f"CPU seconds, {name}": round(ProcessUsage.read(pid).cpu_seconds) for name, pid in pids.items()})
+
+
 def run(
     *,
     scale: Annotated[float, typer.Option(min=0.05, help="Size of the account, relative to the full size.")] = 1.0,
@@ -122,7 +127,8 @@ def run(
     with Installation.open(seed=SEED) as installation:
         emulator, out = installation.emulator, installation.folder / "manifests"
         controllers = (installation.account, installation.start_replica())
-        installation.start_webhook()
+        processes = {"account": controllers[0].pid, "schema": controllers[1].pid, "emulator": emulator.pid}
+        processes["webhook"] = installation.start_webhook().process.pid
         with progress.task("the account"):
             for role, statement in estate.statements():
                 emulator.sql(statement, role)
@@ -138,12 +144,13 @@ def run(
         documents = list(_documents(out))
         kinds = Counter(kind for kind, _ in documents)
 
+        before = _cpu_seconds(processes)
         with progress.task(f"the adoption of {len(documents):,} resources"):
             started = time.monotonic()
             tenant.kubectl("apply", "--server-side", f"--kustomize={out}")
             apply_seconds = time.monotonic() - started
             points = _wait_until_ready(tenant, kinds, timeout)
-        adopted = emulator.sequence
+        adopted, cpu_seconds = emulator.sequence, _cpu_seconds(processes) - before
         with progress.task("two resyncs"):
             resync = _measure_resync(tenant, controllers, len(documents))
         writes = [each.text for each in emulator.statements(since=first) if not each.is_read_only]
@@ -159,11 +166,15 @@ def run(
 
     title = f"Import of {kinds['AccountRole']:,} roles, {kinds['User']:,} users and {len(estate.schemas):,} schemas"
     report = BenchmarkReport("estate", title, "metric", "value")
-    details = {
+    details: dict[str, Mapping[str, float]] = {
         "resources": dict(kinds.most_common()),
         "lines_ratio": {"lines of the Permifrost file": estate.text.count("\n")},
         "import_seconds": {"statements and logins": imported - first},
-        "adopt_seconds": {"seconds of kubectl apply": apply_seconds, "statements and logins": adopted - imported},
+        "adopt_seconds": {
+            "seconds of kubectl apply": apply_seconds,
+            "statements and logins": adopted - imported,
+            **cpu_seconds,
+        },
         "adopt_writes": dict.fromkeys(writes[:5], 1),
         "statements_per_resync": dict(resync.most_common(8)),
     }

@@ -15,7 +15,7 @@ from freehold.base.identity import Binding, Name, namespace_class_of
 from freehold.importing import specs
 from freehold.importing.account.details import Details
 from freehold.importing.account.objects import kinds_by_listing, reserved_hashes
-from freehold.importing.account.scope import ImportScope, describe, is_relation
+from freehold.importing.account.scope import ImportScope, describe, is_relation, is_system_object
 from freehold.importing.account.values import NotConvertible, observed_spec
 from freehold.importing.inventory import ListedObject, ListedType, is_rejection
 from freehold.importing.reader import TAG
@@ -79,7 +79,7 @@ class BindingImporter:
         return [
             Target(kind.securable, each.parts, each.name.arguments)
             for each in await self.scope.listed(listed, kind.object_type)
-            if not kind.imports.is_system(each.row)
+            if not is_system_object(kind, each)
             and not kind.unreadable_reason(each.row)
             and not (is_relation(kind) and kind.adoption.check(Observation(each.row)))
         ]

@@ -8,9 +8,9 @@ from dataclasses import dataclass, field, replace
 
 from freehold.base.identity import Identity, Name
 from freehold.importing.account.details import Details
-from freehold.importing.account.scope import LOGIN_REASON, ImportScope, describe
+from freehold.importing.account.scope import LOGIN_REASON, ImportScope, describe, is_system_object
 from freehold.importing.account.values import NotConvertible, NotReadable, ObservedSpec, matching_spec, observed_spec
-from freehold.importing.inventory import ListedObject, ListedType, is_system_database
+from freehold.importing.inventory import ListedObject, ListedType
 from freehold.importing.result import ImportedResource, ImportResult, Skipped
 from freehold.importing.specs import managed_names
 from freehold.snowflake.kinds.registry import KINDS
@@ -139,9 +139,7 @@ class ObjectImporter:
     def _reason_to_skip(self, kinds: Sequence[Kind], listed: ListedObject, identity: Identity) -> str:
         """Return a reason that needs no statement, or an empty string."""
         scope, type_ = self.scope, identity.namespace_class
-        if any(each.imports.is_system(listed.row) for each in kinds) or (
-            type_ == "DATABASE" and is_system_database(listed.parts[0])
-        ):
+        if any(is_system_object(each, listed) for each in kinds):
             return SYSTEM_OBJECT
         if str(listed.row.get("owner_role_type")).startswith("APPLICATION"):
             return "owned by an application"

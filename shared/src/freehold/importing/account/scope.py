@@ -85,6 +85,13 @@ def is_relation(kind: Kind) -> bool:
     return kind.object_class == "TABLE"
 
 
+def is_system_object(kind: Kind, listed: ListedObject) -> bool:
+    """Return True for an object that Snowflake itself creates."""
+    return kind.imports.is_system(listed.row) or (
+        kind.object_type == "DATABASE" and is_system_database(listed.parts[0])
+    )
+
+
 def describe(object_type: str, name: Name) -> str:
     """Return an object as messages name it, such as `schema SALES.RAW`."""
     arguments = "" if name.arguments is None else f"({', '.join(name.arguments)})"

@@ -154,6 +154,12 @@ async def test_types_without_a_kind_and_hidden_objects_are_reported() -> None:
     ]
 
 
+async def test_tags_of_system_objects_are_not_read() -> None:
+    rig = account("CREATE TAG D.S.T", "ALTER WAREHOUSE W SET TAG D.S.T = 'v'")
+    assert list(specs(await read(rig, kinds=["TagAssociation"]))) == ["TagAssociation D.S.T.W"]
+    assert not [each for each in rig.queries if '"SNOWFLAKE"' in each and "TAG_REFERENCES" in each]
+
+
 async def test_pattern_without_a_match_is_an_error() -> None:
     with pytest.raises(NothingSelected, match=r"--schema: no schema .* matches D\.TYPO"):
         await read(account(), schemas=["D.TYPO"])

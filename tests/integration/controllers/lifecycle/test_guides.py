@@ -113,8 +113,7 @@ def test_existing_account_is_imported_adopted_and_released_without_changes(
 
     _allowed, _summary, _manifests, plan, _applied, unmanaged, access, _deleted = printed
     assert re.search(r"^Plan: \d+ to adopt\.$", plan, re.MULTILINE), plan
-    assert "SALES.RAW.ORDERS" in unmanaged
-    assert "1 object and 0 grants" in unmanaged
+    assert [each.split() for each in unmanaged.splitlines()[1:]] == [["TABLE", "SALES.RAW.ORDERS", "SYSADMIN"]]
     assert f"USER JANE  [RoleAccess {namespace}/analyst]" in access
     received = emulator.statements(since=since)
     assert not [each.text for each in received if each.account == EXISTING_ACCOUNT and not each.is_read_only]

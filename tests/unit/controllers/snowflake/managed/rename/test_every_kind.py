@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 from unittest.mock import AsyncMock
@@ -170,9 +170,17 @@ async def sample_estate() -> Estate:
     return estate
 
 
+def with_entry_names(kind: str, spec: dict[str, Any], rename: Callable[[str], str]) -> dict[str, Any]:
+    """Return a spec with other names in the entries of a RoleAccess, which cannot use references."""
+    return spec | {
+        field: [each | {"name": qualified(map(rename, split(each["name"])))} for each in spec[field]]
+        for field in (("warehouses", "databases") if kind == "RoleAccess" else ())
+    }
+
+
 def renamed_specs(estate: Estate, name: str) -> dict[Key, dict[str, Any]]:
     """Return all specs, with the name of each renamable object passed through a format string."""
-    stored = {key: estate.stored(key)["spec"] for key in estate.keys}
+    stored = {key: with_entry_names(key.kind, estate.stored(key)["spec"], name.format) for key in estate.keys}
     return {
         key: spec | ({"name": name.format(spec["name"]), "previousName": spec["name"]} if key.kind in RENAMABLE else {})
         for key, spec in stored.items()
@@ -254,7 +262,7 @@ async def test_lifecycle_with_names_that_need_quotes(estate: Estate, quoted: boo
         spec = sample | ({"name": special(sample["name"])} if "name" in sample else {})
         for field in spec.keys() & {"copyStatement", "query", "statement"}:
             spec[field] = re.sub(r"SALES[.\w]+", lambda found: qualified(map(special, split(found[0]))), spec[field])
-        estate.apply(kind, name, spec)
+        estate.apply(kind, name, with_entry_names(kind, spec, special))
     await estate.settle()
     assert (estate.errors, await estate.settle()) == ({}, [])
     adopted = (each for each in estate.claim_specs if each.ownership and each.ownership.origin == "adopted")

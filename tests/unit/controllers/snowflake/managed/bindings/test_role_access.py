@@ -214,7 +214,7 @@ async def test_overlap_gives_the_union_and_leaves_nothing(
 ) -> None:
     kind, spec, given = OTHER_KINDS[case]
     access = {"roleName": "READER", **READS_S, "memberOf": ["OTHER"], "members": {"users": ["JANE"]}}
-    specs = [("RoleAccess", access), (kind, spec)]
+    specs: list[tuple[str, Any]] = [("RoleAccess", access), (kind, spec)]
     grants, keys = [{*S_READ, "USAGE OTHER", "MEMBER JANE"}, given], {}
     for index in (applied_first, 1 - applied_first):
         keys[index] = rig.apply(specs[index][0], f"r{index}", specs[index][1])

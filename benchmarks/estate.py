@@ -72,7 +72,7 @@ def _documents(folder: Path) -> Iterator[tuple[str, int]]:
 def _unready(tenant: Tenant, kind: str) -> Iterator[str]:
     """Yield the name and the reason of each resource of a kind that is not Ready."""
     for each in tenant.items(kind):
-        ready = next((one for one in each.get("status", {}).get("conditions", ()) if one["type"] == "Ready"), {})
+        ready = {one["type"]: one for one in each.get("status", {}).get("conditions", ())}.get("Ready", {})
         if ready.get("status") != "True":
             yield f"{kind} {each['metadata']['name']}: {ready.get('reason')}: {ready.get('message')}"
 

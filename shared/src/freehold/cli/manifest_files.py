@@ -41,13 +41,16 @@ class _Loader(yaml.CSafeLoader):
         mapping = super().construct_mapping(node, deep)
         return {key if isinstance(key, str) else str(key).lower(): value for key, value in mapping.items()}
 
+    def construct_text(self, node: yaml.ScalarNode) -> object:
+        return node.value
+
     def construct_number(self, node: yaml.ScalarNode) -> object:
         construct = self.construct_yaml_int if node.tag.endswith("int") else self.construct_yaml_float
         return node.value if ":" in node.value else construct(node)
 
 
 for _tag in ("timestamp", "value"):
-    _Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", _Loader.construct_yaml_str)
+    _Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", _Loader.construct_text)
 for _tag in ("int", "float"):
     _Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", _Loader.construct_number)
 

@@ -9,7 +9,7 @@ import pytest
 
 from freehold.importing.access import listing
 from tests.harness.fakes.estate import Estate
-from tests.harness.fakes.granted_account import granted_account, run_cli
+from tests.harness.fakes.grants.granted_account import granted_account, run_cli
 
 
 def report(estate: Estate, *options: str) -> tuple[set[str], set[str]]:

@@ -22,8 +22,8 @@ from freehold.kube.objects import SECRETS, Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql import bindings
+from tests.harness.fakes.grants.stage_grants import StageGrantsAccount
 from tests.harness.fakes.reconciler import CrashPoint, MemorySnowflake
-from tests.harness.fakes.stage_grants import StageGrantsAccount
 from tests.unit.shared.cli.cluster import ACCOUNT, CliCluster
 
 IDENTITY = Identity(ACCOUNT, "WAREHOUSE", Name(("W",)))

@@ -18,7 +18,7 @@ from freehold.importing.reader import Progress
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import Selection
 from tests.harness.fakes.estate import Estate
-from tests.harness.fakes.granted_account import account_reader, granted_account
+from tests.harness.fakes.grants.granted_account import account_reader, granted_account
 
 READ_S = {"roleName": "READER", "schemas": [{"name": "D.S", "level": "Read"}]}
 

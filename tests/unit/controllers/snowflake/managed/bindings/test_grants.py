@@ -10,8 +10,8 @@ from datetime import timedelta
 import pytest
 
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from tests.harness.fakes.grants.stage_grants import StageGrantsAccount
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, CrashPoint, ReconcilerEnv
-from tests.harness.fakes.stage_grants import StageGrantsAccount
 
 ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 

@@ -1,0 +1,1 @@
+"""Emulated accounts for the tests of grants."""

@@ -9,6 +9,8 @@ from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, s
 
 ACCESS = sales("RoleAccess")
 GRANT_ON = {"access": [{"namespaces": ["sales"], "verbs": ["grantOn"]}]}
+CREATE_IN = {"access": [{"namespaces": ["sales"], "verbs": ["createIn"]}]}
+IN_PRIVATE = {"databaseName": "SALES", "schemaName": "PRIVATE"}
 
 
 def access(**fields: object) -> Spec:
@@ -99,3 +101,52 @@ async def test_identical_entry_is_a_conflict_and_an_overlap_is_not(account: Shar
     await account.create(finance("RoleAccess"), reads("SALES.RAW"))
     assert (await account.review(ACCESS, reads("SALES.RAW"))).outcome is Outcome.DENIED
     await account.create(ACCESS, reads("SALES.RAW*"))
+
+
+@pytest.mark.parametrize(
+    "entry",
+    [
+        {"name": "SALES.*.*", "except": ["SALES.PRIVATE.NONE"]},
+        {"name": "SALES.*.*", "except": ["SALES.*.NONE"]},
+        {"name": "SALES.PRIVATE.*"},
+    ],
+)
+async def test_owner_of_a_schema_decides_despite_an_exception_or_a_table_named_like_the_pattern(
+    account: SharedAccount, entry: Spec
+) -> None:
+    account.allow(allowedSchemas=["SALES.*"])
+    await account.create(finance("Schema"), {"databaseName": "SALES", "name": "PRIVATE", **CREATE_IN})
+    account.sql("CREATE TABLE SALES.PRIVATE.SALARIES (N INT)", "R")
+    await account.create(sales("Table"), {**IN_PRIVATE, "name": "*", "columns": [{"name": "N", "type": "INT"}]})
+    await account.create(ACCESS, access(objects=[{"type": "TABLE", "level": "Read", **entry}]))
+    assert not [each for each in granted(account) if "PRIVATE" in each]
+
+
+async def test_owner_of_each_overload_decides(account: SharedAccount) -> None:
+    function = {"databaseName": "SALES", "schemaName": "RAW", "name": "F", "returns": "NUMBER", "body": "1"}
+    await account.create(finance("FunctionSQL"), {**function, "arguments": [{"name": "N", "type": "NUMBER"}]})
+    objects = [{"type": "FUNCTION", "name": f"SALES.RAW.F({each})", "privileges": ["USAGE"]} for each in ("NUMBER", "")]
+    assert (await account.denial(ACCESS, access(objects=objects))).startswith("NotAllowedByOwner")
+
+
+async def test_undeclared_grants_are_named_only_to_the_owner_of_the_role(account: SharedAccount) -> None:
+    account.allow(allowedRoles=["SYSADMIN", "SALES_*"])
+    await account.create(sales("AccountRole"), {"name": "SALES_NEW"})
+    account.sql("CREATE DATABASE MERGER", "R")
+    for role in ("SYSADMIN", "SALES_NEW"):
+        account.sql(f"GRANT USAGE ON DATABASE MERGER TO ROLE {role}")
+        key = await account.create(sales("RoleAccess", role.lower().replace("_", "-")), {"roleName": role})
+        status = str(account.stored(key)["status"])
+        assert ("no resource declares" in status, "MERGER" in status) == (True, role == "SALES_NEW")
+
+
+async def test_undeclared_revoke_with_another_role_spares_the_role_of_the_provider(account: SharedAccount) -> None:
+    account.allow(allowedRoles=["SALES_*"])
+    await account.create(sales("AccountRole"), {"name": "SALES_NEW"})
+    account.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE SALES_WRITER")
+    for each in ("R", "SALES_READER"):
+        account.sql(f"GRANT ROLE SALES_NEW TO ROLE {each}")
+    await account.create(
+        ACCESS, {"roleName": "SALES_NEW", "useRole": "SALES_WRITER", "members": {}, "undeclared": "Revoke"}
+    )
+    assert [row["grantee_name"] for row in account.sql("SHOW GRANTS OF ROLE SALES_NEW")] == ["R"]

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Collection, Iterator
+from dataclasses import dataclass, replace
 
 from freehold.admission.owners import OwnerLookup
 from freehold.admission.result import Finding, error, missing_dependency
 from freehold.admission.subject import SnowflakeSubject
 from freehold.api.access import WILDCARD
 from freehold.api.reasons import Reason
+from freehold.api.text import Verb
 from freehold.base.identifiers import qualified
 from freehold.base.identity import Identity, Name, namespace_class_of
-from freehold.catalog.resolve import Resolved
+from freehold.catalog.resolve import Provider, Resolved
 from freehold.claims.model import CLAIM, ClaimSpec
-from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, is_pattern, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import role_part
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.planner.role_access import AccessState
@@ -29,46 +31,80 @@ async def role_owned(subject: SnowflakeSubject) -> AsyncIterator[Finding]:
     provider, entry = resolved.provider, parse_entry(resolved.names[0])
     if provider.account is None or entry is None:
         return
-    role = Identity(provider.account.key, str(role_part(entry.role)[0]), Name(entry.role))
-    problem = f"spec.undeclared: Revoke is not allowed for {role.namespace_class.lower()} {qualified(entry.role)}"
+    role_type = str(role_part(entry.role)[0]).lower()
+    problem = f"spec.undeclared: Revoke is not allowed for {role_type} {qualified(entry.role)}"
     if entry.role in ((provider.role,), (subject.spec.use_role,)):
         yield error(Reason.ROLE_NOT_ALLOWED, f"{problem}, because the resource acts as that role. Use Report.")
         return
-    stored = await subject.get(CLAIM.path, "", role.hash)
-    claim = ClaimSpec.model_validate(stored.spec) if stored else None
-    if claim and claim.is_verified and claim.holder.namespace != subject.namespace:
+    claim = await _role_claim(subject, provider.account.key, entry.role)
+    if claim and claim.holder.namespace != subject.namespace:
         yield error(Reason.NOT_ALLOWED_BY_OWNER, f"{problem}, because another namespace owns it. Use Report.")
-    elif not (claim and claim.is_verified and claim.held):
+    elif not (claim and claim.held):
         kind = "a DatabaseRole" if entry.role[1:] else "an AccountRole"
         yield missing_dependency(f"{problem} until {kind} in namespace {subject.namespace} owns it")
 
 
-async def refused_matches(
-    subject: SnowflakeSubject, account: str, entries: Collection[Entry], state: AccessState
-) -> dict[Entry, list[Parts]]:
-    """Return the objects that the pattern of each entry matches, and that the resource may not grant on.
+async def _role_claim(subject: SnowflakeSubject, account: str, role: Parts) -> ClaimSpec | None:
+    """Return the claim on a role, or None unless it has a verified proof of ownership."""
+    stored = await subject.get(CLAIM.path, "", Identity(account, str(role_part(role)[0]), Name(role)).hash)
+    claim = ClaimSpec.model_validate(stored.spec) if stored else None
+    return claim if claim and claim.is_verified else None
 
-    The allow-lists need no second check. They allow a pattern only if they allow every name that it can match.
-    """
-    owners, refused = OwnerLookup(subject.get, account, subject.namespace), dict[Entry, list[Parts]]()
-    registries = [each.spec for each in subject.policy.registries() if each.account == account]
-    for entry in entries:
-        only_usage = entry.type != "DATABASE" or entry.selectors[0].privileges == ("USAGE",)
-        for touched in dict.fromkeys(_matches(entry, state.inventory)):
-            is_reserved = any(reached_part(each, touched, grants_only_usage=only_usage) for each in registries)
-            if is_reserved or (await owners.ask(touched)).consent is Consent.REFUSED:
-                refused.setdefault(entry, []).append(touched.name)
-    return refused
+
+@dataclass(frozen=True)
+class AccessPermissions:
+    """The `TenantRules` for one resource. `account` is the key of the account."""
+
+    subject: SnowflakeSubject
+    account: str
+
+    async def refused_matches(self, entries: Collection[Entry], state: AccessState) -> dict[Entry, list[Parts]]:
+        """Return the objects that the pattern of each entry matches, and that the resource may not grant on.
+
+        The allow-lists need no second check. They allow a pattern only if they allow every name that it can match.
+        """
+        subject, refused = self.subject, dict[Entry, list[Parts]]()
+        owners = OwnerLookup(subject.get, self.account, subject.namespace)
+        registries = [each.spec for each in subject.policy.registries() if each.account == self.account]
+        verb: Verb = "observe" if subject.spec.management_policies.observe_only else "grantOn"
+        for entry in entries:
+            only_usage = entry.type != "DATABASE" or entry.selectors[0].privileges == ("USAGE",)
+            for touched in dict.fromkeys(_matches(entry, state.inventory)):
+                is_reserved = any(reached_part(each, touched, grants_only_usage=only_usage) for each in registries)
+                if is_reserved or (await owners.ask(replace(touched, verb=verb))).consent is Consent.REFUSED:
+                    refused.setdefault(entry, []).append(touched.name)
+        return refused
+
+    async def may_see_grants(self, role: Parts) -> bool:
+        """Return True if the namespace owns the ProviderConfig or the role."""
+        namespace = self.subject.namespace
+        if (self.subject.spec.provider_ref.namespace or namespace) == namespace:
+            return True
+        claim = await _role_claim(self.subject, self.account, role)
+        return bool(claim and claim.held and claim.holder.namespace == namespace)
+
+    async def provider_role(self) -> str | None:
+        """Return the role of the ProviderConfig, or None if it is not known."""
+        provider = await self.subject.provider()
+        return provider.role if isinstance(provider, Provider) else None
 
 
 def _matches(entry: Entry, inventory: Inventory) -> Iterator[TouchedObject]:
     """Yield the objects whose owners decide. As for a grant on all objects, the contents of a schema are not asked."""
-    for selector in entry.selectors[:2]:
-        whole_schemas = selector.parts[2:] == (WILDCARD,)
-        object_type, parts = ("SCHEMA", selector.parts[:2]) if whole_schemas else (selector.type, selector.parts)
-        for name in inventory.find(object_type, parts) if selector.is_pattern and is_pattern(parts) else ():
-            if not selector.leaves_out(name.parts):
-                yield TouchedObject(namespace_class_of(object_type), name.parts, "grantOn", "", None, name.arguments)
+    for selector in (each for each in entry.selectors[:2] if each.is_pattern):
+        if selector.parts[2:] == (WILDCARD,):
+            # An exception for some objects leaves the others of their schema selected.
+            whole = tuple(each[:2] for each in selector.excluded if each[2:] == (WILDCARD,))
+            schemas = Selector(selector.privileges, "SCHEMA", selector.parts[:2], whole)
+            # An exact name is asked too. At admission, the owner of an object named `*` may have answered for it.
+            names = (each for each in inventory.containers(schemas.parts) if not schemas.leaves_out(each))
+            yield from (TouchedObject("SCHEMA", each, "grantOn", "") for each in names)
+        else:
+            object_class = namespace_class_of(selector.type)
+            for name in inventory.find(selector.type, selector.parts):
+                if not selector.leaves_out(name.parts):
+                    yield TouchedObject(object_class, name.parts, "grantOn", "", None, name.arguments)
         if selector.parts[1:] and 1 in selector.future_depths:
             # A future grant is made on the database itself.
-            yield from (TouchedObject("DATABASE", each, "grantOn", "") for each in inventory.containers(parts[:1]))
+            databases = inventory.containers(selector.parts[:1])
+            yield from (TouchedObject("DATABASE", each, "grantOn", "") for each in databases)

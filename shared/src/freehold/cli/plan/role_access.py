@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from functools import cached_property, partial
+from functools import cached_property
 
-from freehold.admission.checks_access import refused_matches, role_owned
+from freehold.admission.checks_access import AccessPermissions, role_owned
 from freehold.admission.subject import SnowflakeSubject
 from freehold.api.reasons import Blocked
 from freehold.base.identifiers import qualified
@@ -95,8 +95,8 @@ class AccessPlans:
             async for finding in role_owned(subject):
                 return replace(result, action=PlanAction.DENY, reason=finding.message)
         reader = AccessReader(observer, self._listings, self.not_before, planned=self._objects)
-        refused = partial(refused_matches, subject, account)
-        planner = AccessPlanner(store, reader, subject.spec, account, refused, takeover, self._planned_claims)
+        tenant = AccessPermissions(subject, account)
+        planner = AccessPlanner(store, reader, subject.spec, account, tenant, takeover, self._planned_claims)
         state = await reader.observe_whole(held, Extent.of(subject.resource.spec))
         before = {entry: claim for entry, claim in held.items() if claim}
         if isinstance(after := await planner.first_claims(before, state), Blocked):
@@ -107,7 +107,7 @@ class AccessPlans:
         notes = [plan.future_note(observer.role), plan.refusal_note]
         changes = plan.changes()
         if not planner.revokes_undeclared:
-            notes.append(access_plan.undeclared_note(role, undeclared))
+            notes.append(await planner.undeclared_note(role, undeclared))
         elif undeclared:
             changes += rules.plan_changes(Action.REVOKE, state, undeclared)
             notes.append(_revoke_note(len(undeclared), config, store))

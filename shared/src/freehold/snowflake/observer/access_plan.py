@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
+from typing import Protocol
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.concurrency import run_concurrently
@@ -24,8 +25,20 @@ from freehold.snowflake.planner import role_access as rules
 from freehold.snowflake.planner.role_access import AccessState, Change, format_grants
 from freehold.snowflake.planner.scope_grants import Action, Overlap, check_baseline, stops_restoring
 
-RefusedMatches = Callable[[Collection[Entry], AccessState], Awaitable[Mapping[Entry, Collection[Parts]]]]
-"""Returns, for each entry, the objects that its pattern matches and that the resource may not grant on."""
+
+class TenantRules(Protocol):
+    """The permissions of a resource that depend on the account and on other namespaces."""
+
+    async def refused_matches(
+        self, entries: Collection[Entry], state: AccessState
+    ) -> Mapping[Entry, Collection[Parts]]:
+        """Return, for each entry, the objects that its pattern matches and that the resource may not grant on."""
+
+    async def may_see_grants(self, role: Parts) -> bool:
+        """Return True if a message may name all grants of a role, including those outside the allow-lists."""
+
+    async def provider_role(self) -> str | None:
+        """Return the role of the ProviderConfig, or None if it is not known."""
 
 
 @dataclass(frozen=True)
@@ -113,7 +126,7 @@ class AccessPlanner:
     reader: AccessReader
     spec: SnowflakeSpec
     account: str
-    refused_matches: RefusedMatches
+    tenant: TenantRules
     takeover: datetime | None = None
     planned: Callable[[Identity], Sequence[Overlap]] = lambda _grant: ()
 
@@ -194,7 +207,7 @@ class AccessPlanner:
         meant = {each: each.expand(state.inventory) for each in claims}
         if not (incomplete := [entry for entry, grants in meant.items() if state.missing(grants)]):
             return AccessPlan(state, meant, list(claims))
-        refused = await self.refused_matches(incomplete, state)
+        refused = await self.tenant.refused_matches(incomplete, state)
         allowed = {each: each.without(refused.get(each, ())) for each in claims}
         meant |= {each: allowed[each].expand(state.inventory) for each in refused}
         needed, drifted = set[Grant](), set[Grant]()
@@ -231,7 +244,7 @@ class AccessPlanner:
             return set(), state
         observer = self.reader.observer
         own = {Grant(MEMBER, "USER", (each.user,)) for each in observer.logins()}
-        own.add(Grant(MEMBER, "ROLE", (observer.role,)))
+        own |= {Grant(MEMBER, "ROLE", (each,)) for each in (observer.role, await self.tenant.provider_role()) if each}
         if not (candidates := rules.undeclared_candidates(state, entries) - own):
             return set(), state
         overlaps = await self.read_claims(state.role, candidates)
@@ -239,6 +252,18 @@ class AccessPlanner:
         state = await self.reader.with_subtypes(state, overlaps, candidates)
         state = await self.reader.with_listings(state, [DATABASES])
         return rules.unclaimed(candidates, overlaps, state), state
+
+    async def undeclared_note(self, role: Parts, grants: Collection[Grant]) -> str:
+        """Return the message about undeclared grants, or an empty string if there are none."""
+        if not grants:
+            return ""
+        problem = (
+            f"{str(role_part(role)[0]).lower()} {qualified(role)} has {pluralize(len(grants), 'grant')} that no "
+            "resource declares"
+        )
+        if not await self.tenant.may_see_grants(role):
+            return f"{problem}. They are named only to the namespace that owns the role. Set spec.undeclared to Ignore."
+        return f"{problem}: {format_grants(grants)}. Declare them, or set spec.undeclared to Revoke or Ignore."
 
     @property
     def revokes_undeclared(self) -> bool:
@@ -250,16 +275,6 @@ class AccessPlanner:
 
 def _is_inherited(future: Grant, grants: Collection[Grant]) -> bool:
     return bool(future.parts[1:]) and future._replace(parts=future.parts[:1]) in grants
-
-
-def undeclared_note(role: Parts, grants: Collection[Grant]) -> str:
-    """Return the message about undeclared grants, or an empty string if there are none."""
-    if not grants:
-        return ""
-    return (
-        f"{str(role_part(role)[0]).lower()} {qualified(role)} has {pluralize(len(grants), 'grant')} that no resource "
-        f"declares: {format_grants(grants)}. Declare them, or set spec.undeclared to Revoke or Ignore."
-    )
 
 
 def check_observed(plan: AccessPlan) -> Blocked | None:

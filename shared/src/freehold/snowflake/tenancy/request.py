@@ -107,11 +107,16 @@ class AccessRequest:
         declared = (_completed(each, containers) for each in self.touched if _needs_permission(each))
         bound = (each for name in self.bindings for each in _bound_objects(self.kind, name))
         found: dict[tuple[object, ...], TouchedObject] = {}
+        overloads: dict[tuple[object, ...], dict[tuple[str, ...], None]] = {}
         for each in (*declared, *bound):
-            first = found.setdefault(key := (each.type, each.name, each.verb), each)
+            found.setdefault(key := (each.type, each.name, each.verb), each)
             if each.arguments is not None:
-                found[key] = replace(first, arguments=each.arguments)
-        return tuple(found.values())
+                overloads.setdefault(key, {})[each.arguments] = None
+        objects: list[TouchedObject] = []
+        for key, first in found.items():
+            # Each overload of a function or procedure can have another owner.
+            objects += [replace(first, arguments=each) for each in overloads.get(key, ())] or [first]
+        return tuple(objects)
 
     @property
     def inherited_by_all_databases(self) -> str:

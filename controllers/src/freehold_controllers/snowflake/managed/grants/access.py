@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
 
-from freehold.admission.checks_access import refused_matches
+from freehold.admission.checks_access import AccessPermissions
 from freehold.admission.subject import SnowflakeSubject
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
@@ -89,8 +89,8 @@ class AccessReconciler:
         takeover: datetime | None = None,
     ) -> AccessReconciler:
         """Return the reconciler. Listings of objects that were read after `not_before` are acceptable."""
-        reader, refused = AccessReader(client, deps.listings, not_before), partial(refused_matches, subject, account)
-        planner = AccessPlanner(deps.store, reader, managed.spec, account, refused, takeover)
+        reader, tenant = AccessReader(client, deps.listings, not_before), AccessPermissions(subject, account)
+        planner = AccessPlanner(deps.store, reader, managed.spec, account, tenant, takeover)
         return cls(deps, managed, cached, writer, client, planner)
 
     @property
@@ -101,7 +101,7 @@ class AccessReconciler:
         """Observe the entries. Raise `ReconcileError` unless the role has all their grants."""
         plan = await self.planner.plan(dict.fromkeys(entries), await self._observe(entries))
         undeclared, _ = await self.planner.undeclared(entries, plan.state)
-        self._report(plan, undeclared)
+        await self._report(plan, undeclared)
         raise_if_blocked(access_plan.check_observed(plan))
         return self._result(plan, undeclared, None)
 
@@ -121,7 +121,7 @@ class AccessReconciler:
         revokes, blocked = bool(undeclared) and self.planner.revokes_undeclared, None
         if revokes:
             undeclared, blocked = await self._revoke_undeclared(held, undeclared)
-        self._report(plan, undeclared)
+        await self._report(plan, undeclared)
         raise_if_blocked(self._explain_refusal(plan) or plan.drift or blocked)
         return self._result(plan, undeclared, hashed if state.complete and not revokes else None)
 
@@ -135,7 +135,7 @@ class AccessReconciler:
             raise ReconcileError.of(claims)
         plan = await self.planner.plan(claims, state)
         undeclared, state = await self.planner.undeclared(held, state)
-        self._report(plan, undeclared)
+        await self._report(plan, undeclared)
         revokes = plan_changes(Action.REVOKE, state, undeclared if self.planner.revokes_undeclared else ())
         if (statements := [each.statement for each in (*plan.changes(), *revokes)]) or claims != before:
             raise ReconcileError.of(read_only_result(statements))
@@ -283,10 +283,10 @@ class AccessReconciler:
             return remaining, work.in_progress(f"{self.writer}: {pluralize(len(remaining), 'grant')} left to revoke")
         return remaining, explain_not_revoked(work, remaining, self.client.role, Reason.PRIVILEGE_NOT_REVOKED)
 
-    def _report(self, plan: AccessPlan, undeclared: Collection[Grant]) -> None:
+    async def _report(self, plan: AccessPlan, undeclared: Collection[Grant]) -> None:
         writer, state = self.writer, plan.state
         is_cut = not state.complete and Extent.of(self.managed.object.spec).future
-        note = _CUT_NOTE if is_cut else access_plan.undeclared_note(state.role, undeclared)
+        note = _CUT_NOTE if is_cut else await self.planner.undeclared_note(state.role, undeclared)
         writer.report_notice(UNDECLARED_GRANTS, Reason.LISTING_INCOMPLETE if is_cut else Reason.NOT_DECLARED, note)
         writer.report_notice(FUTURE_GRANTS_SKIPPED, Reason.GRANTED_AT_RESYNC, plan.future_note(self.client.role))
         writer.report_notice(MATCHES_SKIPPED, Reason.NOT_ALLOWED_BY_OWNER, plan.refusal_note)

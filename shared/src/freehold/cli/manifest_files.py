@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
 import sys
@@ -24,6 +25,9 @@ _KUSTOMIZE_GROUP = "kustomize.config.k8s.io/"
 _PLAIN_FIELDS = frozenset({"apiVersion", "kind", "metadata", "namespace", "resources"})
 _BUILD_COMMANDS = (("kustomize", "build"), ("kubectl", "kustomize"))
 _SUFFIXES = (".yaml", ".yml", ".json")
+_LOCAL_CONFIG = "config.kubernetes.io/local-config"
+_MAX_REPEATED_VALUES = 1_000_000
+"""Limit on the values that YAML aliases add to a file. A few lines can add billions."""
 
 
 class ManifestError(ValueError):
@@ -70,7 +74,7 @@ def read_path(path: Path, *, recursive: bool = False) -> Iterator[Document]:
         for each in sorted(path.iterdir()):
             if not each.is_dir():
                 yield from _read_file(each) if each.suffix in _SUFFIXES else ()
-            elif each.name.startswith(".") or each.is_symlink():
+            elif each.is_symlink() or (each.name.startswith(".") and not recursive):
                 continue
             elif recursive:
                 yield from read_path(each, recursive=True)
@@ -93,8 +97,12 @@ def build_kustomization(directory: Path) -> list[Document]:
         if command is None:
             raise ManifestError(f"{feature} needs kustomize or kubectl; install one of them") from None
     name = " ".join((*command, str(directory)))
+    # Some versions of kustomize copy environment variables into the manifests, which a plan prints.
+    environment = {key: value for key, value in os.environ.items() if not key.startswith("SNOWFLAKE_")}
     try:
-        built = subprocess.run([*command, directory.absolute()], capture_output=True, check=False)  # noqa: S603
+        built = subprocess.run(  # noqa: S603
+            [*command, directory.absolute()], capture_output=True, check=False, env=environment
+        )
     except OSError as error:
         raise ManifestError(f"{name}: {error.strerror}") from error
     if built.returncode:
@@ -128,7 +136,17 @@ def _build_plain(directory: Path, parents: tuple[Path, ...]) -> Iterator[Documen
             raise _NeedsKustomize(f"{file}: the resource {each}")
         else:
             documents = _read_file(path)
-        yield from ((source, _in_namespace(one, namespace) if namespace else one) for source, one in documents)
+        for source, one in documents:
+            if not _is_local_config(one):
+                yield source, _in_namespace(one, namespace) if namespace else one
+
+
+def _is_local_config(manifest: Mapping[str, Any]) -> bool:
+    """Return True if kustomize leaves a manifest out of its output, so that a GitOps tool prunes the resource."""
+    match manifest:
+        case {"metadata": {"annotations": dict(annotations)}}:
+            return annotations.get(_LOCAL_CONFIG, "false") not in ("false", False)
+    return False
 
 
 def _in_namespace(manifest: dict[str, Any], namespace: str) -> dict[str, Any]:
@@ -158,22 +176,50 @@ def _load(file: Path) -> list[Any]:
 
 def _parse(source: str, stream: IO[bytes] | bytes) -> list[Any]:
     try:
-        return [each for each in yaml.load_all(stream, _Loader) if each is not None]
+        documents = [each for each in yaml.load_all(stream, _Loader) if each is not None]
     except yaml.YAMLError as error:
         raise ManifestError(str(error)) from error
     except ValueError as error:
         raise ManifestError(f"{source}: {error}") from error
+    if _count_repeated(documents) > _MAX_REPEATED_VALUES:
+        raise ManifestError(f"{source}: YAML aliases repeat more than {_MAX_REPEATED_VALUES:,} values; use fewer")
+    return documents
+
+
+def _count_repeated(documents: list[Any]) -> int:
+    """Return the number of values that aliases of lists and maps add, without expanding them."""
+    sizes: dict[int, int] = {}
+    repeated = 0
+
+    def size(value: object) -> int:
+        nonlocal repeated
+        if not isinstance(value, dict | list):
+            return 1
+        if id(value) in sizes:
+            repeated += sizes[id(value)]
+        else:
+            sizes[id(value)] = 1  # an alias may contain itself
+            sizes[id(value)] += sum(map(size, value.values() if isinstance(value, dict) else value))
+        return sizes[id(value)]
+
+    size(documents)
+    return repeated
 
 
 def _objects(source: str, documents: list[Any]) -> Iterator[Document]:
-    """Yield the documents, with each List replaced by its items."""
+    """Yield the documents, with each list replaced by its items. For kubectl, any document with `items` is a list."""
     for each in documents:
         if not isinstance(each, dict):
             raise ManifestError(f"{source}: expected a manifest, got {type(each).__name__}")
         api_version = str(each.get("apiVersion", _KUSTOMIZE_GROUP))
         if each.get("kind") == "Kustomization" and api_version.startswith(_KUSTOMIZE_GROUP):
             raise ManifestError(f"{source}: this is a kustomization; pass its directory with --kustomize")
-        if "items" in each and str(each.get("kind", "List")).endswith("List"):
-            yield from _objects(source, each["items"] if isinstance(each["items"], list) else [each["items"] or {}])
-        else:
+        if "items" not in each:
             yield source, each
+            continue
+        # An item without a kind has that of the list.
+        implied = {key: str(each[key]).removesuffix("List") for key in ("apiVersion", "kind") if key in each}
+        items = each["items"] if isinstance(each["items"], list) else [each["items"]] if each["items"] else []
+        yield from _objects(
+            source, [one | implied if isinstance(one, dict) and not one.get("kind") else one for one in items]
+        )

@@ -95,4 +95,4 @@ def test_first_pull_request_is_planned_before_its_namespace_exists(tenant: Tenan
         each["metadata"]["namespace"] = "new-team"
     namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "new-team"}}
     entries, code = plan(tenant, tmp_path, namespace, *manifests)
-    assert ([each["action"] for each in entries], code) == (["none", "create"], 2), entries
+    assert ([each["action"] for each in entries], code) == (["create", "create"], 2), entries

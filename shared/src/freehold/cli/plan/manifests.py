@@ -15,7 +15,7 @@ from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
 from freehold.claims.store import ClaimStore
 from freehold.cli.explanation import CheckResult, explain_change
 from freehold.cli.manifests import apply_manifest, error_messages, manifest_key
-from freehold.cli.plan.output import PlanAction, PlanEntry
+from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
 from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
@@ -107,6 +107,23 @@ def plan_unread_kind(manifest: Mapping[str, Any], stored: Object | None) -> Plan
         manifest={"spec": manifest["spec"]},
         runs_script=key.kind == SQL_STATEMENT.name,
     )
+
+
+def plan_spec_change(resource: Object, stored: Object | None) -> PlanEntry:
+    """Return the entry of a valid resource that has no object, such as a ProviderConfig. It shows what changes."""
+    if stored is None:
+        return PlanEntry(resource.key, "", PlanAction.CREATE, manifest={"spec": resource.spec})
+    model = RESOURCES_BY_KIND[resource.kind].spec
+    before, after = stored.spec, resource.spec
+    # The stored spec has the defaults of its CRD.
+    with suppress(ValidationError):
+        before, after = (model.model_validate(each).model_dump(by_alias=True) for each in (before, after))
+    differences = tuple(
+        ObjectFieldDiff(f"spec.{name}", stored.spec.get(name), resource.spec.get(name))
+        for name in sorted({*before, *after})
+        if before.get(name) != after.get(name)
+    )
+    return PlanEntry(resource.key, "", PlanAction.ALTER if differences else PlanAction.NONE, differences)
 
 
 async def check_admission(

@@ -6,6 +6,7 @@ import os
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -15,7 +16,13 @@ from freehold.catalog.resolve import Provider
 from freehold.cli import console
 from freehold.cli.login.provider import USER_VARIABLE, LoginResolver
 from freehold.cli.manifests import apply_manifest, manifest_key
-from freehold.cli.plan.manifests import RESOURCES_BY_KIND, UNPREDICTABLE, overlay_built_ins, overlay_manifests
+from freehold.cli.plan.manifests import (
+    RESOURCES_BY_KIND,
+    UNPREDICTABLE,
+    overlay_built_ins,
+    overlay_manifests,
+    plan_spec_change,
+)
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.snowflake import SnowflakePlanner
 from freehold.kube.client import KubeClient, live_getter
@@ -68,9 +75,12 @@ async def plan_snowflake(
     async with SnowflakeClient("freehold-plan") as snowflake:
         snowflake.reuse_reads()
         entries = []
-        for config in [each for each in configs.values() if not each.status.get("account")]:
-            configs[config.key], entry = await _verify(snowflake, logins, config)
-            entries.append(entry)
+        for config in list(configs.values()):
+            entry = plan_spec_change(config, await live(PROVIDER_CONFIG.path, config.namespace, config.name))
+            if not config.status.get("account"):
+                configs[config.key], entry = await _verify(snowflake, logins, config, entry)
+            if entry.is_notable:
+                entries.append(entry)
         denied = {*rejected, *(each.resource for each in entries if each.action is PlanAction.DENY)}
         planner = SnowflakePlanner(kube, snowflake, logins, resources, denied)
         keys = {*declared, *rejected}
@@ -89,8 +99,10 @@ def _plan_revert(statement: Object) -> PlanEntry:
     return PlanEntry(statement.key, "", PlanAction.DROP, reason=UNPREDICTABLE, manifest=shown, runs_script=True)
 
 
-async def _verify(snowflake: SnowflakeClient, logins: LoginResolver, config: Object) -> tuple[Object, PlanEntry]:
-    """Log in with a ProviderConfig that is not verified yet. Return it with the status that it will get."""
+async def _verify(
+    snowflake: SnowflakeClient, logins: LoginResolver, config: Object, entry: PlanEntry
+) -> tuple[Object, PlanEntry]:
+    """Log in with an unverified ProviderConfig. Return it with the status that it will get, and its completed entry."""
     provider = Provider.from_object(config)
     try:
         settings = (await logins.resolve(provider, None)).settings
@@ -113,7 +125,7 @@ async def _verify(snowflake: SnowflakeClient, logins: LoginResolver, config: Obj
             status["privilegedRoles"] = await find_privileged_roles(query, info.user, status["role"] or info.role)
         except (HierarchyError, SnowflakeError) as error:
             notes.append(f"the roles that inherit a privileged role are not known: {error}")
-    entry = PlanEntry(config.key, "", PlanAction.NONE, reason=f"the ProviderConfig {reason}", notes=tuple(notes))
+    entry = replace(entry, reason=f"the ProviderConfig {reason}", notes=tuple(notes))
     return Object({**config.raw, "status": status}), entry
 
 

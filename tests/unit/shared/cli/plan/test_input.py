@@ -199,3 +199,40 @@ def test_kubectl_plugin_has_its_own_usage_line(
     with pytest.raises(SystemExit):
         main.kubectl_plugin()
     assert capsys.readouterr().out.startswith("Usage: kubectl freehold plan [OPTIONS]")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: c}}, items: [{DATABASE}]}}",
+        f"{{apiVersion: {API}, kind: DatabaseList, items: [{{metadata: {{name: d}}, spec: {{name: D}}}}]}}",
+    ],
+)
+def test_items_that_kubectl_applies_are_planned(text: str) -> None:
+    assert 'CREATE DATABASE "D"' in plan("-f", "-", stdin=text).stdout
+
+
+def test_hidden_subdirectory_is_read_as_by_kubectl(tmp_path: Path) -> None:
+    assert "CREATE DATABASE" in plan("-R", "-f", write(tmp_path, {".inner/d.yaml": DATABASE})).stdout
+
+
+@pytest.mark.parametrize(("value", "count"), [("true", 0), ("", 0), ("false", 1)])
+def test_local_config_is_left_out_of_a_kustomization(tmp_path: Path, value: str, count: int) -> None:
+    annotated = DATABASE.replace("namespace: old", f"annotations: {{config.kubernetes.io/local-config: '{value}'}}")
+    write(tmp_path, {"kustomization.yaml": "resources: [d.yaml]", "d.yaml": annotated})
+    assert len(build_kustomization(tmp_path)) == count
+
+
+def test_kustomize_gets_no_snowflake_credentials(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv(
+        "PATH", write(tmp_path / "bin", {"kustomize": '#!/bin/sh\necho "[$SNOWFLAKE_TOKEN]" >&2; exit 1'})
+    )
+    monkeypatch.setenv("SNOWFLAKE_TOKEN", "token")
+    (tmp_path / "bin/kustomize").chmod(0o755)
+    assert "[]" in plan("-k", write(tmp_path, PATCHED)).stderr
+
+
+def test_aliases_cannot_multiply_a_document() -> None:
+    levels = (f"a{each}: &a{each} [{', '.join([f'*a{each - 1}'] * 10)}]" for each in range(1, 7))
+    result = plan("-f", "-", stdin="\n".join(["kind: Database", "metadata: {name: d}", "a0: &a0 [x]", *levels]))
+    assert (result.exit_code, "aliases" in result.stderr) == (1, True)

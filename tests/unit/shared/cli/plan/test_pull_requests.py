@@ -94,7 +94,7 @@ def test_first_pull_request_brings_its_namespace_secret_and_provider_config(
     # No RoleBinding can exist in the new namespace.
     forbid(rig, "secrets", "databases", "schemas", "users")
     entries, code = plan([SCHEMA, DATABASE, USER, PROVIDER, SECRET, NAMESPACE], namespace="new")
-    assert ([each["action"] for each in entries.values()], code) == (["none", "create", "create", "create"], 2)
+    assert ([each["action"] for each in entries.values()], code) == (["create"] * 4, 2)
     assert "logs in to account FREEHOLD.DEVSTACK" in entries["default"]["message"]
     assert entries["u"]["statements"] == ["CREATE USER \"U\" PASSWORD = '***'"]
 
@@ -206,3 +206,22 @@ def test_requests_are_shared_and_concurrent(rig: ReconcilerRig, monkeypatch: pyt
     queries.clear()
     assert plan([manifest("Database", f"d{each}", name=f"D{each}") for each in range(60)])[1] == 2
     assert (max(queries.values()), max(running) > 16) == (1, True)
+
+
+def test_changed_provider_config_is_a_change(rig: ReconcilerRig) -> None:
+    rig.apply_provider_config(**PROVIDER["spec"])
+    spec = rig.kube.objects["providerconfigs", "n", "default"]["spec"]
+    assert plan([{**PROVIDER, "spec": spec}])[1] == 0
+    entries, code = plan([{**PROVIDER, "spec": {**spec, "allowedNamespaces": ["*"]}}])
+    assert [each["message"] for each in entries["default"]["fields"]] == [
+        'spec.allowedNamespaces is not set, should be ["*"]'
+    ]
+    assert (entries["default"]["action"], code) == ("alter", 2)
+
+
+def test_secret_that_is_named_as_a_public_key_is_not_shown(rig: ReconcilerRig) -> None:
+    rig.kube.put(
+        SECRETS, "login", "n", metadata={"uid": "uid"}, data={"password": base64.b64encode(b"hunter2").decode()}
+    )
+    user = manifest("User", "u", name="U", rsaPublicKey={"name": "login", "key": "password"})
+    assert "hunter2" not in str(plan([user]))

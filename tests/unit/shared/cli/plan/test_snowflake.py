@@ -181,7 +181,8 @@ def test_provider_manifest_overrides_provider_in_cluster(cluster: CliCluster, tm
     changed |= login
     provider = {"kind": "ProviderConfig", "metadata": {"name": "default", "namespace": "a"}, "spec": changed}
     assert plan(cluster, tmp_path, manifest(useRole="S"))[0][0]["action"] == "deny"
-    assert plan(cluster, tmp_path, provider, manifest(useRole="S"))[0][0]["action"] == "create"
+    entries, _ = plan(cluster, tmp_path, provider, manifest(useRole="S"))
+    assert [each["action"] for each in entries] == ["alter", "create"]
 
 
 @pytest.mark.usefixtures("account")

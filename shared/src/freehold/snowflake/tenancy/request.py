@@ -113,9 +113,9 @@ class AccessRequest:
             if each.arguments is not None:
                 overloads.setdefault(key, {})[each.arguments] = None
         objects: list[TouchedObject] = []
-        for key, first in found.items():
+        for same, first in found.items():
             # Each overload of a function or procedure can have another owner.
-            objects += [replace(first, arguments=each) for each in overloads.get(key, ())] or [first]
+            objects += [replace(first, arguments=each) for each in overloads.get(same, ())] or [first]
         return tuple(objects)
 
     @property

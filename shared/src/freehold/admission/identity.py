@@ -20,7 +20,7 @@ from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
 from freehold.catalog import column_renames
 from freehold.catalog.conflicts import describe, identity_changed_message
-from freehold.catalog.named_objects import changed_objects, with_old_values
+from freehold.catalog.named_objects import changed_objects, with_container_names, with_old_values
 from freehold.catalog.resolve import Resolved, requester_of
 from freehold.claims.acquire import ClaimConflict, acquire
 from freehold.claims.model import Claim, new_claim
@@ -42,14 +42,21 @@ async def object_exists(new: SnowflakeSubject, old: SnowflakeSubject, store: Cla
 
 
 async def follows_rename(new: SnowflakeSubject, old: SnowflakeSubject, store: ClaimStore) -> Finding | None:
-    """Return a finding if a rename may explain all changes that would require recreation, otherwise None.
+    """Return a finding if a rename or a reference may explain all changes that would require recreation, or None.
 
-    It is a warning unless resources declare the renames.
+    It is a warning if it relies on a rename that no resource declares.
     """
-    if not (identities := await claimed_identities(new)):
+    identities = await claimed_identities(new)
+    # The identity is immutable, so either version shows the database and the schema that a reference resolves to.
+    known = identities or await claimed_identities(old)
+    if known:
+        before, after = (with_container_names(each.spec, min(known)) for each in (old, new))
+        if not recreate_errors(new.kind, before, after):
+            return Finding(Severity.OK, ())
+    if not identities:
         return None
     changed = changed_objects(old.spec, new.spec, min(await claimed_identities(old) or identities), min(identities))
-    paths = [path for path, (before, after) in changed.items() if await _may_be_renamed(before, after, store)]
+    paths = [path for path, pair in changed.items() if await _may_be_renamed(*pair, store)]
     if not paths or recreate_errors(new.kind, old.spec, with_old_values(old.spec, new.spec, paths)):
         return None
     paths = [each for each in paths if await _with_declared_renames(*changed[each], store) != changed[each][1]]

@@ -92,6 +92,14 @@ def changed_objects(
     return {path: (a, b) for path, a, b in pairs if a and a != b and a.namespace_class == b.namespace_class}
 
 
+def with_container_names(spec: SnowflakeSpec, identity: Identity) -> SnowflakeSpec:
+    """Return a spec with the names that its references to a database and a schema have in the resource's identity."""
+    if not isinstance(spec, InSchemaSpec):
+        return spec
+    database, schema = spec.database_name or identity.parts[0], spec.schema_name or identity.parts[1]
+    return spec.model_copy(update={"database_name": database, "schema_name": schema})
+
+
 def _objects_in_schema(spec: SnowflakeSpec, identity: Identity) -> list[tuple[str, Identity]]:
     if isinstance(spec, InSchemaSpec):
         spec = spec.model_copy(update={"database_name": identity.parts[0], "schema_name": identity.parts[1]})

@@ -96,6 +96,8 @@ UNRENDERABLE = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
 ADMIN = {"roleName": "ACCOUNTADMIN", "toUser": "U"}
 GRANT = {"privileges": ["USAGE"], "accountRole": "A", "onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
 SCHEMA = {"name": "X", "databaseRef": {"name": "db"}}
+STREAM = {"name": "S", "databaseRef": {"name": "db"}, "schemaName": "PUBLIC", "tableName": "X"}
+STREAM_BY_NAME = {"name": "S", "databaseName": "X", "schemaName": "PUBLIC", "tableName": "X"}
 STATEMENT = {"execute": "CREATE TABLE D.PUBLIC.T (A INT)"}
 EXPORT = {
     "from": {"resource": {"kind": "Database", "name": "db"}, "path": ".status.account"},
@@ -106,6 +108,7 @@ CLUSTER: Spec = {"class": "standard"}
 APP = {"clusterRef": {"name": "orders"}, "databases": [{"name": "app"}]}
 
 A_DATABASE = [("Database", "db", {"name": "X"})]
+A_TABLE: Sequence[tuple[str, str, Spec]] = [*A_DATABASE, ("Table", "t", {**TABLE, "databaseName": "X"})]
 A_CLASS = [("PostgresClusterClass", "standard", CLASS)]
 A_CLUSTER = [*A_CLASS, ("PostgresCluster", "orders", CLUSTER)]
 ONLY_OTHER = [("ProviderConfig", "default", {**CONFIG, "allowedDatabases": ["OTHER"]})]
@@ -137,8 +140,17 @@ CASES = {
     "database update": Case("", "Database", {**DATABASE, "comment": "new"}, ALLOWED, "", old=DATABASE),
     "task after a sibling": Case("", "Task", AFTER, ALLOWED, "", given=[("Task", "root", {**TASK, "name": "R"})]),
     "stream whose source takes its database from a reference": Case(
-        "", "StreamOnTable", {"name": "S", "databaseRef": {"name": "db"}, "schemaName": "PUBLIC", "tableName": "X"},
-        ALLOWED, "", given=[*A_DATABASE, ("Table", "t", {**TABLE, "databaseName": "X"})],
+        "", "StreamOnTable", STREAM, ALLOWED, "", given=A_TABLE
+    ),
+    "stream whose database becomes a reference": Case(
+        "", "StreamOnTable", STREAM, ALLOWED, "", old=STREAM_BY_NAME, given=A_TABLE
+    ),
+    "stream whose database becomes a name": Case(
+        "", "StreamOnTable", STREAM_BY_NAME, ALLOWED, "", old=STREAM, given=A_TABLE
+    ),
+    "stream whose source names the default database": Case(
+        "", "StreamOnTable", {**STREAM, "sourceDatabaseName": "X", "sourceSchemaName": "PUBLIC"}, ALLOWED, "",
+        old=STREAM, given=A_TABLE,
     ),
     "disabled kind": Case(
         "kind_enabled", "Database", DATABASE, reason=None, policy=NO_DATABASES

@@ -263,12 +263,15 @@ class AccessReader:
     ) -> AccessState:
         """Add the listings that show whether other claims apply to the objects of some grants, and since when."""
         classes = {(each.canonical.type, each.parts[:1]) for each in grants if each.parts[1:] and not each.future}
+        patterns = {each for other in overlaps for each in selectors_of(other) if each.is_pattern}
         needed = {
             (selector.type, database)
-            for selector in {each for other in overlaps for each in selectors_of(other) if each.is_pattern}
+            for selector in patterns
             for object_class, database in classes
             if namespace_class_of(selector.type) == object_class and matches(selector.parts[0], database[0])
         }
+        for selector in (each for each in patterns if each.parent_of):
+            needed.update(("SCHEMA", each.parts) for each in grants if selector.may_include(each))
         return await self.with_listings(state, needed)
 
     async def with_listings(self, state: AccessState, keys: Iterable[ListingKey]) -> AccessState:

@@ -35,7 +35,7 @@ from freehold.snowflake.kinds.common.grant_rows import (
     show_grants_on,
     show_grants_to,
 )
-from freehold.snowflake.kinds.grants.access_entries import Entry, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Selector, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, parse_binding
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.bulk_grants import BulkGrant, parse_bulk_grant, parse_scope
@@ -354,6 +354,8 @@ async def _containing(
                 if selector.is_pattern and name.parts[2:]:
                     bulk = BulkGrant(asked.privilege, SECURABLES[selector.type], name.parts[:-1], ())
                     row, asked = await _find_object(observer, bulk, name), asked._replace(type=selector.type)
+                elif selector.parent_of and not await _has_selected_schema(observer, selector.parent_of, name):
+                    row = None
                 if row is not None:
                     found.append(replace(each, asked=asked))
                     objects[name] = row or objects.get(name, row)
@@ -364,6 +366,17 @@ async def _containing(
             found.append(each)
             objects[name] = row
     return found, ScopeState(objects)
+
+
+async def _has_selected_schema(observer: Observer, schemas: Selector, database: Name) -> bool:
+    """Return False if a database is not visible, or if a pattern matches none of its schemas."""
+    try:
+        listed = await list_objects(observer, BulkGrant("", SECURABLES["SCHEMA"], database.parts, ()))
+    except SnowflakeError as error:
+        if error.number not in NOT_VISIBLE_NUMBERS:
+            raise
+        return False
+    return schemas.may_select_in(database.parts, Inventory({"SCHEMA": listed.keys()}))
 
 
 def can_overlap(binding: Binding) -> bool:

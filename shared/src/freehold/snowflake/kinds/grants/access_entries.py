@@ -106,6 +106,7 @@ class Selector:
     Attributes:
         excluded: Patterns of objects, or of their containers, that are left out.
         with_future: Also selects the future objects in each container whose objects all match.
+        parent_of: For a pattern of databases that a level on schemas implies, the selector of those schemas.
     """
 
     privileges: tuple[str, ...]
@@ -114,6 +115,7 @@ class Selector:
     excluded: tuple[Parts, ...] = ()
     arguments: tuple[str, ...] | None = None
     with_future: bool = True
+    parent_of: Selector | None = None
 
     @cached_property
     def is_pattern(self) -> bool:
@@ -181,7 +183,14 @@ class Selector:
     def includes(self, grant: Grant, inventory: Inventory) -> bool:
         """Return True if an existing grant is selected, even if its object is not in the inventory."""
         is_listed = self.is_pattern and not grant.future
-        return self.may_include(grant) and (not is_listed or inventory.is_of_type(grant, self.type))
+        if not self.may_include(grant) or (is_listed and not inventory.is_of_type(grant, self.type)):
+            return False
+        return self.parent_of is None or self.parent_of.may_select_in(grant.parts, inventory)
+
+    def may_select_in(self, database: Parts, inventory: Inventory) -> bool:
+        """Return False if the inventory has schemas of a database, and this selector of schemas selects none."""
+        schemas = [each.parts for each in inventory.find("SCHEMA", (*database, WILDCARD))]
+        return not schemas or any(_matches(self.parts, each) and not self.leaves_out(each) for each in schemas)
 
 
 @dataclass(frozen=True)
@@ -190,7 +199,7 @@ class Entry:
 
     Attributes:
         role: Name parts of the role. A database role has two.
-        type: Keyword of the securable type. Empty for the entry that stands for a spec without any.
+        type: Keyword of the securable type. Empty for the only entry of a spec whose lists are empty.
         parts: Name parts. Except in a membership, `*` matches any characters.
         privileges: Sorted privileges. A membership has the privilege of its `Grant`.
         excluded: Sorted patterns of the `except` field.
@@ -217,7 +226,8 @@ class Entry:
         contents = (
             Selector(LEVELS[each][self.level], each, (*self.parts, WILDCARD), self.excluded) for each in SCHEMA_CONTENTS
         )
-        return own, Selector(PARENT_PRIVILEGES, "DATABASE", self.parts[:1], whole), *contents
+        child = own if is_pattern(self.parts[:1]) else None
+        return own, Selector(PARENT_PRIVILEGES, "DATABASE", self.parts[:1], whole, parent_of=child), *contents
 
     def expand(self, inventory: Inventory) -> frozenset[Grant]:
         """Return the grants that the entry means."""
@@ -227,7 +237,7 @@ class Entry:
 
     def _expand(self, inventory: Inventory) -> set[Grant]:
         grants = {grant for each in self.selectors for grant in each.expand(inventory)}
-        if self.level and self.type == "SCHEMA" and is_pattern(self.parts[:1]):
+        if any(each.parent_of for each in self.selectors):
             # A database without a matching schema is no parent.
             parents = {each.parts[:1] for each in grants if each.type != "DATABASE"}
             return {each for each in grants if each.parts[:1] in parents}

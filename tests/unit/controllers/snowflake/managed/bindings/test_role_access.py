@@ -226,6 +226,27 @@ async def test_overlap_gives_the_union_and_leaves_nothing(
     assert (rig.grants(), rig.claims) == (set(), [])
 
 
+READS_ANY_S = {"schemas": [{"name": "*.S", "level": "Read"}]}
+
+
+@pytest.mark.parametrize("source", ["entry", "resource", "hand"])
+async def test_pattern_of_databases_does_not_mean_one_without_a_matching_schema(rig: AccessRig, source: str) -> None:
+    rig.create("DATABASE E")
+    key = await rig.synced({**READS_ANY_S, "databases": [{"name": "E", "level": "Read"}] * (source == "entry")})
+    if source == "resource":
+        on = {"onAccountObject": {"objectType": "DATABASE", "objectName": "E"}}
+        await rig.reconcile(single := rig.apply(GRANT, "e", {"accountRole": "READER", "privileges": ["USAGE"], **on}))
+        await rig.reconcile(rig.delete(single))
+    await rig.synced(READS_ANY_S)
+    assert rig.grants() == S_READ
+    if source == "hand":
+        rig.sql("GRANT USAGE ON DATABASE E TO ROLE READER")
+        await rig.reconcile(key)
+        assert 'USAGE ON DATABASE "E"' in rig.condition(key, "UndeclaredGrants")
+        await rig.reconcile(rig.delete(key))
+        assert rig.grants() == {"USAGE E"}
+
+
 async def test_without_manage_grants_new_objects_are_granted_at_resync() -> None:
     rig = AccessRig(manages_grants=False)
     key = await rig.synced(READS_S)

@@ -86,6 +86,11 @@ def join_exact(parts: Iterable[str]) -> str:
     return ".".join(quote(each) if re.search(r'[."()]|^\s|\s$', each) else each for each in parts)
 
 
+def with_arguments(name: str, arguments: Iterable[str] | None) -> str:
+    """Return a name with the argument types of a function or procedure. `arguments` is None for any other object."""
+    return name if arguments is None else f"{name}({', '.join(arguments)})"
+
+
 def _match_parts(
     text: str, match_part: Callable[[str, int], re.Match[str] | None], unquoted: Callable[[str], str]
 ) -> tuple[str, ...] | None:

@@ -1,4 +1,4 @@
-"""The objects and grants of an account that no claim covers."""
+"""The objects, attachments and grants of an account that no claim covers."""
 
 from __future__ import annotations
 
@@ -9,12 +9,14 @@ from freehold.importing.access.account import AccountGrants
 from freehold.importing.access.coverage import Coverage
 from freehold.importing.access.held import HeldGrant, Principal
 from freehold.importing.access.listing import GrantReader
+from freehold.importing.account.bindings import BindingImporter
 from freehold.importing.account.details import Details
 from freehold.importing.account.objects import ObjectImporter
-from freehold.importing.account.read import check_selection, describe_gaps, objects_without_kind
+from freehold.importing.account.read import by_cause, check_selection, describe_gaps, objects_without_kind
 from freehold.importing.account.scope import ImportScope
 from freehold.importing.grants import GRANT_KINDS, why_left_alone
 from freehold.importing.inventory import ListedObject
+from freehold.importing.result import ImportedResource
 from freehold.importing.selection import Selection
 
 
@@ -24,28 +26,34 @@ class Unmanaged:
 
     Attributes:
         objects: Each object with its type in SQL keywords.
+        attachments: The resource that would manage each policy attachment, tag value or parameter of the account.
         incomplete: One sentence for everything that could not be read.
     """
 
     objects: Sequence[tuple[str, ListedObject]]
+    attachments: Sequence[ImportedResource]
     grants: Sequence[HeldGrant]
     incomplete: Sequence[str]
 
 
 async def find_unmanaged(scope: ImportScope) -> Unmanaged:
-    """Return the selected objects and grants without a claim. Raises as `read_account` does.
+    """Return the selected objects, attachments and grants without a claim. Raises as `read_account` does.
 
     What Snowflake provides, what Freehold logs in with and ownership are left out. Unlike an import, the result has
     tables and views by default, and the grants of all roles on the selected databases and schemas.
     """
     await check_selection(scope)
-    objects = [*await ObjectImporter(scope, Details(scope)).unclaimed(), *await objects_without_kind(scope)]
+    details = Details(scope)
+    objects = [*await ObjectImporter(scope, details).unclaimed(), *await objects_without_kind(scope)]
+    attached = await BindingImporter(scope, details, reserved=()).read()
+    unread = {*attached.not_visible, *(f"{each.source}: {each.reason}" for each in attached.failures)}
     account = AccountGrants(GrantReader(scope.reader), scope.inventory, scope.progress)
     grants = await _unmanaged_grants(scope, account) if any(map(scope.selection.has_kind, GRANT_KINDS)) else []
     return Unmanaged(
         sorted(objects, key=lambda each: (each[1].parts, each[0], each[1].name.arguments or ())),
+        sorted(attached.resources, key=lambda each: each.source),
         sorted(grants, key=lambda each: each.sort_key),
-        (*await describe_gaps(scope), *account.reader.problems),
+        (*await describe_gaps(scope), *by_cause(sorted(unread)), *account.reader.problems),
     )
 
 

@@ -48,7 +48,8 @@ def granted_account(*statements: str, **seed: Any) -> Estate:
 async def account_reader(estate: Estate) -> AsyncIterator[AccountReader]:
     """Open a login with the estate's role."""
     async with estate.client() as client:
-        yield AccountReader(client, replace(SETTINGS, role=estate.role), replace(ACCOUNT_FACTS, role=estate.role))
+        settings = replace(SETTINGS, role=estate.role, warehouse=estate.warehouse)
+        yield AccountReader(client, settings, replace(ACCOUNT_FACTS, role=estate.role))
 
 
 def run_cli(estate: Estate, *arguments: str, has_cluster: bool = True) -> Result:

@@ -81,7 +81,7 @@ def import_account(
     force: ForceOption = False,
     observe: ObserveOption = False,
     unmanaged: Annotated[
-        bool, typer.Option("--unmanaged", help="Write nothing, and list the objects and grants that no claim covers.")
+        bool, typer.Option("--unmanaged", help="Only list the objects, attachments and grants that no claim covers.")
     ] = False,
     output_format: Annotated[
         console.OutputFormat, typer.Option("--output", "-o", help="Output format of --unmanaged.")

@@ -1,13 +1,13 @@
-"""`freehold import --unmanaged`: report the objects and grants that no claim covers."""
+"""`freehold import --unmanaged`: report the objects, attachments and grants that no claim covers."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 import typer
 
-from freehold.base.identifiers import qualified_as_needed
+from freehold.base.identifiers import qualified_as_needed, with_arguments
 from freehold.base.text import pluralize
 from freehold.cli import console
 from freehold.cli.importing.account import open_scope
@@ -15,6 +15,7 @@ from freehold.cli.login.claims import read_claims
 from freehold.cli.login.session import Login
 from freehold.importing.access.held import HeldGrant
 from freehold.importing.inventory import ListedObject
+from freehold.importing.result import ImportedResource
 from freehold.importing.selection import Selection
 from freehold.importing.unmanaged import Unmanaged, find_unmanaged
 
@@ -28,11 +29,16 @@ async def report_unmanaged(login: Login, selection: Selection, output: console.O
     if output is console.OutputFormat.JSON:
         objects = [{"type": type_, "name": _name(each), "owner": each.owner} for type_, each in found.objects]
         grants = [each.to_json() for each in found.grants]
-        console.print_json({"objects": objects, "grants": grants, "incomplete": found.incomplete})
+        attachments = [{"kind": each.kind, "spec": _fields(each)} for each in found.attachments]
+        console.print_json(
+            {"objects": objects, "attachments": attachments, "grants": grants, "incomplete": found.incomplete}
+        )
     else:
         _print_tables(found)
-    counts = f"{pluralize(len(found.objects), 'object')} and {pluralize(len(found.grants), 'grant')}"
-    console.err.print(f"No claim covers {counts}." if found.objects or found.grants else "Nothing is unmanaged.")
+    attached = f", {pluralize(len(found.attachments), 'attachment')}" if found.attachments else ""
+    counts = f"{pluralize(len(found.objects), 'object')}{attached} and {pluralize(len(found.grants), 'grant')}"
+    has_any = found.objects or found.attachments or found.grants
+    console.err.print(f"No claim covers {counts}." if has_any else "Nothing is unmanaged.")
     for each in found.incomplete:
         console.error(f"the report is incomplete: {each}")
     if found.incomplete:
@@ -40,13 +46,23 @@ async def report_unmanaged(login: Login, selection: Selection, output: console.O
 
 
 def _print_tables(found: Unmanaged) -> None:
-    if found.objects:
-        rows = [(type_, _name(each), each.owner or "") for type_, each in found.objects]
-        console.print_table(("TYPE", "NAME", "OWNER"), rows)
-    if found.objects and found.grants:
-        typer.echo()
-    if found.grants:
-        console.print_table(("GRANTEE", "PRIVILEGES", "ON"), _grant_rows(found.grants))
+    tables: dict[tuple[str, ...], Sequence[tuple[str, ...]]] = {
+        ("TYPE", "NAME", "OWNER"): [(type_, _name(each), each.owner or "") for type_, each in found.objects],
+        ("KIND", "ATTACHMENT"): [
+            (each.kind, " ".join(f"{name}={value}" for name, value in _fields(each).items()))
+            for each in found.attachments
+        ],
+        ("GRANTEE", "PRIVILEGES", "ON"): _grant_rows(found.grants),
+    }
+    for index, header in enumerate(each for each in tables if tables[each]):
+        if index:
+            typer.echo()
+        console.print_table(header, tables[header])
+
+
+def _fields(attachment: ImportedResource) -> dict[str, object]:
+    """Return the fields that describe an attachment, without its role and its management policies."""
+    return {name: value for name, value in attachment.spec.items() if name not in ("useRole", "managementPolicies")}
 
 
 def _grant_rows(grants: Iterable[HeldGrant]) -> list[tuple[str, str, str]]:
@@ -59,5 +75,4 @@ def _grant_rows(grants: Iterable[HeldGrant]) -> list[tuple[str, str, str]]:
 
 
 def _name(listed: ListedObject) -> str:
-    arguments = listed.name.arguments
-    return qualified_as_needed(listed.parts) + ("" if arguments is None else f"({', '.join(arguments)})")
+    return with_arguments(qualified_as_needed(listed.parts), listed.name.arguments)

@@ -45,7 +45,7 @@ async def read_account(scope: ImportScope) -> ImportResult:
     not_visible = await describe_gaps(scope)
     types = tuple(each for each, _ in await objects_without_kind(scope))
     result = ImportResult.merge((*results, ImportResult(types_without_kind=types, not_visible=not_visible)))
-    return replace(result, not_visible=tuple(_by_cause(result.not_visible)))
+    return replace(result, not_visible=tuple(by_cause(result.not_visible)))
 
 
 async def describe_gaps(scope: ImportScope) -> tuple[str, ...]:
@@ -59,7 +59,7 @@ async def describe_gaps(scope: ImportScope) -> tuple[str, ...]:
     return tuple(gaps)
 
 
-def _by_cause(phrases: Iterable[str]) -> Iterator[str]:
+def by_cause(phrases: Iterable[str]) -> Iterator[str]:
     """Combine the phrases `<subject>: <cause>` that have the same cause, such as a missing warehouse."""
     subjects = defaultdict[str, set[str]](set)
     for subject, _, cause in (each.partition(": ") for each in phrases):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+from typing import Any
 
 import pytest
 
@@ -73,6 +74,36 @@ def test_table_has_one_row_for_each_grantee_and_object() -> None:
     )
     assert "ROLE READER INSERT, SELECT TABLE D.S.T1" in [" ".join(each.split()) for each in result.stdout.splitlines()]
     assert "No claim covers 1 object and 11 grants." in result.stderr
+
+
+def test_attachments_are_reported_until_they_are_claimed() -> None:
+    estate = granted_account(
+        "GRANT ROLE ACCOUNTADMIN TO ROLE R",
+        "CREATE TAG D.S.PII",
+        "ALTER SCHEMA D.S SET TAG D.S.PII = 'yes'",
+        "CREATE MASKING POLICY D.S.HIDE AS (N INT) RETURNS INT -> 0",
+        "ALTER TABLE D.S.T1 MODIFY COLUMN N SET MASKING POLICY D.S.HIDE",
+    )
+
+    without_warehouse = run_cli(estate, "import", "--unmanaged", "--database=d")
+    assert (without_warehouse.exit_code, without_warehouse.stderr.count("000606")) == (1, 1)
+    estate.warehouse = "W"
+
+    def attachments() -> dict[str, Any]:
+        result = run_cli(estate, "import", "--unmanaged", "--database=d", "-o", "json")
+        assert result.exit_code == 0, result.output
+        return {each["kind"]: each["spec"] for each in json.loads(result.stdout)["attachments"]}
+
+    found = attachments()
+    assert found.keys() == {"MaskingPolicyApplication", "TagAssociation"}
+    estate.apply(
+        "TagAssociation", "pii", {**found["TagAssociation"], "managementPolicies": {"adoptionPolicy": "adopt"}}
+    )
+    asyncio.run(estate.settle())
+    assert (estate.errors, set(attachments())) == ({}, {"MaskingPolicyApplication"})
+    table = run_cli(estate, "import", "--unmanaged", "--database=d")
+    assert "D.S.HIDE" in table.stdout.partition("MaskingPolicyApplication")[2]
+    assert ", 1 attachment and " in table.stderr
 
 
 def test_cut_listing_makes_the_report_incomplete(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -20,7 +20,7 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import Any, Self
 
-from freehold.base.identifiers import InvalidName, qualified, split, validate_name
+from freehold.base.identifiers import InvalidName, qualified, split, validate_name, with_arguments
 
 HASH_LENGTH = 52
 """Length of a hash: 256 bits in unpadded base32."""
@@ -62,8 +62,7 @@ class Name:
 
     def __str__(self) -> str:
         """Return the quoted name, such as `"DB"."S"."F"(NUMBER, VARCHAR)`."""
-        name = qualified(self.parts)
-        return name if self.arguments is None else f"{name}({', '.join(self.arguments)})"
+        return with_arguments(qualified(self.parts), self.arguments)
 
     @property
     def subject(self) -> tuple[str | Name, ...]:

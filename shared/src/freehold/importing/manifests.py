@@ -183,7 +183,7 @@ def _resource_names(entries: Sequence[_Entry]) -> Iterator[str]:
     """Yield names that are unique within a kind. The name for an object does not depend on the other resources."""
 
     def preferred(entry: _Entry) -> tuple[tuple[str, str], bool]:
-        """Return the kind and the name, and whether that name stands for exactly this Snowflake name."""
+        """Return the kind and the name, and whether only this Snowflake name has that name."""
         if (name := entry.object_name) is None:
             return (entry.kind.name, names.readable_name(entry.resource.name)), names.is_reversible(entry.resource.name)
         return (entry.kind.name, _object_name((*name.parts, *(name.arguments or ())))), True

@@ -98,7 +98,7 @@ class Selection:
         return name in self.kinds if self.kinds else by_default
 
     def has_owner(self, role: str | None) -> bool:
-        """Return True if the objects of an owner are selected. None stands for an object without a known owner."""
+        """Return True if the objects of an owner are selected. None means an object without a known owner."""
         return not self.owners or (role is not None and _matches_any(self.owners, role))
 
 

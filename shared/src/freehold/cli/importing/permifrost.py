@@ -46,7 +46,7 @@ def permifrost(
 
 
 def _load(file: Path, parents: tuple[Path, ...] = ()) -> object:
-    """Parse a YAML file, or exit. `!include PATH` stands for a YAML file relative to this one, as in Permifrost."""
+    """Parse a YAML file, or exit. `!include PATH` inserts a YAML file relative to this one, as in Permifrost."""
 
     class Loader(yaml.SafeLoader):
         pass

@@ -106,7 +106,7 @@ class Readers:
 
     @cached_property
     def with_privilege(self) -> set[Principal]:
-        """The grantees that have the privilege on the table. PUBLIC stands for those that have it in no other way."""
+        """The grantees that have the privilege on the table. PUBLIC replaces those that have it in no other way."""
         found = self.heirs(self.direct)
         return found | self.heirs(self.edges[PUBLIC]) if PUBLIC in found else found
 

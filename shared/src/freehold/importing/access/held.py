@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import NamedTuple
 
-from freehold.base.identifiers import qualified_as_needed, unquote
+from freehold.base.identifiers import qualified_as_needed, unquote, with_arguments
 from freehold.base.identity import Name
 from freehold.snowflake.kinds.common.grant_rows import is_inherited, is_system_grant, normalize_type
 from freehold.snowflake.kinds.grants.access_grants import (
@@ -93,8 +93,7 @@ class HeldGrant(NamedTuple):
         """The name of the object or container in SQL syntax. Empty for the account."""
         if not self.recognized:
             return self.grant.parts[0]
-        arguments = self.grant.arguments
-        return qualified_as_needed(self.grant.parts) + ("" if arguments is None else f"({', '.join(arguments)})")
+        return with_arguments(qualified_as_needed(self.grant.parts), self.grant.arguments)
 
     @property
     def privilege(self) -> str:

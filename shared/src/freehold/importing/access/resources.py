@@ -8,18 +8,17 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import cache
 from typing import Any
 
-from freehold.base.identifiers import join_exact
+from freehold.base.identifiers import join_exact, with_arguments
 from freehold.importing.access.folding import Objects, fold
 from freehold.importing.access.held import HeldGrant, Principal
 from freehold.importing.result import ImportedResource, role_group
 from freehold.snowflake.kinds.grants.access_entries import Entry
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant
-from freehold.snowflake.kinds.grants.role_access import MAX_ENTRIES
+from freehold.snowflake.kinds.grants.role_access import LIST_BY_TYPE, MAX_ENTRIES
 from freehold.snowflake.sql.privileges import single_privilege_error
 from freehold.snowflake.sql.securables import SECURABLES
 
 _PRIVILEGE = re.compile(r"[A-Z][A-Z0-9 ._]*")
-_LISTS = {"WAREHOUSE": "warehouses", "DATABASE": "databases", "SCHEMA": "schemas"}
 _ROLE_FIELDS = {"ROLE": "roleName", "DATABASE ROLE": "databaseRole"}
 _MEMBER_FIELDS = {"ROLE": "toRole", "DATABASE ROLE": "toDatabaseRole", "SHARE": "toShare"}
 _PRIVILEGE_KINDS = {
@@ -97,7 +96,7 @@ def role_resources(
 
 
 def _entry_order(entry: Entry) -> tuple[object, ...]:
-    is_object = entry.type not in (*_LISTS, *ROLE_TYPES) and MEMBER not in entry.privileges
+    is_object = entry.type not in (*LIST_BY_TYPE, *ROLE_TYPES) and MEMBER not in entry.privileges
     return is_object, entry.parts, entry.type, entry.arguments or (), entry.level or "~", entry.privileges
 
 
@@ -110,14 +109,14 @@ def _lists(entries: Sequence[Entry]) -> dict[str, Any]:
         elif entry.type in ROLE_TYPES:
             (members["roles"] if MEMBER in entry.privileges else lists["memberOf"]).append(join_exact(entry.parts))
         else:
-            lists[_LISTS.get(entry.type, "objects")].append(_item(entry))
+            lists[LIST_BY_TYPE.get(entry.type, "objects")].append(_item(entry))
     return {**lists, "members": dict(members)} if members else dict(lists)
 
 
 def _item(entry: Entry) -> dict[str, Any]:
     item = {
-        "type": None if entry.type in _LISTS else entry.type,
-        "name": _dotted(entry.parts, entry.arguments),
+        "type": None if entry.type in LIST_BY_TYPE else entry.type,
+        "name": with_arguments(join_exact(entry.parts), entry.arguments),
         "except": [join_exact(each) for each in entry.excluded],
         "level": entry.level,
         "privileges": list(entry.privileges),
@@ -161,7 +160,7 @@ def _resource(kind: str, name: tuple[str, ...], spec: dict[str, Any], held: Held
 
 def _securable(held: HeldGrant) -> dict[str, Any]:
     grant = held.grant
-    name = _dotted(grant.parts, grant.arguments) if grant.parts[1:] else "".join(grant.parts)
+    name = with_arguments(join_exact(grant.parts), grant.arguments) if grant.parts[1:] else "".join(grant.parts)
     if held.grantee.type == "SHARE":
         return {f"on{grant.type.rpartition(' ')[2].capitalize()}": name}
     if grant.type == "SCHEMA" and not held.inherited:
@@ -180,7 +179,3 @@ def _securable(held: HeldGrant) -> dict[str, Any]:
 def _name(parts: tuple[str, ...]) -> str:
     """Return the value of a field that has either one exact name or a dotted name."""
     return join_exact(parts) if parts[1:] else parts[0]
-
-
-def _dotted(parts: tuple[str, ...], arguments: tuple[str, ...] | None) -> str:
-    return join_exact(parts) + ("" if arguments is None else f"({', '.join(arguments)})")

@@ -1,4 +1,4 @@
-"""Import of the objects of every kind. Kinds that share a SHOW are told apart by their adoption checks."""
+"""Import of the objects of every kind. Kinds that share a SHOW are distinguished by their adoption checks."""
 
 from __future__ import annotations
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from freehold.base.identifiers import qualified_as_needed
+from freehold.base.identifiers import qualified_as_needed, with_arguments
 from freehold.base.identity import Binding, Identity, Name
 from freehold.importing.access.held import Principal
 from freehold.importing.account.claimed import Claimed
@@ -94,8 +94,7 @@ def is_system_object(kind: Kind, listed: ListedObject) -> bool:
 
 def describe(object_type: str, name: Name) -> str:
     """Return an object as messages name it, such as `schema SALES.RAW`."""
-    arguments = "" if name.arguments is None else f"({', '.join(name.arguments)})"
-    return f"{object_type.lower()} {qualified_as_needed(name.parts)}{arguments}"
+    return f"{object_type.lower()} {with_arguments(qualified_as_needed(name.parts), name.arguments)}"
 
 
 def _is_local(database: ListedObject) -> bool:

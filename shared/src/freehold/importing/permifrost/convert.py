@@ -9,9 +9,9 @@ from typing import Any, TypeVar
 from pydantic.alias_generators import to_camel
 
 from freehold.api.access import WILDCARD
-from freehold.base.identifiers import InvalidName, split
+from freehold.base.identifiers import InvalidName, join_exact, split
 from freehold.importing.permifrost.file import Definition, PermifrostFile, Role, Settings, User
-from freehold.importing.permifrost.names import dotted, principal_name
+from freehold.importing.permifrost.names import principal_name
 from freehold.importing.permifrost.ownership import convert_ownership
 from freehold.importing.permifrost.privileges import Item, convert_privileges
 from freehold.importing.result import ImportedResource, ImportResult, role_group
@@ -39,7 +39,7 @@ def convert(document: object) -> ImportResult:
             file.skip(definitions[0].source, "a system role, which needs no AccountRole; its access is converted")
         else:
             resources.append(_role(file, name, definitions))
-        memberships = [("memberOf", dotted(each)) for each in member_of[name]] + members.pop(name, [])
+        memberships = [("memberOf", join_exact([each])) for each in member_of[name]] + members.pop(name, [])
         resources += _access(name, [*memberships, *convert_privileges(file, definitions)])
     for name, items in members.items():
         # The file has only the users of this role, so its other grants are not undeclared.
@@ -73,7 +73,7 @@ def _granted_roles(file: PermifrostFile, source: str, texts: Iterable[str]) -> I
 
 
 def _role_memberships(file: PermifrostFile, roles: Iterable[str]) -> dict[str, list[str]]:
-    """Return the roles that are granted to each role. `*` stands for the other roles of the file."""
+    """Return the roles that are granted to each role. `*` means the other roles of the file."""
     member_of: dict[str, list[str]] = {name: [] for name in roles}
     # Roles that are named come first, so that `*` leaves out those that would make a cycle.
     for source, name, settings in sorted(file.roles, key=lambda each: each.settings.member_of.include == [WILDCARD]):
@@ -159,7 +159,7 @@ def _default_name(text: str, *, is_qualified: bool) -> str:
         parts = split(text)
     except InvalidName:
         return text
-    return dotted(*parts) if is_qualified else ".".join(parts)
+    return join_exact(parts) if is_qualified else ".".join(parts)
 
 
 def _notes(meta: Mapping[str, object]) -> tuple[str, ...]:

@@ -5,9 +5,8 @@ from __future__ import annotations
 import re
 
 from freehold.api.access import WILDCARD
-from freehold.base.identifiers import InvalidName, quote, unquote, validate_name
-
-Parts = tuple[str, ...]
+from freehold.base.identifiers import InvalidName, unquote, validate_name
+from freehold.snowflake.kinds.grants.access_entries import Parts
 
 _FORMS = ("NAME", "DATABASE.SCHEMA", "DATABASE.SCHEMA.TABLE")
 _ONE_CASE = re.compile(r"[a-z_][0-9a-z_$]*|[A-Z_][0-9A-Z_$]*")
@@ -56,8 +55,3 @@ def _schema(text: str) -> str:
     if not _SCHEMA_PATTERN.fullmatch(text) or WILDCARD not in (text[0], text[-1]):
         raise InvalidName("Permifrost matches no schema with this pattern; use prefix* or *suffix, in lowercase")
     return validate_name(text.upper())
-
-
-def dotted(*parts: str) -> str:
-    """Return exact name parts as the dotted name of a spec."""
-    return ".".join(quote(each) if re.search(r'[."()]', each) else each for each in parts)

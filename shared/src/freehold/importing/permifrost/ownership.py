@@ -10,11 +10,11 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from freehold.api.access import WILDCARD
-from freehold.base.identifiers import InvalidName
+from freehold.base.identifiers import InvalidName, join_exact
 from freehold.importing.permifrost.file import PermifrostFile
-from freehold.importing.permifrost.names import Parts, dotted
 from freehold.importing.permifrost.privileges import covers, parse_in_defined_database
 from freehold.importing.result import ImportedResource, role_group
+from freehold.snowflake.kinds.grants.access_entries import Parts
 
 _TYPES = {"databases": "DATABASE", "schemas": "SCHEMA", "tables": "TABLE"}
 
@@ -61,7 +61,9 @@ def _without_overlaps(file: PermifrostFile, listed: list[_Owned]) -> list[_Owned
             file.skip(each.source, "a later entry in owns includes it")
             continue
         if other := next((one for one in effective if one.role != each.role and covers(each.parts, one.parts)), None):
-            file.fail(each.source, f"role {other.role} owns {dotted(*other.parts)} within it; list the other objects")
+            file.fail(
+                each.source, f"role {other.role} owns {join_exact(other.parts)} within it; list the other objects"
+            )
         else:
             convertible = [one for one in convertible if not covers(each.parts, one.parts)] + [each]
         effective.append(each)
@@ -71,9 +73,9 @@ def _without_overlaps(file: PermifrostFile, listed: list[_Owned]) -> list[_Owned
 def _transfer(owned: _Owned) -> ImportedResource:
     named = tuple(each for each in owned.parts if each != WILDCARD)
     name = (owned.role, "owns", *named)
-    target: dict[str, Any] = {"objectType": owned.type, "objectName": dotted(*named)}
+    target: dict[str, Any] = {"objectType": owned.type, "objectName": join_exact(named)}
     if named != owned.parts:
-        container = {"inSchema": dotted(*named)} if named[1:] else {"inDatabase": named[0]}
+        container = {"inSchema": join_exact(named)} if named[1:] else {"inDatabase": named[0]}
         target, name = {"all": {"objectTypePlural": f"{owned.type}S", **container}}, (*name, f"{owned.type}S")
     spec = {**target, "accountRole": owned.role, "currentGrantsBehavior": "COPY"}
     return ImportedResource("GrantOwnership", name, spec, group=role_group(owned.role), source=owned.source)

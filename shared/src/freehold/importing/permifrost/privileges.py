@@ -1,6 +1,6 @@
 """The privileges of a Permifrost role as entries of a RoleAccess.
 
-Permifrost lists a database, a schema and the schema's tables separately. A level on a schema stands for all three, so
+Permifrost lists a database, a schema and the schema's tables separately. A level on a schema includes all three, so
 it is used only where the role has all three.
 """
 
@@ -10,9 +10,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from freehold.api.access import WILDCARD, matches
-from freehold.base.identifiers import InvalidName
+from freehold.base.identifiers import InvalidName, join_exact
 from freehold.importing.permifrost.file import Definition, PermifrostFile, Role
-from freehold.importing.permifrost.names import Parts, dotted, object_name, parse_pattern
+from freehold.importing.permifrost.names import object_name, parse_pattern
+from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.kinds.grants.access_levels import LEVELS, SCHEMA_CONTENTS
 
 Item = tuple[str, Any]
@@ -26,7 +27,7 @@ _DEPTHS = {"databases": 1, "schemas": 2, "tables": 3}
 def convert_privileges(file: PermifrostFile, definitions: Sequence[Definition[Role]]) -> Iterator[Item]:
     """Yield the entries for all definitions of one role. Whatever is left out is recorded in `file`."""
     for name in _defined_names(file, definitions, "warehouses"):
-        yield "warehouses", {"name": dotted(name), "level": "Operate"}
+        yield "warehouses", {"name": join_exact([name]), "level": "Operate"}
     databases, schemas, tables = (_levels(file, definitions, section) for section in _DEPTHS)
     contents = {parts[:2]: level for parts, level in tables.items() if parts[2] == WILDCARD}
     combined = {
@@ -36,14 +37,14 @@ def convert_privileges(file: PermifrostFile, definitions: Sequence[Definition[Ro
     implied = {parts[:1] for parts, level in combined.items() if level}
     for parts, level in databases.items():
         if file.is_shared[parts[0]]:
-            yield "databases", {"name": dotted(*parts), "privileges": ["IMPORTED PRIVILEGES"]}
+            yield "databases", {"name": join_exact(parts), "privileges": ["IMPORTED PRIVILEGES"]}
         elif level == _WRITE or parts not in implied:
-            yield "databases", {"name": dotted(*parts), "level": _LEVEL_NAMES[level]}
+            yield "databases", {"name": join_exact(parts), "level": _LEVEL_NAMES[level]}
     for parts, level in combined.items():
         if level:
-            yield "schemas", {"name": dotted(*parts), "level": _LEVEL_NAMES[level]}
+            yield "schemas", {"name": join_exact(parts), "level": _LEVEL_NAMES[level]}
         if (own := schemas.get(parts, _NONE)) > level:
-            yield "schemas", {"name": dotted(*parts), "privileges": list(LEVELS["SCHEMA"][_LEVEL_NAMES[own]])}
+            yield "schemas", {"name": join_exact(parts), "privileges": list(LEVELS["SCHEMA"][_LEVEL_NAMES[own]])}
     for parts, level in tables.items():
         is_all = parts[2] == WILDCARD
         given = combined[parts[:2]] if is_all else _NONE
@@ -51,9 +52,9 @@ def convert_privileges(file: PermifrostFile, definitions: Sequence[Definition[Ro
         for object_type in SCHEMA_CONTENTS if is_all else ("TABLE",):
             by_level = LEVELS[object_type]
             if not given or (level > given and by_level[_LEVEL_NAMES[level]] != by_level[_LEVEL_NAMES[given]]):
-                yield "objects", {"type": object_type, "name": dotted(*parts), "level": _LEVEL_NAMES[level]}
+                yield "objects", {"type": object_type, "name": join_exact(parts), "level": _LEVEL_NAMES[level]}
     for name in _defined_names(file, definitions, "integrations"):
-        yield "objects", {"type": "INTEGRATION", "name": dotted(name), "privileges": ["USAGE"]}
+        yield "objects", {"type": "INTEGRATION", "name": join_exact([name]), "privileges": ["USAGE"]}
 
 
 def _defined_names(file: PermifrostFile, definitions: Sequence[Definition[Role]], section: str) -> list[str]:

@@ -227,7 +227,7 @@ class BindingSearch:
     """A query that finds existing bindings.
 
     Attributes:
-        types: The types of the objects for which the query runs, as in GRANT. ACCOUNT stands for the account.
+        types: The types of the objects for which the query runs, as in GRANT. ACCOUNT means the account.
         requires: A type without whose objects there is no binding, such as TAG. It may be the one in `types`.
         query: Builds the query for an object. It also receives a database that has an object of the type `requires`.
         read: Yields the bindings in one row. It also receives the object of the query.

@@ -15,6 +15,7 @@ from freehold.base.identifiers import (
     split_exact,
     split_exact_signature,
     split_in_schema,
+    with_arguments,
 )
 from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
@@ -242,8 +243,7 @@ def _found(holder: Target, row: Row) -> Iterator[FoundBinding]:
     tag = qualified_as_needed(str(row[each]) for each in ("tag_database", "tag_schema", "tag_name"))
     values = {"tagName": tag, "objectType": holder.object_type}
     if holder.parts:
-        arguments = "" if holder.arguments is None else f"({', '.join(holder.arguments)})"
-        values["objectName"] = qualified_as_needed(holder.parts) + arguments
+        values["objectName"] = with_arguments(qualified_as_needed(holder.parts), holder.arguments)
     if column := row.get("column_name"):
         values["columnName"] = str(column)
         values["objectType"] = holder.object_type if holder.object_type == "ICEBERG TABLE" else "COLUMN"

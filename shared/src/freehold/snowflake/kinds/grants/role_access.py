@@ -58,7 +58,8 @@ MAX_PATTERNS = 64
 _MAX_PARTIAL_EXCEPTIONS = 8
 """Limit on the items of `except` that are compared with each object, because no lookup finds them."""
 
-_OWN_LISTS = {"WAREHOUSE": "warehouses", "DATABASE": "databases", "SCHEMA": "schemas"}
+LIST_BY_TYPE = {"WAREHOUSE": "warehouses", "DATABASE": "databases", "SCHEMA": "schemas"}
+"""The types that have a list of their own in the spec. All others are in `objects`."""
 _FORMS = ("NAME", "DATABASE.SCHEMA", "DATABASE.SCHEMA.NAME")
 _MAX_WILDCARDS = 2
 _UNRESOLVED = ""
@@ -66,7 +67,7 @@ _UNRESOLVED = ""
 
 _Dotted = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 _ObjectType = Annotated[
-    str, OneOf(keywords(each for each in SECURABLES.values() if each.grantable and each.keyword not in _OWN_LISTS))
+    str, OneOf(keywords(each for each in SECURABLES.values() if each.grantable and each.keyword not in LIST_BY_TYPE))
 ]
 
 
@@ -200,7 +201,7 @@ def _iter_entries(spec: RoleAccessSpec, role: Parts) -> Iterator[tuple[str, Entr
             with errors_at(path := f"{field}[{index}]"):
                 entry = _membership(field, text, role)
             yield path, entry
-    for object_type, field in (*_OWN_LISTS.items(), ("", "objects")):
+    for object_type, field in (*LIST_BY_TYPE.items(), ("", "objects")):
         for index, item in enumerate(getattr(spec, field) or ()):
             path = f"{field}[{index}]"
             yield path, _access(object_type or item.type, item, role, path)
@@ -269,7 +270,7 @@ def _parse_name(object_type: str, text: str) -> Named:
     if not is_pattern(split_exact_signature(text)):
         name = parse_object_name(object_type, text)[1] if in_schema else None
         return name if isinstance(name, Named) else Named(_split(object_type, text))
-    if not (object_type in _OWN_LISTS or (in_schema and securable.supports_all)):
+    if not (object_type in LIST_BY_TYPE or (in_schema and securable.supports_all)):
         raise InvalidName(f"type {object_type} does not support patterns such as {text!r}; name each object")
     return Named(_split(object_type, text))
 
@@ -323,7 +324,7 @@ def _validate(spec: RoleAccessSpec) -> Iterator[str]:
 
 
 def _warnings(spec: RoleAccessSpec) -> Iterator[str]:
-    for object_type, field in (*_OWN_LISTS.items(), ("", "objects")):
+    for object_type, field in (*LIST_BY_TYPE.items(), ("", "objects")):
         for item in getattr(spec, field) or ():
             for privilege in item.privileges or ():
                 yield from (f"spec.{field}: {each}" for each in privilege_warnings(privilege, object_type or item.type))
@@ -351,7 +352,7 @@ ROLE_ACCESS = BindingKind(
     namespace="ROLE ACCESS",
     short_names=("ra",),
     bindings=_bindings,
-    # `planner/role_access.py` builds the statements of whole entries. These stand for an entry in general code.
+    # `planner/role_access.py` builds the statements of whole entries. General code uses those of the first grant.
     statements=BindingStatements(
         list_query=_for_first_grant("list_query"),
         matches=_for_first_grant("matches"),

@@ -102,3 +102,9 @@ def test_stage_in_a_location_is_sent_with_its_case(written: str, sent: str) -> N
     codec = StagedFilesCodec()
     assert codec.render([written]).text == f"('{sent}')"
     assert codec.read(f"[{sent}]") == codec.canonical([written])
+
+
+@pytest.mark.parametrize(("pattern", "warnings"), [("SALES.*", 0), ("*.RAW_*", 0), ("sales.*", 1)])
+def test_usual_pattern_gets_no_warning_about_quotes(pattern: str, warnings: int) -> None:
+    spec = KINDS["RoleAccess"].spec.model_validate({"roleName": "R", "schemas": [{"name": pattern, "level": "Read"}]})
+    assert [each.endswith("You probably mean SALES.*") for each in name_warnings(spec)] == [True] * warnings

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any
 
+from freehold.api.access import WILDCARD
 from freehold.api.common import ReferenceWithKind, ResourceRef
 from freehold.api.model import Model, nested_model
 from freehold.api.text import Content, Declaration, Names, NamesByKey, Position, Verb, declarations
@@ -78,15 +79,20 @@ def name_warnings(spec: Model) -> tuple[str, ...]:
     warnings: dict[tuple[type[Model], str], str] = {}
     for field, path, text, parts in written_names(spec):
         is_implicit_stage = text.startswith(("@~", "@%"))
-        if not is_implicit_stage and any(needs_quotes(each) and quote(each) not in text for each in parts):
+        if not is_implicit_stage and any(_is_unusual(each) and quote(each) not in text for each in parts):
             warnings.setdefault(field, f"{path}: {text!r} means {qualified(parts)}. {_case_advice(parts)}")
     return tuple(warnings.values())
+
+
+def _is_unusual(part: str) -> bool:
+    """Return True if SQL must quote the name, or the names that it matches as a pattern."""
+    return needs_quotes(part.replace(WILDCARD, "X"))
 
 
 def _case_advice(parts: tuple[str, ...]) -> str:
     advice = "Names are used exactly as written, so SQL must double-quote this one"
     usual = [each.upper() for each in parts]
-    return advice if any(map(needs_quotes, usual)) else f"{advice}. You probably mean {'.'.join(usual)}"
+    return advice if any(map(_is_unusual, usual)) else f"{advice}. You probably mean {'.'.join(usual)}"
 
 
 def written_names(

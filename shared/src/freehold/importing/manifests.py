@@ -184,6 +184,8 @@ def _resource_names(entries: Sequence[_Entry]) -> Iterator[str]:
 
     def preferred(entry: _Entry) -> tuple[tuple[str, str], bool]:
         """Return the kind and the name, and whether only this Snowflake name has that name."""
+        if entry.resource.name == entry.resource.group[1:]:  # named after its role, as a RoleAccess is
+            return (entry.kind.name, _object_name(entry.resource.name)), True
         if (name := entry.object_name) is None:
             return (entry.kind.name, names.readable_name(entry.resource.name)), names.is_reversible(entry.resource.name)
         return (entry.kind.name, _object_name((*name.parts, *(name.arguments or ())))), True

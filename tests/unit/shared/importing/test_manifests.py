@@ -140,3 +140,8 @@ def test_long_values_are_wrapped(value: object) -> None:
     lines = format_document({"spec": {"a": value}}).splitlines()
     assert max(map(len, lines)) <= 120
     assert len(lines) < 12
+
+
+def test_role_access_has_the_name_of_its_role() -> None:
+    access = ImportedResource("RoleAccess", ("a",), {"roleName": "a", "memberOf": ["B"]}, group=role_group("a"))
+    assert len({each["metadata"]["name"] for each in manifests(role("a"), access)}) == 1

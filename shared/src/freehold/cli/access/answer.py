@@ -142,6 +142,10 @@ def _reach_tree(reach: Reach, sources: _Sources, *, expand: bool) -> Node:
     while queue:
         grantee, node = queue.popleft()
         grants = _sorted(reach.grants[grantee])
+        built_in = [each for each in grants if each.built_in] if grantee == PUBLIC and not expand else []
+        if len(built_in) > _MAX_LISTED_OBJECTS:
+            node.add((f"{len(built_in):,} grants", ""), sources.label(built_in[0]))
+            grants = [each for each in grants if not each.built_in]
         for label in _privilege_labels((each for each in grants if not each.granted_role), reach, sources, expand):
             node.add(*label)
         for held in grants:

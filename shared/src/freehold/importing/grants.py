@@ -20,10 +20,11 @@ from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.principals.account_role import SYSTEM_ROLES
 from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
 GRANT_KINDS = (
     "RoleAccess", "GrantPrivilegesToAccountRole", "GrantPrivilegesToDatabaseRole", "GrantPrivilegesToShare",
-    "AccountRoleAssignment", "DatabaseRoleAssignment",
+    "AccountRoleAssignment", "DatabaseRoleAssignment", "GrantOwnership",
 )  # fmt: skip
 """The kinds that `read_access` writes."""
 
@@ -38,7 +39,7 @@ def why_left_alone(held: HeldGrant, excluded: Mapping[Principal, str]) -> str:
     """
     if held.built_in:
         return "built-in grant"
-    if held.grant.privilege == OWNERSHIP:
+    if held.grant.privilege == OWNERSHIP and not held.grant.future:
         return "ownership is not imported as a grant"
     if _is_on_system_object(held):
         return "grant on a system object"
@@ -86,8 +87,11 @@ async def read_access(
             hidden.append(
                 "objects without a privilege for the role, so grants are listed one by one; grant RESOLVE ALL"
             )
+    administrators = {each for each in grants if _is_administrator(each, selection)}
+    grants = [each for each in grants if each not in administrators]
     result = _convert(grants, set(grantees), objects, Coverage(claims), listing.incomplete, excluded or {})
     skipped = [Skipped(subject, reason, is_failure=True) for subject, reason in sorted(listing.failed.items())]
+    skipped += (Skipped(each, "users of a privileged role need --role") for each in sorted(map(str, administrators)))
     if not (selection.is_whole_account or selection.roles):
         skipped.append(Skipped("grants to account roles", "no account role is selected; add --role"))
     return ImportResult(
@@ -95,6 +99,16 @@ async def read_access(
         (*skipped, *result.skipped),
         not_visible=(*hidden, *sorted(listing.hidden)),
     )
+
+
+def _is_administrator(held: HeldGrant, selection: Selection) -> bool:
+    """Return True for the grant of a role such as ACCOUNTADMIN to a user, unless that role is selected by name.
+
+    Every account has one, and by default the installation denies it.
+    """
+    role = held.granted_role
+    is_privileged = role is not None and role.type == "ROLE" and role.parts[0] in PRIVILEGED_ROLES
+    return is_privileged and held.grantee.type == "USER" and held.grant.parts[0] not in selection.roles
 
 
 def _convert(

@@ -10,7 +10,7 @@ from typing import Any
 
 from freehold.base.identifiers import join_exact, with_arguments
 from freehold.importing.access.folding import Objects, fold
-from freehold.importing.access.held import HeldGrant, Principal
+from freehold.importing.access.held import OWNERSHIP, HeldGrant, Principal
 from freehold.importing.result import ImportedResource, role_group
 from freehold.snowflake.kinds.grants.access_entries import Entry
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant
@@ -40,7 +40,7 @@ def why_not_importable(held: HeldGrant) -> str:
         return (
             f"no kind grants {'a database role' if grant.is_membership else 'privileges'} to a {grantee.type.lower()}"
         )
-    if grant.is_membership:
+    if grant.is_membership or grant.privilege == OWNERSHIP:
         return ""
     if grantee.type == "SHARE" and grant.canonical.type not in _SHARED_TYPES:
         return f"no kind grants privileges on {grant.type} to a share"
@@ -56,7 +56,8 @@ def _privilege_problem(privilege: str, object_type: str) -> str:
 
 def fits_role_access(held: HeldGrant) -> bool:
     """Return True if RoleAccess has a field for an importable grant."""
-    return not (held.grant_option or held.inherited or held.grant.type == "ACCOUNT" or held.grantee.type == "SHARE")
+    is_special = held.grant_option or held.inherited or held.grant.privilege == OWNERSHIP
+    return not (is_special or held.grant.type == "ACCOUNT" or held.grantee.type == "SHARE")
 
 
 def role_resources(
@@ -130,6 +131,8 @@ def other_resources(grants: Iterable[HeldGrant]) -> Iterator[ImportedResource]:
     for each in sorted(grants, key=lambda each: each.sort_key):
         if each.granted_role:
             yield _assignment(each.granted_role, each)
+        elif each.grant.privilege == OWNERSHIP:
+            yield _future_ownership(each.grantee, each.grant)
         else:
             key = HeldGrant(each.grantee, each.grant._replace(privilege=""), each.grant_option, each.inherited)
             groups[key].append(each.grant.privilege)
@@ -142,6 +145,16 @@ def _assignment(role: Principal, held: HeldGrant) -> ImportedResource:
     kind = "DatabaseRoleAssignment" if role.parts[1:] else "AccountRoleAssignment"
     spec = {_ROLE_FIELDS[role.type]: _name(role.parts), _MEMBER_FIELDS[grantee.type]: _name(grantee.parts)}
     return _resource(kind, (*role.parts, "TO", *grantee.parts), spec, held)
+
+
+def _future_ownership(role: Principal, grant: Grant) -> ImportedResource:
+    plural, container = SECURABLES[grant.type].plural, "inSchema" if grant.parts[1:] else "inDatabase"
+    spec = {
+        _PRIVILEGE_KINDS[role.type][1]: _name(role.parts),
+        "future": {"objectTypePlural": plural, container: _name(grant.parts)},
+    }
+    name = (*role.parts, f"OWNS FUTURE {plural}".replace(" ", "_"), *grant.parts)
+    return ImportedResource("GrantOwnership", name, spec, group=role_group(*role.parts))
 
 
 def _privilege_grant(held: HeldGrant, privileges: Collection[str]) -> ImportedResource:

@@ -85,6 +85,8 @@ async def test_access_is_written_as_role_access_where_it_has_a_field() -> None:
             "CREATE DATABASE ROLE D.LOCAL",
             *(f"GRANT SELECT ON {each} VIEWS IN SCHEMA D.S TO DATABASE ROLE D.LOCAL" for each in ("ALL", "FUTURE")),
             "GRANT DATABASE ROLE D.DR TO DATABASE ROLE D.LOCAL",
+            "GRANT OWNERSHIP ON FUTURE SCHEMAS IN DATABASE D TO ROLE TEAM",
+            "GRANT OWNERSHIP ON FUTURE PIPES IN SCHEMA D.S TO DATABASE ROLE D.LOCAL",
             "ALTER ACCOUNT SET FEATURE_RBAC_INHERITED_GRANTS = 'ENABLED'",
             "GRANT INHERITED UPDATE ON ALL TABLES IN SCHEMA D.S TO ROLE TEAM",
         ),
@@ -200,3 +202,16 @@ async def test_grants_that_come_with_a_new_account_are_skipped() -> None:
         "GRANT USAGE ON WAREHOUSE SYSTEM$NOTEBOOK TO ROLE PUBLIC",
     )
     assert (await read(estate, roles=("PUBLIC",))).resources == ()
+
+
+async def test_ownership_of_future_objects_is_imported() -> None:
+    result = await read(granted_account("GRANT OWNERSHIP ON FUTURE TABLES IN SCHEMA D.S TO ROLE TEAM"), roles=("TEAM",))
+    assert [each.spec for each in result.resources if each.kind == "GrantOwnership"] == [
+        {"accountRole": "TEAM", "future": {"objectTypePlural": "TABLES", "inSchema": "D.S"}}
+    ]
+
+
+async def test_users_of_a_privileged_role_are_imported_only_on_request() -> None:
+    estate = granted_account("GRANT ROLE ACCOUNTADMIN TO USER JOE")
+    assert "ACCOUNTADMIN" not in role_access(await read(estate))
+    assert role_access(await read(estate, roles=("ACCOUNTADMIN",)))["ACCOUNTADMIN"]["members"] == {"users": ["JOE"]}

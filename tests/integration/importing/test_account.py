@@ -23,6 +23,7 @@ from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.processes.emulator import EmulatorProcess
 
 PASSWORD = "Correct-Horse-7"
+ACCOUNT_KEY = "AWS_EU_CENTRAL_1.FH00001"
 SEED = {
     "users": {"ADMIN": {"password": PASSWORD, "roles": ["ACCOUNTADMIN"], "default_role": "ACCOUNTADMIN"}},
     "statements": ["CREATE DATABASE SALES", "CREATE SCHEMA SALES.RAW COMMENT = 'Landing zone'"],
@@ -84,22 +85,47 @@ def test_provider_config_in_a_file_needs_no_use_role_for_its_own_objects(emulato
     assert "useRole" not in files("manifests")["schemas/sales.raw.yaml"]
 
 
-def test_provider_config_and_claims_come_from_the_cluster(
-    emulator: EmulatorProcess, monkeypatch: pytest.MonkeyPatch
-) -> None:
+@pytest.fixture
+def kube(monkeypatch: pytest.MonkeyPatch) -> MemoryKube:
+    """A cluster with a ProviderConfig in the namespace `team`."""
     kube = MemoryKube()
     monkeypatch.setattr(KubeClient, "from_environment", lambda _context=None: kube)
-    kube.put(PROVIDER_CONFIG.path, "default", "team", spec=yaml.safe_load(Path("config.yaml").read_text())["spec"])
+    spec = yaml.safe_load(Path("config.yaml").read_text())["spec"]
+    status = {"account": {"key": ACCOUNT_KEY, "name": "FREEHOLD.DEVSTACK"}, "user": "ADMIN", "role": "ACCOUNTADMIN"}
+    kube.put(PROVIDER_CONFIG.path, "default", "team", spec=spec, status=status)
     kube.put(SECRETS, "snowflake", "team", data={"password": base64.b64encode(PASSWORD.encode()).decode()})
-    holder = Holder.of(
-        KINDS["Database"].resource.path, Object({"metadata": {"name": "d", "namespace": "team", "uid": "1"}})
-    )
-    claim = new_claim(Identity("AWS_EU_CENTRAL_1.FH00001", "DATABASE", Name(("SALES",))), "FREEHOLD.DEVSTACK", holder)
+    return kube
+
+
+def claim_database(kube: MemoryKube) -> None:
+    resource = Object({"metadata": {"name": "sales", "namespace": "team", "uid": "1"}})
+    holder = Holder.of(KINDS["Database"].resource.path, resource)
+    claim = new_claim(Identity(ACCOUNT_KEY, "DATABASE", Name(("SALES",))), "FREEHOLD.DEVSTACK", holder)
     asyncio.run(claim_store(kube).create(claim))
+
+
+def test_provider_config_and_claims_come_from_the_cluster(emulator: EmulatorProcess, kube: MemoryKube) -> None:
+    claim_database(kube)
     result = run("-n", "team", "--allowed-hosts", emulator.host, "--kind", "Database", "--kind", "Schema")
     assert result.exit_code == 0, result.output
     assert "already claimed" in result.stdout
     assert sorted(files("manifests")) == ["kustomization.yaml", "schemas/sales.raw.yaml"]
+
+
+@pytest.mark.usefixtures("kube")
+def test_connection_skips_the_login_of_the_provider_config_in_the_cluster() -> None:
+    result = run("-n", "team", "--connection", "default", "--kind", "Schema,User")
+    assert sorted(files("manifests")) == ["kustomization.yaml", "schemas/sales.raw.yaml"], result.output
+
+
+def test_force_keeps_the_manifests_of_applied_resources(kube: MemoryKube) -> None:
+    arguments = ("-n", "team", "--connection", "default", "--kind", "Database,Schema", "--force")
+    run(*arguments)
+    before = files("manifests")
+    claim_database(kube)
+    result = run(*arguments)
+    assert (result.exit_code, files("manifests")) == (2, before)
+    assert "Database sales" in result.stderr
 
 
 @pytest.mark.parametrize(

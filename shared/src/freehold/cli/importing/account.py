@@ -17,12 +17,13 @@ from freehold.importing.inventory import Inventory
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import Selection
 from freehold.kube.errors import Forbidden
+from freehold.kube.objects import Key
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, RegistrySpec
 from freehold.snowflake.registry.declaration import Declaration, find_registry
 
 
-async def import_account(login: Login, selection: Selection) -> ImportResult:
-    """Read the selected part of the account, showing progress on standard error."""
+async def import_account(login: Login, selection: Selection) -> tuple[ImportResult, set[Key]]:
+    """Return the selected part of the account, and the resources that hold its claims. Show progress meanwhile."""
     try:
         claims = await read_claims(login)
     except Forbidden:
@@ -31,7 +32,7 @@ async def import_account(login: Login, selection: Selection) -> ImportResult:
         )
         claims = []
     async with open_scope(login, selection, claims) as scope:
-        return await read_account(scope)
+        return await read_account(scope), {each.spec.holder.resource_key for each in claims}
 
 
 @asynccontextmanager

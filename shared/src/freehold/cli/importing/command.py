@@ -25,6 +25,7 @@ from freehold.cli.login.options import LoginOptions
 from freehold.cli.login.run import run_with_login
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import InvalidSelection, Selection
+from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 
 if TYPE_CHECKING:
@@ -121,12 +122,12 @@ def import_account(
     _reject_given(ctx, ("output_format",), "is the format of --unmanaged; use --out to choose the folder")
     output = Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
 
-    async def read(login: Login) -> ImportResult:
+    async def read(login: Login) -> tuple[ImportResult, set[Key]]:
         from freehold.cli.importing import account  # noqa: PLC0415  # It needs the optional Snowflake driver.
 
         return await account.import_account(login, selection)
 
-    output.finish(run_with_login(read, login_options, provider_config=provider_config, namespace=namespace))
+    output.finish(*run_with_login(read, login_options, provider_config=provider_config, namespace=namespace))
 
 
 def _reject_given(ctx: typer.Context, names: Container[str], reason: str) -> None:

@@ -10,7 +10,7 @@ import hashlib
 import re
 import signal
 import threading
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -33,6 +33,12 @@ def check_folder(folder: Path, *, force: bool) -> None:
         raise FolderError(f"{existing} is not a folder; choose another --out")
     if existing == folder and not force and any(folder.iterdir()):
         raise FolderError(f"{folder} is not empty; choose another --out, or pass --force to overwrite its manifests")
+
+
+def displaced_files(folder: Path, paths: Collection[str]) -> list[Path]:
+    """Return the existing files that writing `paths` would replace, or take out of the kustomization."""
+    earlier = (path for path, _ in _earlier_files(folder))
+    return [folder / path for path in sorted({*paths, *earlier}) if (folder / path).is_file()]
 
 
 def write_folder(folder: Path, files: Mapping[str, str], *, force: bool) -> list[str]:

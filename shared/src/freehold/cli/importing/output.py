@@ -11,9 +11,10 @@ from __future__ import annotations
 import re
 import shlex
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import KW_ONLY, dataclass
+from itertools import accumulate
 from pathlib import Path
 from typing import Annotated
 
@@ -21,18 +22,21 @@ import typer
 
 from freehold.base.text import format_names, pluralize
 from freehold.cli import console
-from freehold.cli.importing.folder import FolderError, check_folder, write_folder
+from freehold.cli.importing.folder import FolderError, check_folder, displaced_files, write_folder
+from freehold.cli.manifest_files import ManifestError, read_path
 from freehold.importing.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
 from freehold.importing.result import ImportResult
+from freehold.kube.objects import Key
 
 DEFAULT_OUT = Path("manifests")
 
+_EXAMPLES_WIDTH = 60
 _LABEL = "[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?"
 _PROVIDER_CONFIG = re.compile(rf"(?:{_LABEL}/)?(?=.{{1,253}}$){_LABEL}(?:\.{_LABEL})*")
 
 OutOption = Annotated[Path, typer.Option("--out", metavar="DIR", help="Folder to write the manifests to.")]
 ForceOption = Annotated[
-    bool, typer.Option("--force", help="Write to a folder that is not empty, replacing files of the same name.")
+    bool, typer.Option("--force", help="Replace the files of an earlier import, and others of the same name.")
 ]
 ObserveOption = Annotated[bool, typer.Option("--observe", help="Observe the objects instead of adopting them.")]
 NamespaceOption = Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the manifests.")]
@@ -58,16 +62,33 @@ class Output:
         with _reporting_errors(self.out):
             check_folder(self.out, force=self.force)
 
-    def finish(self, result: ImportResult) -> None:
-        """Write the folder and print the summary. Exits with 1 if anything could not be converted."""
+    def finish(self, result: ImportResult, applied: Collection[Key] = ()) -> None:
+        """Write the folder and print the summary. Exits with 1 if anything could not be converted.
+
+        `applied` are the resources that hold claims. The result lacks them, so their manifests are never replaced.
+        """
         folder = render_folder(result, RenderOptions(self.namespace, self.provider_config, self.observe))
         if folder.files:
             with _reporting_errors(self.out):
+                self._keep_manifests(applied, folder.files)
                 edited = write_folder(self.out, folder.files, force=self.force)
             for path in edited:
                 console.warning(f"{self.out / path} was edited, so it is kept, but {KUSTOMIZATION} no longer lists it")
         _print_summary(folder, self.out)
         exit_on_failures(folder.result)
+
+    def _keep_manifests(self, applied: Collection[Key], paths: Collection[str]) -> None:
+        """Raise FolderError if writing `paths` would lose the manifest of an applied resource."""
+        names, lost = {(each.kind, each.name) for each in applied}, set[str]()
+        for file in displaced_files(self.out, paths) if names else ():
+            with suppress(ManifestError, LookupError, TypeError):  # not a manifest, such as the kustomization
+                found = ((each["kind"], each["metadata"]["name"]) for _, each in read_path(file))
+                lost.update(" ".join(each) for each in found if each in names)
+        if lost:
+            raise FolderError(
+                f"--force would remove the manifests of applied resources from {self.out}, because claimed objects are "
+                f"not imported again: {format_names(sorted(lost))}; choose another --out for the new objects"
+            )
 
 
 def check_names(namespace: str | None, provider_config: str | None) -> None:
@@ -110,7 +131,7 @@ def _print_summary(folder: Folder, out: Path) -> None:
         sources["could not be converted" if each.is_failure else each.reason].append(each.source)
     if sources:
         _print_heading(f"\nSkipped {len(result.skipped):,}:")
-        rows = [(why, f"{len(each):,}", format_names(sorted(set(each)))) for why, each in sorted(sources.items())]
+        rows = [(why, f"{len(each):,}", _examples(sorted(set(each)))) for why, each in sorted(sources.items())]
         console.print_table(("REASON", "COUNT", "EXAMPLES"), rows)
     if result.types_without_kind:
         _print_counts("\nTypes without a kind:", "TYPE", result.types_without_kind)
@@ -128,6 +149,12 @@ def _print_summary(folder: Folder, out: Path) -> None:
         typer.echo(f"The complete lists are at the end of {KUSTOMIZATION}.")
     if folder.files:
         typer.echo(f"\nNext, run: freehold plan -k {console.escape_unprintable(shlex.quote(str(out)))}")
+
+
+def _examples(sources: Sequence[str]) -> str:
+    """Join the first source and those after it that fit in the column."""
+    count = max(1, sum(width <= _EXAMPLES_WIDTH for width in accumulate(len(each) + 2 for each in sources)))
+    return ", ".join(sources[:count]) + (", ..." if sources[count:] else "")
 
 
 def _print_counts(heading: str, column: str, values: Sequence[str]) -> None:

@@ -54,7 +54,8 @@ class Login:
     Attributes:
         provider: The ProviderConfig that gave the login. None for a connection of Snowflake's tools.
         cluster: The cluster of the kubeconfig. None if there is none, it is unreachable or it lacks Freehold.
-        provider_role, provider_user: The role and the user of that ProviderConfig. None if they are not known.
+        provider_role, provider_user: The role and the user of the ProviderConfig that the manifests will use. None if
+            they are not known.
     """
 
     reader: AccountReader
@@ -97,12 +98,13 @@ async def open_login(options: LoginOptions, provider_config: str | None, namespa
         )
         limiter.set_limits(session.key, RateLimits(per_account=configured.per_account))
         reader = AccountReader(client, replace(settings, account_key=session.key), session)
+        # After a login with a connection, the ProviderConfig of that account will still apply the manifests.
+        status = config.status if config else {}
+        verified = status if provider or status.get("account", {}).get("key") == session.key else {}
         user = session.user if provider and USER_VARIABLE not in os.environ else None
         is_default_role = user and not (options.login_role or os.environ.get(ROLE_VARIABLE))
-        role = (provider and provider.role) or (session.role if is_default_role else None)
-        yield Login(
-            reader, provider, cluster, role, user or (config.status.get("user") if provider and config else None)
-        )
+        role = (provider and provider.role) or verified.get("role") or (session.role if is_default_role else None)
+        yield Login(reader, provider, cluster, role, user or verified.get("user"))
 
 
 async def _open_cluster(

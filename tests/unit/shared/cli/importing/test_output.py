@@ -124,3 +124,9 @@ def test_the_summary_has_all_counts_and_failures_set_the_exit_code(
         assert each in words
     assert printed.err.startswith("error: [red]\\x1b: unknown type\n")
     assert (raised.value.exit_code, (tmp_path / "roles/a.yaml").exists()) == (1, True)
+
+
+def test_examples_of_skipped_objects_fit_in_a_line(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    skipped = tuple(Skipped(f"APPLY POLICY {n} ON ACCOUNT TO ROLE ACCOUNTADMIN", "built-in grant") for n in range(9))
+    Output(tmp_path).finish(ImportResult(skipped=skipped))
+    assert max(map(len, capsys.readouterr().out.splitlines())) <= 120

@@ -107,7 +107,8 @@ async def test_externally_dropped_object_is_still_recreated(env: ReconcilerEnv, 
     rows = env.snowflake.rows
 
     def drop_before_intent(verb: str, plural: str, _name: str) -> None:
-        if (verb, plural) == ("replace", "claims") and "intent" not in env.claims[0]:
+        # The first write of the claim precedes the observation. It removes createdFields.
+        if (verb, plural) == ("replace", "claims") and env.claims[0].keys().isdisjoint({"intent", "createdFields"}):
             rows.pop("W", None)
 
     def drop_before_statement(text: str) -> None:

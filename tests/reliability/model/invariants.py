@@ -261,9 +261,9 @@ class Invariants(ModelListener):
         return not holder.deleting and (moved or bool(common_spec(holder).management_policies.observe_only))
 
     def _check_ownership_proof(self, old: ClaimSpec | None, new: ClaimSpec) -> None:
-        ownership, key = new.ownership, holder_of(new)
+        ownership, key, ref = new.ownership, holder_of(new), claimed_object(new)
         assert ownership is not None
-        object_ = find_object(self._env.account, claimed_object(new))
+        object_ = find_object(self._env.account, ref)
         resource = self._env.users.get(key)
         if ownership.origin == "adopted":
             assert resource is not None
@@ -284,6 +284,11 @@ class Invariants(ModelListener):
         assert self.creators.get(ownership.created_on) == key or by_attempt, (
             f"{key} claims to have created an object that it did not create"
         )
+        if ownership.created_on not in self.creators:
+            # Another user of our role created the object during the attempt. That looks exactly like a retry.
+            self._may_stay_unmanaged.update(
+                each.write for each in self._env.delayed if (each.write.sender, each.write.ref) == (key, ref)
+            )
 
     def _check_release(self, old: ClaimSpec) -> None:
         key, ref = holder_of(old), claimed_object(old)

@@ -327,7 +327,7 @@ def _print_statements(sides: Mapping[Side, Measurements]) -> None:
 
 def _build_report(sides: Mapping[Side, Measurements], resources: int) -> BenchmarkReport:
     title = f"Freehold and two operators in Go, {resources:,} resources (lower is better)"
-    report = BenchmarkReport("comparison", title, "metric", *sides)
+    report = BenchmarkReport("comparison", title, "metric", *(each.value for each in sides))
     for name, label in FIGURES.items():
         if any(name in each.figures for each in sides.values()):
             report.add_row(label, *(each.figures.get(name, "") for each in sides.values()))

@@ -82,10 +82,10 @@ class BenchmarkReport:
         plot.parent.mkdir(exist_ok=True)
         self._figure.savefig(plot)
         rounded = {name: round(value, 3) for name, value in metrics.items()}
-        if record:
-            results.record(self._benchmark, rounded, table=self._rows, **details)
         Console(highlight=False).print(
             self._table, *(each.format_result(metrics[each.metric]) for each in goals), sep="\n"
         )
         print(f"plot: {plot}")
         print(orjson.dumps(rounded).decode())
+        if record:
+            results.record(self._benchmark, rounded, table=self._rows, **details)

@@ -92,7 +92,8 @@ async def _measure_client(emulator: EmulatorProcess, progress: Progress) -> dict
     grants = [GRANT.target_for(bindings.grant("USAGE", database, role)) for role in roles]
     details = diff.required_detail_queries(TABLE, TABLE.spec.model_validate(SPEC), ())
     async with SnowflakeClient("bench") as snowflake:
-        await snowflake.current_time(settings, TAG)  # logs in
+        # The first large result also costs a login and a lookup of the hosts that store results.
+        await snowflake.observe_all(settings, GRANT, grants, TAG, lambda *_: None)
         start, found = emulator.sequence, list[Target]()
         await snowflake.observe_all(settings, GRANT, grants, TAG, lambda target, _: found.append(target))
         for_grants, start = len(emulator.statements(since=start)), emulator.sequence

@@ -373,7 +373,7 @@ def test_webhook_cannot_write_fields_that_outlast_the_holder(release: Release, p
 def test_webhook_cannot_write_any_other_field(release: Release) -> None:
     values = {"applied": {"comment": "x"}, "withdrawnAt": "2026-01-01T00:00:00Z", "disabled": True}
     values |= {"baseline": ["T"], "grantOptionBaseline": ["T"], "renamedTo": "NEW", "previousName": "OLD"}
-    values |= {"rename": {"oldName": "OLD", "newName": "NEW"}, "released": RELEASED_RECORD}
+    values |= {"rename": {"oldName": "OLD", "newName": "NEW"}, "released": RELEASED_RECORD, "movedFrom": "OLD"}
     values |= {"access": ACCESS, "createdFields": {"names": ["comment"], "holderUID": "1", "appliedHash": "x"}}
     known = {"identity", "holder", *values, *PROTECTED_FIELDS, *CARRIED_OVER_FIELDS}
     assert known == {each.alias for each in ClaimSpec.model_fields.values()}

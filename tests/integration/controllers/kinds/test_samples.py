@@ -21,6 +21,8 @@ from tests.harness.tenants.tenant import RETRY_DEADLINE, Tenant
 
 _WRITES = "^(ALTER|COMMENT|CREATE|DROP|GRANT|REVOKE)"
 _NEW_OWNER = "SEQUENCE_OWNER"
+_ROLE_ACCESS_GRANTS = 'USAGE ON WAREHOUSE "LOADING" TO ROLE "ANALYST", USAGE ON DATABASE "SALES" TO ROLE "ANALYST"'
+"""The grants of the RoleAccess sample. Its status names only the role."""
 
 
 def _sample(kind: str) -> dict[str, Any]:
@@ -95,6 +97,7 @@ def test_sample_of_every_kind_is_created_updated_repaired_and_dropped(tenant: Te
     sent = _writes(tenant, since)
     _check_custom_kinds(tenant)
     objects = {kind: (tenant.get(kind, name) or {})["status"]["fullyQualifiedName"] for kind, name in _NAMES.items()}
+    objects["RoleAccess"] = _ROLE_ACCESS_GRANTS
     edits = {kind: edit for kind, name in objects.items() if (edit := _edit(kind, name))}
     policies = [each.second_policy for each in edits.values() if each.second_policy]
     for kind in policies:
@@ -199,7 +202,7 @@ def _drift_and_wait_for_repair(
 
 def _unbind(kind: str, fqn: str) -> str:
     """Return the statement that removes a binding, or an empty string if there is none."""
-    declared = KINDS[kind]
+    declared = KINDS["GrantPrivilegesToAccountRole" if kind == "RoleAccess" else kind]
     assert isinstance(declared, BindingKind), f"{kind} has no field that can drift"
     binding = Identity.parse("A", declared.object_class, fqn).name
     assert isinstance(binding, Binding)

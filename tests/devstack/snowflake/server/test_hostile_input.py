@@ -4,6 +4,7 @@ import asyncio
 import gzip
 from collections.abc import AsyncIterator, Iterator
 from typing import Any
+from unittest.mock import Mock
 
 import aiohttp
 import pytest
@@ -19,6 +20,7 @@ from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.sql.errors import SqlError
 from tests.devstack.snowflake.helpers import http_client, log_in
 from tests.harness.fakes.clock import ManualClock
+from tests.harness.polling import eventually
 
 MASTER_VALIDITY = 14400
 PYTHON = "CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'f'"
@@ -256,15 +258,23 @@ def test_abandoned_session_is_eventually_removed(clock: ManualClock[float]) -> N
 
 
 async def test_session_closed_while_account_is_frozen_runs_no_statement(
-    emulator: SnowflakeEmulator, http: aiohttp.ClientSession
+    emulator: SnowflakeEmulator, http: aiohttp.ClientSession, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def close() -> Any:
         async with http.post("/session", params={"delete": "true"}) as response:
             return (await response.json())["code"]
 
+    async def are_waiting(requests: int) -> bool:
+        return waiting.call_count == requests
+
     emulator.faults.freeze("DEVSTACK")
+    waiting = Mock(wraps=emulator.faults.wait_until_thawed)
+    monkeypatch.setattr(type(emulator.faults), "wait_until_thawed", waiting)
     closes = [asyncio.create_task(close()) for _ in range(2)]
+    # Requests on separate connections may arrive in any order.
+    await eventually(lambda: are_waiting(2), 30, "both closes to wait")
     statement = asyncio.create_task(post_body(http, "/queries/v1/query-request", b'{"sqlText":"SELECT 1"}'))
+    await eventually(lambda: are_waiting(3), 30, "the statement to wait")
     done, _ = await asyncio.wait({*closes, statement}, timeout=0.1)
     assert not done
     emulator.faults.thaw("DEVSTACK")

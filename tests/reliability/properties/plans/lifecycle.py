@@ -70,7 +70,7 @@ class PlannedLifecycle(Lifecycle):
 
 
 def _is_same(planned: Sequence[str], written: Sequence[str]) -> bool:
-    """Return True if the statements are equal and in the same order. A mask stands for any value."""
+    """Return True if the statements are equal and in the same order. A mask matches any value."""
     patterns = [".+".join(map(re.escape, each.split(MASK))) for each in planned]
     return len(planned) == len(written) and all(
         re.fullmatch(pattern, text, re.DOTALL) for pattern, text in zip(patterns, written, strict=True)

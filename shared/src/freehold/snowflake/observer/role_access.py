@@ -186,7 +186,7 @@ class Extent:
 
     @classmethod
     def of(cls, spec: Mapping[str, Any]) -> Extent:
-        """Return the extent for a spec as it is stored."""
+        """Return the extent for the unparsed spec of a resource."""
         looks = spec.get("undeclared") != "Ignore"
         return cls(looks, looks and spec.get("members") is not None)
 

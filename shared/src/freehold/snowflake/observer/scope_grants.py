@@ -35,7 +35,7 @@ from freehold.snowflake.kinds.common.grant_rows import (
     show_grants_on,
     show_grants_to,
 )
-from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Selector, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Selector, granted_role, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, parse_binding
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.bulk_grants import BulkGrant, parse_bulk_grant, parse_scope
@@ -277,7 +277,8 @@ def _may_overlap(entry: Entry, other: Overlap) -> bool:
     """Return True if an entry and another claim of its grantee may mean the same grant."""
     if other.entry:
         own, others = ({name for e in each.selectors for name in e.shown_privileges} for each in (entry, other.entry))
-        return MEMBER in own | others or not own.isdisjoint(others)
+        role = granted_role(entry.binding)
+        return role == granted_role(other.binding) and (role is not None or not own.isdisjoint(others))
     if bulk := other.scope:
         return _may_give(entry, Grant(bulk.privilege, bulk.type.keyword, bulk.container), on_all=True)
     return (parsed := parse_binding(other.binding)) is not None and _may_give(entry, parsed[1])

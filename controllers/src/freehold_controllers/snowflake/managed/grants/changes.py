@@ -14,6 +14,7 @@ from freehold.kube.conditions import is_current
 from freehold.kube.objects import Object
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NOT_GRANTED_NUMBERS, LoginFailed, SnowflakeError
+from freehold.snowflake.kinds.grants.access_entries import granted_role
 from freehold.snowflake.model.bulk_grants import BulkGrant
 from freehold.snowflake.observer.scope_grants import PartialRead, observe_scope
 from freehold.snowflake.planner.scope_grants import Action, Overlap, ScopeChange, ScopeState, is_withdrawn, take_over
@@ -46,12 +47,14 @@ async def await_revocations(deps: Dependencies, resource: Object, grants: Sequen
     """
     if deps.read_only or is_current(resource, "Ready"):
         return False
-    waited = False
+    waited, roles = False, {granted_role(each.name) for each in grants}
     for grant in {each.grantee_hash: each for each in grants}.values():
         for other, key in deps.claim_index.may_overlap(grant):
+            if key == resource.key or granted_role(other.name) not in roles:
+                continue
             cache = deps.reflectors.get(key.kind)
             holder = cache.store.get((key.namespace, key.name)) if cache else None
-            if holder and key != resource.key and (holder.deleting or is_withdrawn(holder, other.name)):
+            if holder and (holder.deleting or is_withdrawn(holder, other.name)):
                 async with grantee_lock(deps, grant):
                     waited = True
                 break

@@ -13,7 +13,7 @@ from itertools import takewhile
 
 from freehold.api.access import WILDCARD, matches
 from freehold.base.identity import ENTRY_KEYWORDS, Binding, Name, is_entry, namespace_class_of
-from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, role_part
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, parse_binding, role_part
 from freehold.snowflake.kinds.grants.access_levels import LEVELS, PARENT_PRIVILEGES, SCHEMA_CONTENTS
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.privileges import show_grants_names
@@ -293,6 +293,17 @@ def parse_entry(name: Name | Binding | None) -> Entry | None:
     level = given.removeprefix("LEVEL ").capitalize() if given.startswith("LEVEL ") else None
     privileges = () if level else tuple(given.split(PRIVILEGE_SEPARATOR))
     return Entry(role.parts, object_type, own.parts, level, privileges, tuple(e.parts for e in excluded), own.arguments)
+
+
+def granted_role(name: Name | Binding) -> Parts | None:
+    """Return the role that an entry or an assignment grants, or None for privileges.
+
+    Two claims of a grantee overlap only if this is equal. SYSADMIN is often the grantee of every role in the account.
+    """
+    if entry := parse_entry(name):
+        return entry.role if MEMBER in entry.privileges else entry.parts if entry.type in ROLE_TYPES else None
+    parsed = parse_binding(name) if isinstance(name, Binding) else None
+    return parsed[1].parts if parsed and parsed[1].is_membership else None
 
 
 def expand(entries: Iterable[Entry], inventory: Inventory) -> set[Grant]:

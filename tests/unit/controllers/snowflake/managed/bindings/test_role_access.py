@@ -7,10 +7,13 @@ from typing import Any
 
 import pytest
 
+from freehold.catalog.resolve import resolve_holder
+from freehold.claims.store import ClaimStore
 from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer import role_access
+from freehold.snowflake.observer.scope_grants import read_overlaps
 from tests.harness.fakes.estate import Estate, crashed_estates
 from tests.reliability.model.resync.controller import started
 
@@ -67,6 +70,16 @@ class AccessRig(Estate):
 @pytest.fixture
 def rig() -> AccessRig:
     return AccessRig()
+
+
+async def test_membership_overlaps_only_claims_on_the_same_role(rig: AccessRig) -> None:
+    await rig.synced({"members": {"roles": ["SYSADMIN"]}})
+    store = ClaimStore(rig.kube, resolve_holder)
+    (membership,) = [each.spec.identity.identity async for page in store.pages() for each in page]
+    await rig.synced({"roleName": "OTHER", "members": {"roles": ["SYSADMIN"]}}, "other")
+    await rig.synced({"roleName": "SYSADMIN", "memberOf": ["READER"], **READS_S}, "parent")
+    (overlap,) = await read_overlaps(store, membership)
+    assert overlap.claim.spec.identity.fqn == 'ACCESS OF ROLE "SYSADMIN" AS MEMBER OF ROLE "READER"'
 
 
 async def test_every_list_is_granted_and_revoked(rig: AccessRig) -> None:

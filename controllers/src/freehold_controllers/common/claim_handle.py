@@ -224,6 +224,10 @@ class ClaimHandle:
         if spec != self.spec:
             self._claim = await self._store.replace(self._claim, spec)
 
+    async def touch(self) -> None:
+        """Give the claim a new resourceVersion without changing its spec."""
+        self._claim = await self._store.touch(self._claim)
+
     async def release(self) -> None:
         """Delete the claim, provided it has not changed since it was read."""
         await self._store.delete(self._claim)

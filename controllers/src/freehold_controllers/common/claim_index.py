@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
-from freehold.base.identity import Identity
+from freehold.base.identity import Identity, containers_of
 from freehold.claims.model import ClaimSpec, Holder
 from freehold.claims.renames import NameChange, followed_objects
 from freehold.kube.objects import Key, Object
@@ -21,6 +21,12 @@ _ContainerKey = tuple[str, tuple[str, ...]]
 """Account key and outermost name part. Bindings have no container, so their name is empty."""
 
 
+_Selector = tuple[str | bool | None, ...]
+"""A set of claims that `ClaimLister` can ask for. It includes the claims of all kinds, as a live list does."""
+
+_POINTERS, _UNREADABLE = ("pointers",), ("unreadable",)
+
+
 class Follower(NamedTuple):
     """A claim that may own an object, with the objects whose rename moves it."""
 
@@ -30,7 +36,7 @@ class Follower(NamedTuple):
 
 
 class ClaimIndex:
-    """Index of the cached claims. It may be stale, so it must never be the only safeguard against a DROP."""
+    """Index of the cached claims. Unless the cache is proved current, it is no sufficient safeguard against a DROP."""
 
     def __init__(self, kinds: Container[str]) -> None:
         """Index the claims whose holder is of one of these kinds."""
@@ -45,6 +51,7 @@ class ClaimIndex:
         self._former: dict[str, Identity] = {}
         self._unverified: set[str] = set()
         self._identities: dict[str, Identity] = {}
+        self._by_selector: defaultdict[_Selector, set[str]] = defaultdict(set)
 
     def __contains__(self, name: str) -> bool:
         return name in self._identities
@@ -56,7 +63,9 @@ class ClaimIndex:
     def on_change(self, before: Object | None, after: Object | None) -> None:
         """Update the index from a claim watch event."""
         for claim in filter(None, (before, after)):
-            if parsed := _parse_claim(claim, self._kinds):
+            parsed = _parse_claim(claim)
+            self._index_selectors(claim.name, _selectors(*parsed) if parsed else [_UNREADABLE], exists=claim is after)
+            if parsed and self.includes(parsed[1]):
                 identity, spec = parsed
                 container, held = self._by_container[_container_key(identity)], self._by_holder[spec.holder.key]
                 container.pop(claim.name, None)
@@ -85,6 +94,13 @@ class ClaimIndex:
                     del self._by_holder[spec.holder.key]
                 if not container:
                     del self._by_container[_container_key(identity)]
+
+    def _index_selectors(self, name: str, selectors: Iterable[_Selector], *, exists: bool) -> None:
+        for each in selectors:
+            names = self._by_selector[each]
+            (names.add if exists else names.discard)(name)
+            if not names:
+                del self._by_selector[each]
 
     def _index_identity(self, name: str, identity: Identity | None) -> None:
         if identity:
@@ -118,6 +134,23 @@ class ClaimIndex:
                 grants[identity] = holder
             elif not grants:
                 del self._by_grantee[grantee, identity.is_bulk]
+
+    def select_by_grantee(self, grant: Identity, *, bulk_only: bool) -> list[str] | None:
+        """Return the names for `ClaimStore.list_by_grantee`, or None if they are unknown."""
+        return self._select(*(("grantee", grant.grantee_hash, is_bulk) for is_bulk in {True, bulk_only}))
+
+    def select_pointers(self) -> list[str] | None:
+        """Return the names for `ClaimStore.list_pointers`, or None if they are unknown."""
+        return self._select(_POINTERS)
+
+    def select_inside(self, container: Identity) -> list[str] | None:
+        """Return the names for `ClaimStore.list_inside`, or None if they are unknown, as during a rename."""
+        return None if _POINTERS in self._by_selector else self._select(("inside", container.account, *container.parts))
+
+    def _select(self, *selectors: _Selector) -> list[str] | None:
+        if _UNREADABLE in self._by_selector:
+            return None
+        return sorted(name for each in selectors for name in self._by_selector.get(each, ()))
 
     def may_overlap(self, grant: Identity) -> Iterator[tuple[Identity, Key]]:
         """Yield the grants to the same grantee with their holders. Two grants on single objects never overlap."""
@@ -188,8 +221,12 @@ class ClaimIndex:
         """Return the resources that must move a claim because of a claim that was just indexed."""
         if self._must_move(claim.name):
             return {self._followers[claim.name].holder}
-        parsed = _parse_claim(claim, self._kinds) if "renamedTo" in claim.spec else None
-        return {each.holder for each in self.followers_of(parsed[0]).values()} if parsed else set()
+        parsed = _parse_claim(claim) if "renamedTo" in claim.spec else None
+        return (
+            {each.holder for each in self.followers_of(parsed[0]).values()}
+            if parsed and self.includes(parsed[1])
+            else set()
+        )
 
     def _must_move(self, name: str) -> bool:
         objects = self._followers[name].objects if self._renames and name in self._followers else ()
@@ -220,10 +257,19 @@ def _container_key(identity: Identity) -> _ContainerKey:
     return identity.account, identity.parts[:1]
 
 
-def _parse_claim(stored: Object, kinds: Container[str]) -> tuple[Identity, ClaimSpec] | None:
+def _selectors(identity: Identity, spec: ClaimSpec) -> Iterator[_Selector]:
+    if spec.renamed_to:
+        yield _POINTERS
+    if grantee := identity.grantee_hash:
+        yield "grantee", grantee, identity.is_bulk
+    for container in containers_of(identity.account, identity.parts):
+        yield "inside", container.account, *container.parts
+
+
+def _parse_claim(stored: Object) -> tuple[Identity, ClaimSpec] | None:
     try:
         spec = ClaimSpec.model_validate(stored.spec)
         identity = spec.identity.identity
     except (ValidationError, ValueError):
         return None
-    return (identity, spec) if spec.holder.kind in kinds else None
+    return identity, spec

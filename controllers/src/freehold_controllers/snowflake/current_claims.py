@@ -8,16 +8,26 @@ it therefore has all claims that existed before that write. Without this proof, 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 
+from freehold.base.identity import Identity
 from freehold.claims.model import Claim, Holder
-from freehold.claims.store import ClaimStore
+from freehold.claims.store import ClaimStore, parse_claim
+from freehold.kube.client import ResourceGetter
+from freehold.kube.errors import Conflict, NotFound
 from freehold.kube.informer import Reflector
+from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.claim_index import ClaimIndex
 
 MAX_WAIT_SECONDS = 2.0
 """Time that a write may take to reach the cache."""
+
+MIN_CACHED_CLAIMS = 500
+"""Number of claims from which a write and its watch event replace a list. Fewer claims fit on one page."""
+
+_MAX_SELECTED = 500
+"""Number of claims above which decoding them in one step would block the event loop for too long."""
 
 _FIRST_POLL_SECONDS, _MAX_POLL_SECONDS = 0.002, 0.1
 
@@ -62,8 +72,32 @@ class CurrentClaims:
 
         The cache must have had the version of each claim.
         """
+        return await self._await_cache(lambda: not all(map(self._is_cached, claims)))
+
+    async def select(self, own: ClaimHandle, find: Callable[[], Sequence[str] | None]) -> list[Claim] | None:
+        """Return the claims that `find` names in the index, as of one moment during this call.
+
+        This writes to `own` and waits for the cache to show that write. Return None if the caller must list instead.
+        """
+
+        def find_few() -> Sequence[str] | None:
+            names = find()
+            return None if names is None or len(names) > _MAX_SELECTED else names
+
+        if len(self.cache.store) < MIN_CACHED_CLAIMS or not self.cache.complete or find_few() is None:
+            return None
+        try:
+            await own.touch()
+        except (Conflict, NotFound):
+            return None
+        if not await self._await_cache(lambda: self._is_cached(own.claim)) or (names := find_few()) is None:
+            return None
+        # Without an await, no event comes between the index and the claims.
+        return [parse_claim(self.cache.store["", name]) for name in names]
+
+    async def _await_cache(self, shows_write: Callable[[], bool]) -> bool:
         waited, pause = 0.0, _FIRST_POLL_SECONDS
-        while all(self._cached_version(each.name) == each.resource_version for each in claims):
+        while not shows_write():
             if waited >= MAX_WAIT_SECONDS:
                 return False
             await asyncio.sleep(pause)
@@ -71,9 +105,39 @@ class CurrentClaims:
         # A cache that lists again applies changes in any order.
         return self.cache.complete
 
+    def _is_cached(self, claim: Claim) -> bool:
+        return self._cached_version(claim.name) == claim.resource_version
+
     def _cached_names(self, holder: Holder) -> frozenset[str]:
         return self.index.held_by(holder).union(self.index.reservations.get(holder.key, ()))
 
     def _cached_version(self, name: str) -> str | None:
         cached = self.cache.store.get(("", name))
         return cached.resource_version if cached else None
+
+
+@dataclass(frozen=True, slots=True)
+class CachedClaimLister:
+    """A `ClaimLister` for a reconcile that may write to the claim `own`. Its methods must not run concurrently."""
+
+    current: CurrentClaims
+    own: ClaimHandle
+
+    @property
+    def get(self) -> ResourceGetter:
+        return self.current.store.get
+
+    async def list_by_grantee(self, grant: Identity, *, bulk_only: bool = False) -> Sequence[Claim]:
+        current = self.current
+        found = await current.select(self.own, lambda: current.index.select_by_grantee(grant, bulk_only=bulk_only))
+        return await current.store.list_by_grantee(grant, bulk_only=bulk_only) if found is None else found
+
+    async def list_pointers(self) -> Sequence[Claim]:
+        found = await self.current.select(self.own, self.current.index.select_pointers)
+        return await self.current.store.list_pointers() if found is None else found
+
+    async def list_inside(self, container: Identity) -> Sequence[Claim]:
+        if not container.is_container:
+            return ()
+        found = await self.current.select(self.own, lambda: self.current.index.select_inside(container))
+        return await self.current.store.list_inside(container) if found is None else found

@@ -72,6 +72,8 @@ PHASE_LABEL = "freehold.dev/phase"
 """Claim label with its phase, such as Released."""
 OWNER_ANNOTATION = "freehold.dev/owner"
 """Informational annotation that names the owner of a Claim, for its printer column, or of a child object."""
+PREVIOUS_VERSION_ANNOTATION = "freehold.dev/previous-version"
+"""Claim annotation with its previous resourceVersion. It only causes a watch event, and is never read."""
 OWNER_UID_LABEL = "freehold.dev/owner-uid"
 """Label with the UID of an owner in another namespace."""
 RETAINED_FROM_ANNOTATION = "freehold.dev/retained-from"
@@ -127,6 +129,7 @@ KNOWN_ANNOTATIONS = frozenset(
         *POSTGRES_ANNOTATIONS,
         SHARD_ANNOTATION,
         OWNER_ANNOTATION,
+        PREVIOUS_VERSION_ANNOTATION,
         RETAINED_FROM_ANNOTATION,
         EXTENSIONS_ANNOTATION,
         SCHEMAS_ANNOTATION,

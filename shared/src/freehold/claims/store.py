@@ -9,10 +9,18 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
 
-from freehold.api.annotations import BULK_GRANTEE_LABEL, GRANTEE_LABEL, HOLDER_LABEL, OWNER_ANNOTATION, PHASE_LABEL
+from freehold.api.annotations import (
+    BULK_GRANTEE_LABEL,
+    GRANTEE_LABEL,
+    HOLDER_LABEL,
+    OWNER_ANNOTATION,
+    PHASE_LABEL,
+    PREVIOUS_VERSION_ANNOTATION,
+)
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder, Phase
+from freehold.claims.renames import NameChange, later_identities
 from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
@@ -44,6 +52,23 @@ class HolderResolver(Protocol):
 
     async def __call__(self, claim: Claim, get: ResourceGetter) -> HolderState:
         """Read the holder of a claim. Anything that cannot be read is reported as unknown."""
+
+
+class ClaimLister(Protocol):
+    """The lists of `ClaimStore` that a current cache can answer too. A result is never older than its call."""
+
+    @property
+    def get(self) -> ResourceGetter:
+        """Reads the holders of the claims."""
+
+    async def list_by_grantee(self, grant: Identity, *, bulk_only: bool = False) -> Sequence[Claim]:
+        """See `ClaimStore.list_by_grantee`."""
+
+    async def list_pointers(self) -> Sequence[Claim]:
+        """See `ClaimStore.list_pointers`."""
+
+    async def list_inside(self, container: Identity) -> Sequence[Claim]:
+        """See `ClaimStore.list_inside`."""
 
 
 class ClaimStore:
@@ -82,6 +107,11 @@ class ClaimStore:
         """Replace the spec of a claim. Raise Conflict if it changed after it was read, or NotFound if it is gone."""
         return parse_claim(await self._kube.replace(CLAIM.path, _build_body(claim, spec)))
 
+    async def touch(self, claim: Claim) -> Claim:
+        """Give a claim a new resourceVersion without changing its spec. Raises as `replace` does."""
+        body = _build_body(claim, claim.spec, {PREVIOUS_VERSION_ANNOTATION: claim.resource_version})
+        return parse_claim(await self._kube.replace(CLAIM.path, body))
+
     async def delete(self, claim: Claim) -> None:
         """Delete a claim, or raise Conflict if it changed after it was read. A missing claim is ignored."""
         with suppress(NotFound):
@@ -118,6 +148,25 @@ class ClaimStore:
         pages = self.pages(label_selector=f"{BULK_GRANTEE_LABEL if bulk_only else GRANTEE_LABEL}={grant.grantee_hash}")
         return tuple([claim async for page in pages for claim in page])
 
+    async def list_pointers(self) -> list[Claim]:
+        """Return the claims on the old names of renamed objects."""
+        return await self.list_by_phase("Renamed")
+
+    async def list_inside(self, container: Identity) -> list[Claim]:
+        """Return the claims on the objects in a database or schema. This lists all claims.
+
+        A claim that has yet to follow a rename into the container is included.
+        """
+        if not container.is_container:
+            return []
+        claims = [each async for page in self.pages() for each in page]
+        changes = [change for each in claims if (change := NameChange.of(each.spec))]
+        return [
+            each
+            for each in claims
+            if any(map(container.contains, later_identities(each.spec.identity.identity, changes)))
+        ]
+
     async def pages(self, *, label_selector: str | None = None) -> AsyncGenerator[tuple[Claim, ...], None]:
         """Yield all claims, or those that match a selector, page by page. Acquiring a claim never waits for this."""
         async for page in self._kube.list(CLAIM.path, label_selector=label_selector):
@@ -143,11 +192,11 @@ def _grantee_labels(spec: ClaimSpec) -> dict[str, str]:
     return {}
 
 
-def _build_body(claim: Claim, spec: ClaimSpec) -> dict[str, object]:
+def _build_body(claim: Claim, spec: ClaimSpec, annotations: Mapping[str, str] | None = None) -> dict[str, object]:
     metadata: dict[str, object] = {
         "name": claim.name,
         "labels": {HOLDER_LABEL: spec.holder.label, PHASE_LABEL: spec.phase, **_grantee_labels(spec)},
-        "annotations": {OWNER_ANNOTATION: spec.holder.namespaced_name},
+        "annotations": {OWNER_ANNOTATION: spec.holder.namespaced_name, **(annotations or {})},
     }
     if claim.uid:
         metadata |= {"uid": claim.uid, "resourceVersion": claim.resource_version}

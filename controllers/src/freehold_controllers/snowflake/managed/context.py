@@ -25,6 +25,7 @@ from freehold.base.text import truncate_middle
 from freehold.catalog import registry
 from freehold.catalog.resolve import requester_of
 from freehold.claims.model import CLAIM, ClaimSpec, Holder, new_claim
+from freehold.claims.store import ClaimLister
 from freehold.claims.succession import Requester
 from freehold.kube.client import ResourceGetter, live_getter
 from freehold.kube.conditions import is_current
@@ -41,12 +42,14 @@ from freehold.snowflake.observer.role_access import Listings
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.context import CommonDependencies
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, SYNCED
 from freehold_controllers.common.unready import UnreadyIndex
+from freehold_controllers.snowflake.current_claims import CachedClaimLister, CurrentClaims
 from freehold_controllers.snowflake.managed.connector import Connector, VerifiedLogin
 from freehold_controllers.snowflake.managed.external import ExternalClient, InFlightStatements, NameTakenCache
 from freehold_controllers.snowflake.registry.guard import RegistryGuard
@@ -288,6 +291,14 @@ class Dependencies(CommonDependencies):
             return True
         held = self.claim_index.holders.get(Holder.of(KINDS[other.kind].resource.path, other).key, {})
         return any(held.values()) and is_current(other, READY) and is_current(other, SYNCED)
+
+    @property
+    def current_claims(self) -> CurrentClaims:
+        return CurrentClaims(self.store, self.reflectors[CLAIM.kind], self.claim_index)
+
+    def claim_lister(self, own: ClaimHandle) -> ClaimLister:
+        """Return the lister for a reconcile that holds a claim. It may write to that claim, except in ReadOnly mode."""
+        return self.store if self.read_only else CachedClaimLister(self.current_claims, own)
 
     def external_client(
         self, managed: ManagedResource, login: VerifiedLogin, target: Target, details: frozenset[str] = frozenset()

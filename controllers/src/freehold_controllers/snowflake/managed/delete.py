@@ -66,7 +66,6 @@ from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.common.status import parse_status
-from freehold_controllers.snowflake.current_claims import CurrentClaims
 from freehold_controllers.snowflake.deletion_order import DeletionOrder, blocked_by_predecessor, wait_limit
 from freehold_controllers.snowflake.managed import drop, prepare, rename, update
 from freehold_controllers.snowflake.managed.claims import release_reservations
@@ -102,7 +101,7 @@ async def delete(deps: Dependencies, managed: ManagedResource) -> None:
     # when the resources return. An abandoned resource releases its claims in either case.
     if managed.abandoned or not await drop.crd_terminating(deps, path):
         # The ownership of all objects has a claim for each object, and removes them in batches.
-        current = CurrentClaims(deps.store, deps.reflectors[CLAIM.kind], deps.claim_index)
+        current = deps.current_claims
         if not managed.kind.transfer and (listed := await current.read(managed.holder)):
             await _remove_all(deps, managed, listed)
         if not listed or not (deps.read_only or await current.are_all(managed.holder, listed)):
@@ -211,7 +210,7 @@ async def _remove_claimed(deps: Dependencies, managed: ManagedResource, claim: C
             deps.record_event(managed.object, reason, decision.message + note)
         if claim.spec.intent and managed.force_destroy and not decision.retained:
             # A crash has interrupted the DROP.
-            await drop.delete_released_claims(deps, identity)
+            await drop.delete_released_claims(deps, handle)
         # Release the claim before the finalizer. After a crash, the next reconcile finds no claim and continues.
         if _keeps_claim(inputs, decision):
             await handle.mark_released(managed.object.uid, _tracked_fields(managed))
@@ -465,7 +464,7 @@ async def _drop_if_owned(
         state = await with_ownership_details(client, handle.spec, state)
         match decide_deletion(replace(inputs, claim=handle.spec), state), state:
             case ((RecordOwnership() | Drop()), Observation() as observed) if deps.read_only:
-                if blocked := await drop.find_drop_blocker(deps, managed, client, inputs):
+                if blocked := await drop.find_drop_blocker(deps, managed, client, inputs, deps.claim_lister(handle)):
                     return await drop.retain_if_needed(deps, managed, client, inputs, attached=False) or blocked
                 statements = await drop.plan_drop(managed, client, observed)
                 return read_only_result(statements, await _revoke_side_effects(client, managed, observed))
@@ -474,7 +473,7 @@ async def _drop_if_owned(
                 await record_ownership(client, handle, origin, observed)
             case Drop(), Observation() as observed:
                 # Check for blockers first, so that a blocked drop leaves no intent.
-                if blocked := await drop.find_drop_blocker(deps, managed, client, inputs):
+                if blocked := await drop.find_drop_blocker(deps, managed, client, inputs, deps.claim_lister(handle)):
                     await drop.remove_blocking_references(deps, managed, client, handle.spec.identity.identity)
                     return await drop.retain_if_needed(deps, managed, client, inputs, attached=False) or blocked
                 try:

@@ -28,6 +28,7 @@ from freehold.base.identity import Identity, Name
 from freehold.base.sql import Sql
 from freehold.base.text import format_names, with_article
 from freehold.claims.model import CLAIM, Claim, ClaimSpec
+from freehold.claims.store import ClaimLister
 from freehold.kube.errors import Conflict, Forbidden, NotFound
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.snowflake.client import error_codes
@@ -70,7 +71,7 @@ _MAX_TRACKED_CHILDREN = 5
 
 
 async def find_drop_blocker(
-    deps: Dependencies, managed: ManagedResource, client: ExternalClient, inputs: ReconcileInput
+    deps: Dependencies, managed: ManagedResource, client: ExternalClient, inputs: ReconcileInput, lister: ClaimLister
 ) -> Blocked | None:
     """Return the reason the object cannot be dropped now, or None."""
     if blocked := _lockout_blocker(client, inputs):
@@ -80,7 +81,7 @@ async def find_drop_blocker(
         return blocked
     if managed.force_destroy and inputs.claim:
         await deps.registry.check_contents(inputs.claim.identity.identity)
-        foreign = await retained.foreign_claims_inside(deps.store, inputs.claim)
+        foreign = await retained.foreign_claims_inside(deps.store, inputs.claim, lister)
         for each in foreign[:_MAX_TRACKED_CHILDREN]:
             deps.tracker.track(managed.key, Key(CLAIM.kind, "", each.identity.identity.hash))
         if blocked := decide_deletion.check_foreign_claims(inputs, foreign):
@@ -160,9 +161,9 @@ async def disable(
     return decide_deletion.retain_by_default(inputs, "It was disabled until a resource manages it again.")
 
 
-async def delete_released_claims(deps: Dependencies, container: Identity) -> None:
+async def delete_released_claims(deps: Dependencies, container: ClaimHandle) -> None:
     """Delete the Released claims in a dropped container."""
-    for claim in await retained.claims_inside(deps.store, container):
+    for claim in await deps.claim_lister(container).list_inside(container.spec.identity.identity):
         if claim.spec.released:
             with suppress(Conflict):
                 await deps.store.delete(claim)
@@ -207,7 +208,9 @@ async def check_recreatable(
         blocked = Blocked(Reason.DELETE_BLOCKED, f"{inputs} cannot be dropped: {reason}")
     else:
         child_names = child_resources(deps, managed, identity)
-        blocked = check_children(inputs, child_names) or await find_drop_blocker(deps, managed, client, inputs)
+        blocked = check_children(inputs, child_names) or await find_drop_blocker(
+            deps, managed, client, inputs, deps.store
+        )
     if blocked is not None:
         raise ReconcileError.of(
             replace(blocked, message=f"Recreation is blocked: {blocked.message.removesuffix('.')}.")
@@ -333,7 +336,7 @@ async def drop(
     deps.record_event(managed.object, reason, f"{client.target} was {outcome}")
     status.warn_dangling_references(deps, managed, client.target)
     if managed.force_destroy:
-        await delete_released_claims(deps, handle.spec.identity.identity)
+        await delete_released_claims(deps, handle)
     # The successful DROP proves that this object instance is gone.
     return Absence.PROVED if after is None else after
 

@@ -7,8 +7,7 @@ from collections.abc import Awaitable, Callable
 from freehold.base.identity import Binding, Identity, Name
 from freehold.claims.acquire import belongs_to
 from freehold.claims.model import Claim, ClaimSpec
-from freehold.claims.renames import NameChange, later_identities
-from freehold.claims.store import ClaimStore
+from freehold.claims.store import ClaimLister, ClaimStore
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
@@ -48,23 +47,11 @@ async def is_on_own_object(store: ClaimStore, kind: Kind, claim: ClaimSpec) -> b
     return await belongs_to(store, owner.spec, claim.holder.namespace)
 
 
-async def claims_inside(store: ClaimStore, container: Identity) -> list[Claim]:
-    """Return the claims on the objects in a database or schema. This lists all claims live.
-
-    A claim that has yet to follow a rename into the container is included.
-    """
-    if not container.is_container:
-        return []
-    claims = [each async for page in store.pages() for each in page]
-    changes = [change for each in claims if (change := NameChange.of(each.spec))]
-    return [
-        each for each in claims if any(map(container.contains, later_identities(each.spec.identity.identity, changes)))
-    ]
-
-
-async def foreign_claims_inside(store: ClaimStore, container: ClaimSpec) -> list[ClaimSpec]:
+async def foreign_claims_inside(
+    store: ClaimStore, container: ClaimSpec, lister: ClaimLister | None = None
+) -> list[ClaimSpec]:
     """Return the claims of other namespaces that block the DROP of a claimed database or schema."""
-    claims = await claims_inside(store, container.identity.identity)
+    claims = await (lister or store).list_inside(container.identity.identity)
     inside = [each.spec for each in claims if each.spec.protects_container]
     return [each for each in inside if not await belongs_to(store, each, container.holder.namespace)]
 

@@ -17,7 +17,7 @@ from freehold.base.identity import Binding, Identity, Name
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, OwnershipProof
 from freehold.claims.renames import NameChange, renamed_baseline
-from freehold.claims.store import ClaimStore
+from freehold.claims.store import ClaimLister
 from freehold.snowflake.client.client import inherited_roles
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
@@ -210,7 +210,7 @@ async def _find_object(observer: Observer, scope: BulkGrant, name: Name) -> Row 
     return next((row for row in candidates if narrow.parse_name(row) == name), None)
 
 
-async def read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
+async def read_overlaps(store: ClaimLister, identity: Identity) -> list[Overlap]:
     """Read live the other claims, with their holders, whose names overlap with a grant.
 
     Claims on single objects are included only for a grant on all objects, and for the entry of a RoleAccess.
@@ -218,17 +218,17 @@ async def read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
     return await with_renamed_baselines(store, partial(_read_overlaps, store, identity))
 
 
-async def with_renamed_baselines(store: ClaimStore, read: Callable[[], Awaitable[list[Overlap]]]) -> list[Overlap]:
+async def with_renamed_baselines(store: ClaimLister, read: Callable[[], Awaitable[list[Overlap]]]) -> list[Overlap]:
     """Return the result of `read`, with `Overlap.renamed_baseline`."""
     overlaps = await read()
     if not any(each.claim.spec.baseline for each in overlaps):
         return overlaps
     # A pointer is deleted only after the baselines have followed it, so these are read again afterwards.
-    pointers = [change for each in await store.list_by_phase("Renamed") if (change := NameChange.of(each.spec))]
+    pointers = [change for each in await store.list_pointers() if (change := NameChange.of(each.spec))]
     return [replace(each, renamed_baseline=renamed_baseline(each.claim.spec, pointers)) for each in await read()]
 
 
-async def read_covering(store: ClaimStore, claim: ClaimSpec) -> list[Overlap]:
+async def read_covering(store: ClaimLister, claim: ClaimSpec) -> list[Overlap]:
     """Like `read_overlaps`, and mark the inactive claims. They limit what `claim` leaves in place."""
     return [
         replace(each, inactive=True)
@@ -238,7 +238,7 @@ async def read_covering(store: ClaimStore, claim: ClaimSpec) -> list[Overlap]:
     ]
 
 
-async def _read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]:
+async def _read_overlaps(store: ClaimLister, identity: Identity) -> list[Overlap]:
     on_all, entry, overlaps = parse_scope(identity.name), parse_entry(identity.name), []
     scope = on_all or parse_bulk_grant(identity.name, "FUTURE")
     parsed = parse_binding(identity.name) if isinstance(identity.name, Binding) else None
@@ -283,7 +283,7 @@ def _may_overlap(entry: Entry, other: Overlap) -> bool:
     return (parsed := parse_binding(other.binding)) is not None and _may_give(entry, parsed[1])
 
 
-async def read_for_removal(store: ClaimStore, observer: Observer, claim: ClaimSpec) -> list[Overlap]:
+async def read_for_removal(store: ClaimLister, observer: Observer, claim: ClaimSpec) -> list[Overlap]:
     """Like `read_covering`, and add what the roles of other namespaces may grant on.
 
     A claim needs no GRANT for a privilege that already exists. A namespace could otherwise keep any grant by declaring
@@ -388,7 +388,7 @@ def can_overlap(binding: Binding) -> bool:
 
 
 async def with_overlaps(
-    store: ClaimStore, observer: Observer, subject: ReconcileInput, observed: object
+    store: ClaimLister, observer: Observer, subject: ReconcileInput, observed: object
 ) -> ReconcileInput:
     """Add to the input of an existing single grant what scope grants, future grants and entries give to its grantee."""
     claim, binding = subject.claim, subject.target.binding
@@ -430,7 +430,7 @@ async def find_kept_grant(
 
 
 async def first_claim(
-    store: ClaimStore,
+    store: ClaimLister,
     observer: Observer,
     subject: ReconcileInput,
     scope: BulkGrant,
@@ -472,7 +472,7 @@ class ScopePlan:
 
 
 async def dry_run(
-    store: ClaimStore, observer: Observer, subject: ReconcileInput, scope: BulkGrant, state: ScopeState
+    store: ClaimLister, observer: Observer, subject: ReconcileInput, scope: BulkGrant, state: ScopeState
 ) -> ScopePlan | Blocked:
     """Plan the next step of a scope grant. Other claims are read only for a baseline or to revoke a grant option."""
     claim, binding = _claimed_grant(subject)
@@ -490,7 +490,7 @@ async def dry_run(
 
 
 async def plan_removal(
-    store: ClaimStore, observer: Observer, subject: ReconcileInput, *, force: bool
+    store: ClaimLister, observer: Observer, subject: ReconcileInput, *, force: bool
 ) -> Sequence[Sql] | None:
     """Return the statements that remove a scope grant or a covered single grant. Return None for any other claim."""
     if subject.target.binding is None:

@@ -91,7 +91,7 @@ class Revocation:
 
     async def _read_overlaps(self) -> list[Overlap]:
         """Read the overlapping claims. Raise `ReconcileError` while a new one is about to be applied."""
-        overlaps = await reads.read_for_removal(self.deps.store, self.client, self.handle.spec)
+        overlaps = await reads.read_for_removal(self.deps.claim_lister(self.handle), self.client, self.handle.spec)
         if any(map(self._is_about_to_cover, overlaps)) and not self.deps.read_only:
             message = f"Waiting for a new resource that also gives {self.inputs}, so that access is not interrupted."
             raise_if_blocked(Blocked(Reason.DELETING, message, suppress_event=True, retry_after=_POLL_INTERVAL))
@@ -133,7 +133,9 @@ class Revocation:
     async def _update_baselines(self, future: BulkGrant) -> None:
         """Remove from the baselines what a future grant has given. Only its claim shows which objects those are."""
         store, identity = self.deps.store, self.handle.spec.identity.identity
-        overlaps = [] if self.deps.read_only else await reads.read_overlaps(store, identity)
+        overlaps = (
+            [] if self.deps.read_only else await reads.read_overlaps(self.deps.claim_lister(self.handle), identity)
+        )
         if not (claims := [each.claim for each in overlaps if each.claim.spec.baseline and not each.entry]):
             return
         try:

@@ -124,11 +124,14 @@ class ScopeReconciler:
         if not (new := [each for each in self.held if each.handle.spec.ownership is None]):
             return await self._observe()
         async with changes.grantee_lock(deps, new[0].handle.spec.identity.identity):
-            earlier = [await reads.read_overlaps(deps.store, each.handle.spec.identity.identity) for each in new]
+            earlier = [
+                await reads.read_overlaps(deps.claim_lister(each.handle), each.handle.spec.identity.identity)
+                for each in new
+            ]
             state = await self._observe()
             for each, overlaps in zip(new, earlier, strict=True):
                 claim = await reads.first_claim(
-                    deps.store, each.client, each.inputs(managed), each.scope, state, overlaps
+                    deps.claim_lister(each.handle), each.client, each.inputs(managed), each.scope, state, overlaps
                 )
                 if isinstance(claim, Blocked):
                     raise ReconcileError.of(claim)

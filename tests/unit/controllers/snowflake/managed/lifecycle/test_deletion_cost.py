@@ -13,7 +13,9 @@ from freehold.api.annotations import FINALIZER
 from freehold.claims.model import CLAIM
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
+from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.snowflake import current_claims
 from freehold_controllers.snowflake.managed.context import Dependencies
 from tests.harness.fakes.memory_kube import deep_copy
@@ -21,6 +23,11 @@ from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 GRANT = "GrantPrivilegesToAccountRole"
 Spec = dict[str, Any]
+
+
+@pytest.fixture(autouse=True)
+def _large_installation(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(current_claims, "MIN_CACHED_CLAIMS", 0)
 
 
 class _ClaimCache(Reflector):
@@ -51,7 +58,7 @@ class _Rig(ReconcilerRig):
         super().__init__(
             [
                 *(f"CREATE {each}" for each in ("ROLE R", "ROLE READER", "DATABASE D", *objects)),
-                "GRANT MANAGE GRANTS, CREATE WAREHOUSE ON ACCOUNT TO ROLE R",
+                "GRANT MANAGE GRANTS, CREATE WAREHOUSE, CREATE DATABASE ON ACCOUNT TO ROLE R",
             ]
         )
         self.counts = Counter[str]()
@@ -85,9 +92,17 @@ def _on_table(index: int, *privileges: str) -> Spec:
     return _grant({"objectType": "TABLE", "objectName": f"D.S{index}.T"}, *privileges)
 
 
+def _on_all(index: int) -> Spec:
+    return _grant({"all": {"objectTypePlural": "TABLES", "inSchema": f"D.S{index}"}})
+
+
+_FORCE = {"freehold.dev/force-destroy": "true"}
+
 _SPECS: dict[str, tuple[str, Callable[[int], Spec]]] = {
     "object": ("Warehouse", lambda index: {"name": f"W{index}"}),
     "retained object": ("Warehouse", lambda index: {"name": f"W{index}", "deletionPolicy": "Orphan"}),
+    "grant": (GRANT, _on_table),
+    "force-destroy": ("Database", lambda index: {"name": f"D{index}"}),
 }
 
 
@@ -95,7 +110,8 @@ _SPECS: dict[str, tuple[str, Callable[[int], Spec]]] = {
 async def test_four_times_the_resources_cost_four_times_as_much(case: str) -> None:
     async def count(size: int) -> Counter[str]:
         rig, (kind, spec) = _Rig(size), _SPECS[case]
-        keys = [rig.apply(kind, f"r{index}", spec(index)) for index in range(size)]
+        annotations = _FORCE if case == "force-destroy" else {}
+        keys = [rig.apply(kind, f"r{index}", spec(index), annotations=annotations) for index in range(size)]
         counts = await rig.measure(keys) + await rig.measure(keys)
         assert not any(map(rig.sync_error, keys))
         counts += await rig.measure([rig.delete(each) for each in keys])
@@ -119,8 +135,7 @@ async def test_four_times_the_future_grants_of_a_role_cost_four_times_as_much() 
         return counts
 
     small, large = await count(2), await count(8)
-    # The removal of a grant still lists the claims of its grantee, because a stale result could revoke too much.
-    assert [each for each in ("statements", "rows", "requests") if large[each] > 4.4 * small[each]] == []
+    assert [each for each in ("statements", "rows", "requests", "scanned") if large[each] > 4.4 * small[each]] == []
 
 
 async def test_table_that_a_shared_listing_lacks_is_reported() -> None:
@@ -146,3 +161,82 @@ async def test_claim_that_the_cache_lacks_is_revoked(monkeypatch: pytest.MonkeyP
     assert len(await rig.reconcile(rig.delete(key))) == 2
     assert not rig.claims
     assert not rig.sql("SHOW GRANTS TO ROLE READER")
+
+
+async def test_grant_on_all_objects_with_a_baseline_lists_no_claims() -> None:
+    rig = _Rig(1)
+    rig.sql("GRANT SELECT ON TABLE D.S0.T TO ROLE READER")
+    rig.sql("CREATE TABLE D.S0.OTHER (N INT)")
+    scope = rig.apply(GRANT, "all", _on_all(0))
+    single = rig.apply(GRANT, "one", _grant({"objectType": "TABLE", "objectName": "D.S0.OTHER"}))
+    counts = await rig.measure([single, scope]) + await rig.measure([rig.delete(single), rig.delete(scope)])
+    assert [row["name"] for row in rig.sql("SHOW GRANTS TO ROLE READER")] == ["D.S0.T"]
+    assert not rig.claims
+    assert not counts["scanned"]
+
+
+def _delay_watch(rig: _Rig, cached: list[Object], *, catches_up: bool) -> None:
+    """Keep the cache at `cached`, either until the next write to a claim or forever."""
+    rig.cached_claims = cached
+    rig.kube.writes.clear()
+    rig.watches = lambda _: catches_up and any(plural == CLAIM.path.plural for _, plural, _ in rig.kube.writes)
+
+
+@pytest.mark.parametrize("catches_up", [True, False])
+async def test_grant_is_left_to_a_claim_that_the_cache_lacks(catches_up: bool) -> None:
+    rig = _Rig(1)
+    await rig.reconcile(key := rig.apply(GRANT, "one", _on_table(0)))
+    cached = rig.claims
+    await rig.reconcile(rig.apply(GRANT, "all", _on_all(0)))
+    _delay_watch(rig, cached, catches_up=catches_up)
+    counts = await rig.measure([rig.delete(key)])
+    assert rig.sql("SHOW GRANTS TO ROLE READER")
+    assert len(rig.claims) == 1
+    assert bool(counts["scanned"]) != catches_up
+
+
+@pytest.mark.parametrize("catches_up", [True, False])
+@pytest.mark.parametrize("kind", ["Schema", "KindOfALaterRelease"])
+async def test_foreign_claim_that_the_cache_lacks_blocks_force_destroy(kind: str, catches_up: bool) -> None:
+    rig = _Rig(0)
+    await rig.reconcile(key := rig.apply("Database", "d", {"name": "E"}, annotations=_FORCE))
+    cached = rig.claims
+    await rig.reconcile(rig.apply("Schema", "s", {"name": "S", "databaseName": "E"}))
+    rig.claims[-1].spec["holder"].update(namespace="other", kind=kind)
+    _delay_watch(rig, cached, catches_up=catches_up)
+    counts = await rig.measure([rig.delete(key)])
+    assert rig.sql("SHOW DATABASES LIKE 'E'")
+    assert "namespace" in rig.sync_error(key)
+    assert bool(counts["scanned"]) != catches_up
+
+
+async def test_force_destroy_lists_the_claims_during_a_rename() -> None:
+    rig = _Rig(0)
+    await rig.reconcile(key := rig.apply("Database", "d", {"name": "OLD"}, annotations=_FORCE))
+    await rig.reconcile(rig.apply("Schema", "s", {"name": "S", "databaseName": "OLD"}))
+    rig.claims[-1].spec["holder"].update(namespace="other")
+    rig.stored(key)["spec"].update(name="NEW", previousName="OLD")
+    await rig.reconcile(key)
+    index = ClaimIndex(KINDS)
+    for each in rig.claims:
+        index.on_change(None, each)
+    (pointer,) = index.renames
+    assert index.select_pointers() == [pointer.hash]
+    assert index.select_inside(pointer.with_name("NEW")) is None
+    assert not await rig.reconcile(rig.delete(key))
+
+
+def test_index_selects_nothing_while_a_claim_is_unreadable() -> None:
+    index, claim = ClaimIndex(KINDS), Object({"metadata": {"name": "c"}, "spec": {}})
+    index.on_change(None, claim)
+    assert index.select_pointers() is None
+    index.on_change(claim, None)
+    assert index.select_pointers() == []
+
+
+async def test_read_only_mode_writes_no_claim() -> None:
+    rig = _Rig(1)
+    await rig.reconcile(key := rig.apply(GRANT, "one", _on_table(0)))
+    before = [each.resource_version for each in rig.claims]
+    await rig.reconcile(rig.delete(key), read_only=True)
+    assert [each.resource_version for each in rig.claims] == before

@@ -2,19 +2,26 @@
 
 from __future__ import annotations
 
+import asyncio
 from datetime import UTC, datetime
 
 import pytest
 
+from freehold.api.annotations import HOLDER_LABEL
 from freehold.base.identity import Binding, Identity, Name
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import Acquired, acquire, acquire_all
-from freehold.claims.model import Holder, OwnershipProof, new_claim
+from freehold.claims.model import CLAIM, Claim, Holder, OwnershipProof, new_claim
 from freehold.claims.store import ClaimStore
 from freehold.kube import errors
 from freehold.kube.client import KubeClient
+from freehold.kube.informer import Reflector
 from freehold.snowflake.sql.bindings import grant, object_part
 from freehold.snowflake.sql.datatypes import signature
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.claim_index import ClaimIndex
+from freehold_controllers.runtime.watches import trim_claim
+from freehold_controllers.snowflake import current_claims
 from freehold_devstack.cluster.controlplane import ControlPlane
 
 LONG = "\U0001f9ca" * 255
@@ -68,3 +75,38 @@ async def test_claim_identity_is_immutable(kube: KubeClient, namespace: str) -> 
     )
     with pytest.raises(errors.ApiError, match="identity is immutable"):
         await store.replace(acquired.claim, moved)
+
+
+async def test_cache_has_the_claims_that_precede_a_write(
+    kube: KubeClient, namespace: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(current_claims, "MIN_CACHED_CLAIMS", 0)
+    monkeypatch.setattr(current_claims, "MAX_WAIT_SECONDS", 60)
+    store, index, owner = ClaimStore(kube, resolve_holder), ClaimIndex(()), holder(namespace)
+    cache = Reflector(
+        kube,
+        CLAIM.path,
+        label_selector=f"{HOLDER_LABEL}={owner.label}",
+        transform=trim_claim,
+        compressed=True,
+        on_change=index.on_change,
+    )
+    current, database = (
+        current_claims.CurrentClaims(store, cache, index),
+        Identity(f"R.{namespace}", "DATABASE", Name(("D",))),
+    )
+    own, inside = ClaimHandle(store, await store.create(new_claim(database, "ACME.PROD", owner))), dict[str, Claim]()
+    async with asyncio.TaskGroup() as tasks:
+        watch = tasks.create_task(cache.run())
+        await cache.synced.wait()
+        for name in "ABC":
+            table, before = Identity(database.account, "TABLE", Name(("D", "S", name))), own.claim
+            inside[table.hash] = await store.create(new_claim(table, "ACME.PROD", owner))
+            assert await current.select(own, lambda: index.select_inside(database)) == [
+                inside[each] for each in sorted(inside)
+            ]
+            assert own.claim.resource_version != before.resource_version
+            assert own.spec == before.spec
+        outdated = ClaimHandle(store, before)
+        assert await current.select(outdated, lambda: index.select_inside(database)) is None
+        watch.cancel()

@@ -241,8 +241,9 @@ async def _record_created(
         sent=True,
         now=now,
     )
-    if await _run_post_create_steps(client, handle, spec) or client.kind.health:
-        # A step may have changed the row, and an object with a health check changes by itself.
+    health = client.kind.health
+    if await _run_post_create_steps(client, handle, spec) or (health and not health.probe):
+        # A step may have changed the row, and a row that shows the object's health changes by itself.
         return await client.observe_or_absence("deep", handle.spec.ownership)
     return await client.add_details(listed, created=spec)
 

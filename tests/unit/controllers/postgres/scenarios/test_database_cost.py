@@ -119,3 +119,16 @@ async def test_write_that_is_undone_before_the_next_reconcile_is_repeated(app: A
     deliver(CNPG_DATABASES, original, None)
     await world.run(SETTLE_SECONDS)
     assert world.api.all(CNPG_DATABASES)
+
+
+async def test_databases_that_are_applied_together_share_their_lists() -> None:
+    lists = []
+    for count in (2, 8):
+        world, cost = await start(0)
+        apps = [Application(world, f"app{index}") for index in range(count)]
+        for app in apps:
+            app.declare(app.name)
+        await world.run(SETTLE_SECONDS)
+        assert all(app.ready for app in apps)
+        lists.append(cost["list", DATABASES.plural] + cost["list", CNPG_DATABASES.plural])
+    assert lists[1] == lists[0] > 0

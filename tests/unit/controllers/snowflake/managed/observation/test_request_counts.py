@@ -135,3 +135,9 @@ async def test_edit_of_a_show_column_reads_only_the_row(
     assert len(await rig.reconcile(key)) == 1
     assert not rig.sync_error(key)
     assert any(not each.startswith("SHOW TABLES") for each in rig.queries) == is_deep
+
+
+async def test_create_reads_the_row_of_a_view_once(rig: ReconcilerRig) -> None:
+    await rig.reconcile(key := rig.apply("View", "v", {**IN_SCHEMA, "name": "V", "statement": "SELECT 1 AS A"}))
+    assert not rig.sync_error(key)
+    assert [each.split()[0] for each in rig.queries if " VIEW" in each] == ["SHOW", "DESCRIBE"]

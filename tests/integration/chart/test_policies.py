@@ -375,6 +375,7 @@ def test_webhook_cannot_write_any_other_field(release: Release) -> None:
     values |= {"baseline": ["T"], "grantOptionBaseline": ["T"], "renamedTo": "NEW", "previousName": "OLD"}
     values |= {"rename": {"oldName": "OLD", "newName": "NEW"}, "released": RELEASED_RECORD, "movedFrom": "OLD"}
     values |= {"access": ACCESS, "createdFields": {"names": ["comment"], "holderUID": "1", "appliedHash": "x"}}
+    values |= {"matches": {"T": "T"}, "skippedMatches": {"T": "T"}}
     known = {"identity", "holder", *values, *PROTECTED_FIELDS, *CARRIED_OVER_FIELDS}
     assert known == {each.alias for each in ClaimSpec.model_fields.values()}
     assert not try_create(release, WEBHOOK, claim())

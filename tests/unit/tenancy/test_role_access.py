@@ -80,11 +80,55 @@ async def test_match_of_another_namespace_is_skipped_until_its_owner_consents(ac
     assert not [each for each in granted(account) if each.startswith(("SALES.PRIVATE", "SALES.<"))]
     assert "SALES.RAW" in granted(account)
     (notice,) = (each for each in account.stored(ACCESS)["status"]["conditions"] if each["type"] == "MatchesSkipped")
-    assert '"SALES"."PRIVATE"' in notice["message"]
+    assert "PRIVATE" not in str(account.stored(ACCESS)["status"])
+    assert '"SALES"."*"' in notice["message"]
     assert (await account.denial(sales("RoleAccess", "exact"), reads("SALES.PRIVATE"))).startswith("NotAllowedByOwner")
     await account.create(finance("Schema"), {**private, **GRANT_ON})
     await account.reconcile(ACCESS)
     assert "SALES.PRIVATE" in granted(account)
+    await account.create(finance("Schema"), {**private, **CREATE_IN})
+    account.sql("REVOKE USAGE ON SCHEMA SALES.RAW FROM ROLE SALES_READER")
+    await account.reconcile(ACCESS)
+    await account.reconcile(account.delete(ACCESS))
+    assert granted(account) == set()
+
+
+@pytest.mark.parametrize("then", ["nothing", "resync", "edit", "rename"])
+@pytest.mark.parametrize("pattern_first", [False, True])
+async def test_removal_spares_manual_grants_in_a_skipped_schema(
+    account: SharedAccount, then: str, pattern_first: bool
+) -> None:
+    account.allow(allowedSchemas=["SALES.*"])
+    spec, name = access(schemas=[{"name": "SALES.P*", "privileges": ["USAGE"]}]), "PRIVATE"
+    if pattern_first:
+        await account.create(ACCESS, spec)
+    await account.create(finance("Schema"), {"databaseName": "SALES", "name": name})
+    await account.create(ACCESS, spec)
+    account.sql("GRANT USAGE ON SCHEMA SALES.PRIVATE TO ROLE SALES_READER")
+    if then == "rename":
+        name = "PAYROLL"
+        await account.create(finance("Schema"), {"databaseName": "SALES", "name": name, "previousName": "PRIVATE"})
+    if then != "nothing":
+        await account.create(ACCESS, reads("SALES.*") if then == "edit" else spec)
+    await account.reconcile(account.delete(ACCESS))
+    assert granted(account) == {f"SALES.{name}"}
+
+
+@pytest.mark.parametrize("source", ["single", "all", "entry"])
+async def test_pattern_keeps_no_grant_of_the_owner_in_a_skipped_schema(account: SharedAccount, source: str) -> None:
+    account.allow(allowedSchemas=["SALES.*"])
+    await account.create(finance("Schema"), {"databaseName": "SALES", "name": "PRIVATE"})
+    account.sql("CREATE TABLE SALES.PRIVATE.T (N INT)", "R")
+    await account.create(ACCESS, reads("SALES.*"))
+    if source == "entry":
+        key = await account.create(finance("RoleAccess"), reads("SALES.PRIVATE"))
+    else:
+        single = {"objectType": "TABLE", "objectName": "SALES.PRIVATE.T"}
+        on = single if source == "single" else {"all": {"objectTypePlural": "TABLES", "inSchema": "SALES.PRIVATE"}}
+        spec = {"accountRole": "SALES_READER", "privileges": ["SELECT"], "onSchemaObject": on}
+        key = await account.create(finance("GrantPrivilegesToAccountRole"), spec)
+    await account.reconcile(account.delete(key))
+    assert not [each for each in granted(account) if "PRIVATE" in each]
 
 
 async def test_undeclared_revoke_is_only_for_the_owner_of_the_role(account: SharedAccount) -> None:

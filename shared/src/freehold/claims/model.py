@@ -312,6 +312,12 @@ class ClaimSpec(Model):
     """
     grant_option_baseline: tuple[str, ...] | None = None
     """The objects of the baseline on which the grantee also had the grant option. Unset unless the holder gives it."""
+    matches: dict[str, str] | None = None
+    """For a pattern of a RoleAccess, the quoted names of the objects that it grants on, by type, database and creation
+    time. An object that is renamed so that it no longer matches loses these grants.
+    """
+    skipped_matches: dict[str, str] | None = None
+    """Like matches, for the objects that the pattern was never allowed to grant on. Nothing is revoked there."""
     released: Released | None = None
     """Set while the claim is in phase Released. A resource of the same kind and namespace can bind to it."""
     withdrawn_at: datetime | None = None

@@ -105,7 +105,9 @@ class AccessPlans:
         after = {entry: planner.with_baseline(claim, plan.meant[entry], state) for entry, claim in after.items()}
         undeclared, state = await planner.undeclared(held, state)
         notes = [plan.future_note(observer.role), plan.refusal_note]
-        changes = plan.changes()
+        renamed = await planner.renamed_revokes(after, state)
+        changes = plan.changes() + rules.plan_changes(Action.REVOKE, state, renamed)
+        undeclared -= renamed
         if not planner.revokes_undeclared:
             notes.append(await planner.undeclared_note(role, undeclared))
         elif undeclared:

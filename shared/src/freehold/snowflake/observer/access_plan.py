@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 from typing import Protocol
@@ -20,9 +20,9 @@ from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baselin
 from freehold.snowflake.model.observation import NO_TIMESTAMP
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.observer.role_access import DATABASES, AccessReader
-from freehold.snowflake.observer.scope_grants import with_renamed_baselines
+from freehold.snowflake.observer.scope_grants import read_for_removal, with_renamed_baselines
 from freehold.snowflake.planner import role_access as rules
-from freehold.snowflake.planner.role_access import AccessState, Change, format_grants
+from freehold.snowflake.planner.role_access import AccessState, Change, Removal, format_grants
 from freehold.snowflake.planner.scope_grants import Action, Overlap, check_baseline, stops_restoring
 
 
@@ -51,7 +51,7 @@ class AccessPlan:
         drifted: Missing grants that the management policies forbid restoring.
         forbidden: Missing future grants that the role has no right to make.
         shut_out: Missing future grants that would disable those of other roles on the database.
-        refused: The objects that a pattern matches and that the resource may not grant on.
+        refused: By entry, the objects that its pattern matches and that the resource may not grant on.
     """
 
     state: AccessState
@@ -61,7 +61,7 @@ class AccessPlan:
     drifted: frozenset[Grant] = frozenset()
     forbidden: frozenset[Grant] = frozenset()
     shut_out: frozenset[Grant] = frozenset()
-    refused: frozenset[Parts] = frozenset()
+    refused: Mapping[Entry, Collection[Parts]] = field(default_factory=dict)
 
     def changes(self, grants: Collection[Grant] | None = None, singly: Collection[Grant] = ()) -> list[Change]:
         """Return the statements for the needed grants, or for some of them."""
@@ -87,13 +87,14 @@ class AccessPlan:
 
     @property
     def refusal_note(self) -> str:
-        """The message about refused matches, or an empty string."""
+        """The message about refused matches, or an empty string. It neither names nor counts the objects of others."""
         if not self.refused:
             return ""
+        patterns = format_names(sorted({qualified(each.parts) for each in self.refused}))
         return (
-            f"a pattern matches {format_names([qualified(each) for each in sorted(self.refused)])}, but nothing is "
-            "granted there, because the owner's spec.access does not allow grantOn to this namespace, or because the "
-            "registry is there. Add the name to except, or ask the owner to add the namespace and the verb."
+            f"nothing is granted on some matches of {patterns}, because their owner's spec.access does not allow "
+            "grantOn to this namespace, or because the registry is there. Narrow the pattern, or ask the owner to add "
+            "the namespace and the verb."
         )
 
     @property
@@ -184,7 +185,9 @@ class AccessPlanner:
                 time=now,
                 provider=observer.settings.provider,
             )
-            result[entry] = claims[entry].model_copy(update={"ownership": proof, "baseline": baseline or None})
+            refused = await self.tenant.refused_matches([entry], state) if missing else {}
+            claim = rules.with_matches(claims[entry], entry, state, refused.get(entry, ()))
+            result[entry] = claim.model_copy(update={"ownership": proof, "baseline": baseline or None})
         return result
 
     def with_baseline(self, claim: ClaimSpec, meant: Iterable[Grant], state: AccessState) -> ClaimSpec:
@@ -205,7 +208,8 @@ class AccessPlanner:
         `failed` has the future grants that Snowflake refused for lack of privileges.
         """
         meant = {each: each.expand(state.inventory) for each in claims}
-        if not (incomplete := [entry for entry, grants in meant.items() if state.missing(grants)]):
+        incomplete = [e for e, claim in claims.items() if (claim and claim.skipped_matches) or state.missing(meant[e])]
+        if not incomplete:
             return AccessPlan(state, meant, list(claims))
         refused = await self.tenant.refused_matches(incomplete, state)
         allowed = {each: each.without(refused.get(each, ())) for each in claims}
@@ -232,8 +236,23 @@ class AccessPlanner:
             frozenset(drifted - needed - forbidden - shut_out),
             frozenset(each for each in forbidden if not _is_inherited(each, state.held)),
             frozenset(each for each in shut_out if not _is_inherited(each, effective | state.held)),
-            frozenset(name for names in refused.values() for name in names),
+            refused,
         )
+
+    async def renamed(self, claims: Mapping[Entry, ClaimSpec], state: AccessState) -> dict[Entry, Removal]:
+        """Decide about the grants on objects that were renamed out of a pattern. Nothing is read if there are none."""
+        removals = {}
+        for entry, claim in claims.items() if self._corrects else ():
+            if grants := set(rules.renamed_grants(claim, entry, state)):
+                overlaps = await read_for_removal(self.store, self.reader.observer, claim)
+                overlaps += self.planned(claim.identity.identity)
+                listed = await self.reader.with_subtypes(state, overlaps, grants)
+                removals[entry] = rules.plan_release(grants, listed, overlaps)
+        return removals
+
+    async def renamed_revokes(self, claims: Mapping[Entry, ClaimSpec], state: AccessState) -> set[Grant]:
+        """Return the grants that `renamed` decides to revoke."""
+        return {grant for each in (await self.renamed(claims, state)).values() for grant in each.revoked}
 
     async def undeclared(self, entries: Collection[Entry], state: AccessState) -> tuple[set[Grant], AccessState]:
         """Return the grants that no entry means and no claim names, and the state with the listings that this read.
@@ -268,9 +287,12 @@ class AccessPlanner:
     @property
     def revokes_undeclared(self) -> bool:
         """True if undeclared grants are revoked and not only reported."""
+        return self._corrects and getattr(self.spec, "undeclared", None) == "Revoke"
+
+    @property
+    def _corrects(self) -> bool:
         policies = self.spec.management_policies
-        corrects = policies.drift_policy == "correct" and not policies.observe_only
-        return corrects and getattr(self.spec, "undeclared", None) == "Revoke"
+        return policies.drift_policy == "correct" and not policies.observe_only
 
 
 def _is_inherited(future: Grant, grants: Collection[Grant]) -> bool:
@@ -292,11 +314,11 @@ async def observe_removal(
     reader: AccessReader, claim: ClaimSpec, entry: Entry, state: AccessState, overlaps: Sequence[Overlap]
 ) -> AccessState:
     """Add the listings that the removal of an entry needs to its observed state."""
-    held = state.held_by(entry)
-    if claim.baseline:
-        # The creation times show which objects of the baseline were replaced.
+    if claim.baseline or claim.matches or claim.skipped_matches:
+        # The creation times show which objects were replaced or renamed.
         state = await replace(reader, not_before=float("inf")).with_objects(
             replace(state, listings={}), entry.selectors
         )
+    held = state.held_by(entry).union(rules.renamed_grants(claim, entry, state))
     state = await reader.with_subtypes(state, overlaps, held)
     return await reader.with_listings(state, [DATABASES] if entry.type == "DATABASE" and held else [])

@@ -35,7 +35,7 @@ from freehold.snowflake.kinds.common.grant_rows import (
     show_grants_on,
     show_grants_to,
 )
-from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Selector, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Selector, is_within, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, parse_binding
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.bulk_grants import BulkGrant, parse_bulk_grant, parse_scope
@@ -249,7 +249,11 @@ async def _read_overlaps(store: ClaimStore, identity: Identity) -> list[Overlap]
         if entry:
             overlapping = _may_overlap(entry, other)
         elif other.entry:
-            overlapping = asked is not None and _may_give(other.entry, asked, on_all=on_all is not None)
+            overlapping = (
+                asked is not None
+                and not is_within(asked.parts, other.skipped)
+                and _may_give(other.entry, asked, on_all=on_all is not None)
+            )
         elif scope:
             overlapping = scope.overlaps(bulk) if bulk else scope.covers(other.binding)
         else:
@@ -279,8 +283,15 @@ def _may_overlap(entry: Entry, other: Overlap) -> bool:
         own, others = ({name for e in each.selectors for name in e.shown_privileges} for each in (entry, other.entry))
         return MEMBER in own | others or not own.isdisjoint(others)
     if bulk := other.scope:
-        return _may_give(entry, Grant(bulk.privilege, bulk.type.keyword, bulk.container), on_all=True)
-    return (parsed := parse_binding(other.binding)) is not None and _may_give(entry, parsed[1])
+        grant = Grant(bulk.privilege, bulk.type.keyword, bulk.container)
+    elif parsed := parse_binding(other.binding):
+        grant = parsed[1]
+    else:
+        return False
+    if entry.renamable_depths:
+        # An object that the entry has granted on can have any name by now.
+        return any(grant.privilege in each.shown_privileges for each in entry.selectors)
+    return _may_give(entry, grant, on_all=bulk is not None)
 
 
 async def read_for_removal(store: ClaimStore, observer: Observer, claim: ClaimSpec) -> list[Overlap]:

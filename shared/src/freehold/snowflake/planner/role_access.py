@@ -2,10 +2,14 @@
 
 An entry is responsible for every grant that it means, except for its baseline. Its claim names the whole entry, so an
 edit adds one claim and removes another. The new claim covers what stays, and the removal revokes the rest.
+
+Grants stay on a renamed object, so the claim of a pattern records its matches by their creation times. It also records
+the matches that it had to skip, whose grants are not its own.
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -14,14 +18,15 @@ from functools import cached_property
 from freehold.api.access import WILDCARD
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
+from freehold.base.identifiers import qualified, split
 from freehold.base.identity import Identity, Name, digest
 from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.claims.model import Claim, ClaimSpec
-from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector, exact_prefix
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector, exact_prefix, is_within
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baseline_item, parse_binding, role_part
 from freehold.snowflake.model.observation import NO_TIMESTAMP
-from freehold.snowflake.planner.scope_grants import MAX_SINGLE_STATEMENTS, Action, Overlap
+from freehold.snowflake.planner.scope_grants import MAX_BASELINE_BYTES, MAX_SINGLE_STATEMENTS, Action, Overlap
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.privileges import show_grants_names
 from freehold.snowflake.sql.securables import SECURABLES
@@ -30,7 +35,7 @@ _APPLIED = NO_TIMESTAMP + timedelta(seconds=1)
 """The `created_on` in the proof of an entry that was applied and has no listed object."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Listing:
     """The visible objects of one type in a database or in the account.
 
@@ -44,6 +49,15 @@ class Listing:
     skipped: frozenset[Name] = frozenset()
     flagged: frozenset[Name] = frozenset()
     created: Mapping[Parts, datetime] = field(default_factory=dict)
+
+    @cached_property
+    def unique_times(self) -> Mapping[Parts, str]:
+        """The creation times, in seconds since the epoch, that only one object has. Overloads have none."""
+        counts = Counter(self.created.values())
+        overloads = Counter(each.parts for each in self.objects | self.skipped)
+        return {
+            parts: f"{at.timestamp():.3f}" for parts, at in self.created.items() if counts[at] == overloads[parts] == 1
+        }
 
 
 ListingKey = tuple[str, Parts]
@@ -59,12 +73,16 @@ class GrantIndex:
             for depth in range(len(grant.parts) + 1):
                 self._by_prefix.setdefault(grant.parts[:depth], []).append(grant)
 
+    def within(self, name: Parts) -> Sequence[Grant]:
+        """Return the grants on an object and its contents. An empty name stands for the account."""
+        return self._by_prefix.get(name, ())
+
     def meant_by(self, entries: Iterable[Entry], inventory: Inventory) -> set[Grant]:
         """Return the grants that any of the entries means."""
         return {
             grant
             for selector in {each for entry in entries for each in entry.selectors}
-            for grant in self._by_prefix.get(exact_prefix(selector.parts), ())
+            for grant in self.within(exact_prefix(selector.parts))
             if selector.includes(grant, inventory)
         }
 
@@ -109,6 +127,10 @@ class AccessState:
         """Return those of the grants that the role does not have."""
         return {each for each in frozenset(grants) - self.held if self.find(each) is None}
 
+    def held_in(self, name: Parts) -> set[Grant]:
+        """Return the role's grants on an object and its contents."""
+        return set(self._index.within(name))
+
     def held_by(self, entry: Entry) -> set[Grant]:
         """Return the role's grants that an entry means."""
         return self._index.meant_by([entry], self.inventory)
@@ -122,6 +144,15 @@ class AccessState:
         object_type = ("SCHEMA" if grant.parts[1:] else "DATABASE") if grant.future else grant.type
         listing = self.listings.get((object_type, grant.parts[:1] if grant.parts[1:] else ()))
         return listing.created.get(grant.parts, NO_TIMESTAMP) if listing else NO_TIMESTAMP
+
+    def keys_of(self, grant: Grant) -> Iterator[tuple[str, Parts]]:
+        """Yield a key that survives a rename, and the name, for a grant's object and then for its containers."""
+        for depth in range(len(grant.parts), 0, -1):
+            is_container = grant.future or depth < len(grant.parts)
+            object_type = ("SCHEMA" if depth > 1 else "DATABASE") if is_container else grant.type
+            parts, database = grant.parts[:depth], grant.parts[:1] if depth > 1 else ()
+            if (listing := self.listings.get((object_type, database))) and (at := listing.unique_times.get(parts)):
+                yield " ".join((object_type, *database, at)), parts
 
     def newest(self, grants: Iterable[Grant]) -> datetime:
         """Return the `created_on` for the proof of an entry that has been applied to these grants."""
@@ -150,6 +181,81 @@ def check_spelling(stale: Iterable[Claim], declared: Iterable[Identity]) -> Bloc
     return None
 
 
+# --- Renamed and skipped matches ---
+
+
+def _own_grants(claim: ClaimSpec, entry: Entry, state: AccessState) -> set[Grant]:
+    """Return the role's grants that an entry means and is responsible for."""
+    own = state.held_by(entry) - state.built_in
+    return own - spared(claim, entry, own, state) - _in_skipped(claim, own, state)
+
+
+def _in_skipped(claim: ClaimSpec, grants: Iterable[Grant], state: AccessState) -> set[Grant]:
+    if not (skipped := claim.skipped_matches):
+        return set()
+    names = set(map(split, skipped.values()))
+    return {e for e in grants if is_within(e.parts, names) or any(key in skipped for key, _ in state.keys_of(e))}
+
+
+def renamed_grants(claim: ClaimSpec, entry: Entry, state: AccessState) -> dict[Grant, str]:
+    """Return an entry's own grants that it no longer means after a rename, each with its key in the claim's matches."""
+    if not (matches := claim.matches):
+        return {}
+    inventory, baseline, found = state.inventory, frozenset(claim.baseline or ()), dict[Grant, str]()
+    for grant in state.held_in(exact_prefix(entry.parts[:1])) - entry.expand(inventory) - state.built_in:
+        key = next((key for key, _ in state.keys_of(grant) if key in matches), None)
+        if key is None or entry.includes(grant, inventory):
+            continue
+        name = split(matches[key])
+        before = grant._replace(parts=(*name, *grant.parts[len(name) :]))
+        was_meant = any(
+            each.may_include(before) and (grant.future or inventory.is_of_type(grant, each.type))
+            for each in entry.selectors
+        )
+        # The baseline has the new name if Freehold has renamed the object.
+        both = (before, grant)
+        if was_meant and baseline.isdisjoint(map(baseline_item, both)) and not _in_skipped(claim, both, state):
+            found[grant] = key
+    return found
+
+
+def with_matches(
+    claim: ClaimSpec, entry: Entry, state: AccessState, refused: Collection[Parts], resolved: Collection[Grant] = ()
+) -> ClaimSpec:
+    """Return a claim with the current matches of its pattern. A renamed one stays while it has the entry's grants.
+
+    Args:
+        refused: The matches that the resource may not grant on.
+        resolved: Grants on renamed objects that other claims have taken over.
+    """
+    if not (entry.renamable_depths or refused or claim.skipped_matches):
+        return claim
+    # An entry still revokes what it gave before the consent was withdrawn, and what its future grants give.
+    own = _own_grants(claim, entry, state) if refused and claim.ownership else set[Grant]()
+    granted = {each.parts[: depth + 1] for each in own for depth in range(len(each.parts))}
+    futures = {each.parts for each in own if each.future}
+    skipped = {each for each in refused if each not in granted and not is_within(each, futures)}
+    objects = {(each.type, each.parts): each for each in entry.expand(state.inventory)}
+    keys = {parts: key for each in objects.values() for key, parts in state.keys_of(each)}
+    matches = {key: e for e, key in keys.items() if len(e) in entry.renamable_depths and not is_within(e, skipped)}
+    if earlier := claim.matches:
+        kept = {key for grant, key in renamed_grants(claim, entry, state).items() if grant not in resolved}
+        matches |= {key: split(earlier[key]) for key in kept}
+    skipped_matches = {keys.get(each, qualified(each)): each for each in skipped}
+    return claim.model_copy(update={"matches": _recorded(matches), "skipped_matches": _recorded(skipped_matches)})
+
+
+def _recorded(names: Mapping[str, Parts]) -> dict[str, str] | None:
+    """Return as many quoted names as a claim has room for, containers first. Return None if there are none."""
+    result, size = dict[str, str](), 0
+    for key, parts in sorted(names.items(), key=lambda each: (len(each[1]), each[0])):
+        name = qualified(parts)
+        if (size := size + len(f"{key}{name}".encode())) > MAX_BASELINE_BYTES:
+            break
+        result[key] = name
+    return result or None
+
+
 # --- Other claims ---
 
 
@@ -170,7 +276,11 @@ def _names_grant(other: Overlap, grant: Grant, state: AccessState, *, through_fu
         own = other.entry
         if MEMBER in own.privileges:
             return (own.grantee, grant.parts, grant.is_membership) == (grantee, own.role, True)
-        return own.grantee == grantee and own.includes(grant, state.inventory)
+        return (
+            own.grantee == grantee
+            and own.includes(grant, state.inventory)
+            and not is_within(grant.parts, other.skipped)
+        )
     if (parsed := parse_binding(other.binding)) and parsed[0] == grantee:
         spellings = (parsed[1].canonical._replace(privilege=each) for each in show_grants_names(parsed[1].privilege))
         if grant.canonical in spellings:
@@ -268,13 +378,17 @@ def undeclared_candidates(state: AccessState, entries: Collection[Entry]) -> set
 
 def unclaimed(candidates: Iterable[Grant], overlaps: Iterable[Overlap], state: AccessState) -> set[Grant]:
     """Return the grants that no claim names, in whatever state. One that is being removed revokes them itself."""
-    # IMPORTED PRIVILEGES is also listed on every object of the shared database.
-    remaining = {
-        each for each in candidates if each.is_membership or each.type == "DATABASE" or not state.is_shared(each)
-    }
+    remaining = {each for each in candidates if not _is_imported(each, state)}
     for other in overlaps:
         remaining = {each for each in remaining if not _names_grant(other, each, state, through_future=True)}
     return remaining
+
+
+def _is_imported(grant: Grant, state: AccessState) -> bool:
+    """Return True for the rows that IMPORTED PRIVILEGES adds on the objects and roles in a shared database."""
+    if grant.type == "DATABASE" or not state.is_shared(grant):
+        return False
+    return not grant.is_membership or state.find(Grant("IMPORTED PRIVILEGES", "DATABASE", grant.parts[:1])) is not None
 
 
 # --- Statements ---
@@ -405,14 +519,22 @@ class Removal:
 
 
 def plan_removal(
-    claim: ClaimSpec, entry: Entry, state: AccessState, overlaps: Iterable[Overlap], declared: Collection[Entry]
+    claim: ClaimSpec, entry: Entry, state: AccessState, overlaps: Sequence[Overlap], declared: Collection[Entry]
 ) -> Removal:
     """Decide about the grants of a removed entry. `declared` has the entries that its holder has now."""
-    own = state.held_by(entry) - state.built_in
-    own -= spared(claim, entry, own, state)
+    own = _own_grants(claim, entry, state).union(renamed_grants(claim, entry, state))
+    return plan_release(own, state, overlaps, declared)
+
+
+def plan_release(
+    own: set[Grant], state: AccessState, overlaps: Sequence[Overlap], declared: Collection[Entry] = ()
+) -> Removal:
+    """Decide about some grants that an entry gives up."""
     left = [(other, grants) for other in overlaps if (grants := covered_by(other, own, state))]
     own = own.difference(*(grants for _, grants in left))
-    awaited = GrantIndex(own).meant_by(declared, state.inventory)
+    # An entry with skipped matches is applied, and will not cover more than it does now.
+    pending = set(declared).difference(each.entry for each in overlaps if each.skipped)
+    awaited = GrantIndex(own).meant_by(pending, state.inventory)
     return Removal(frozenset(own - awaited), left, frozenset(awaited))
 
 

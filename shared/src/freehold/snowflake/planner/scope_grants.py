@@ -20,14 +20,14 @@ from functools import cached_property
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
-from freehold.base.identifiers import printed_forms
+from freehold.base.identifiers import printed_forms, split
 from freehold.base.identity import Binding, Name, parse_binding
 from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.claims.model import Claim, ClaimSpec
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
-from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, is_within, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baseline_item
 from freehold.snowflake.kinds.grants.role_access import declared_entries
 from freehold.snowflake.model.bulk_grants import BulkGrant, parse_bulk_grant, parse_scope
@@ -162,6 +162,11 @@ class Overlap:
         """The entry if the claim is that of a RoleAccess."""
         return parse_entry(self.binding)
 
+    @cached_property
+    def skipped(self) -> frozenset[Parts]:
+        """The objects and containers that the claim's pattern matches and never granted on."""
+        return frozenset(map(split, (self.claim.spec.skipped_matches or {}).values()))
+
     def baseline_item(self, name: Name) -> str:
         """Return the grant on an object as the claim's baseline would record it."""
         if self.entry is None or self.asked is None:
@@ -213,7 +218,8 @@ class Overlap:
             if MEMBER in entry.privileges:
                 return {each for each in names if asked.is_membership and each.parts == entry.role}
             grants = ((each, asked._replace(parts=each.parts, arguments=each.arguments)) for each in names)
-            return {name for name, grant in grants if entry.includes(grant, _NO_OBJECTS)}
+            included = (name for name, grant in grants if entry.includes(grant, _NO_OBJECTS))
+            return {each for each in included if not is_within(each.parts, self.skipped)}
         if bulk := self.scope or self.future:
             return {each for each in names if bulk.contains(each.parts)}
         _, name = bindings.parse_grant(self.binding).type_and_name

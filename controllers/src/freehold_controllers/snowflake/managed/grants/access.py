@@ -22,14 +22,14 @@ from freehold.base.text import pluralize
 from freehold.claims.model import ClaimSpec, CreateAttempt
 from freehold.kube.objects import Key
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.kinds.grants.access_entries import Entry, expand, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import Entry, Parts, expand, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import Grant, role_part
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation
 from freehold.snowflake.observer import access_plan
 from freehold.snowflake.observer.access_plan import AccessPlan, AccessPlanner
 from freehold.snowflake.observer.role_access import AccessReader, Extent
 from freehold.snowflake.planner.decide_deletion import blocked_by_revoke_limit, grace_period
-from freehold.snowflake.planner.role_access import AccessState, format_grants, plan_changes
+from freehold.snowflake.planner.role_access import AccessState, format_grants, plan_changes, take_over, with_matches
 from freehold.snowflake.planner.scope_grants import Action
 from freehold.snowflake.planner.state import InSync
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
@@ -115,6 +115,9 @@ class AccessReconciler:
         if self.deps.read_only:
             return await self._dry_run(held)
         plan = await self._converge(held, await self._prepare_claims(held))
+        not_revoked: Blocked | None = None
+        if await self.planner.renamed(_claims(held), plan.state):
+            plan, not_revoked = await self._revoke_renamed(held, plan)
         # The cached claims are hashed before the live ones are read, so a resync repeats an outdated decision.
         hashed = state_hash(self.deps, self.managed.key, self.planner.account, held, plan.state)
         undeclared, state = await self.planner.undeclared(held, plan.state)
@@ -122,7 +125,7 @@ class AccessReconciler:
         if revokes:
             undeclared, blocked = await self._revoke_undeclared(held, undeclared)
         await self._report(plan, undeclared)
-        raise_if_blocked(self._explain_refusal(plan) or plan.drift or blocked)
+        raise_if_blocked(not_revoked or self._explain_refusal(plan) or plan.drift or blocked)
         return self._result(plan, undeclared, hashed if state.complete and not revokes else None)
 
     async def _observe(self, entries: Collection[Entry], not_before: float | None = None) -> AccessState:
@@ -136,7 +139,9 @@ class AccessReconciler:
         plan = await self.planner.plan(claims, state)
         undeclared, state = await self.planner.undeclared(held, state)
         await self._report(plan, undeclared)
-        revokes = plan_changes(Action.REVOKE, state, undeclared if self.planner.revokes_undeclared else ())
+        renamed = await self.planner.renamed_revokes(claims, state)
+        revoked = renamed.union(undeclared if self.planner.revokes_undeclared else ())
+        revokes = plan_changes(Action.REVOKE, state, revoked)
         if (statements := [each.statement for each in (*plan.changes(), *revokes)]) or claims != before:
             raise ReconcileError.of(read_only_result(statements))
         raise_if_blocked(plan.drift)
@@ -195,7 +200,7 @@ class AccessReconciler:
                 claim = self.planner.with_baseline(handle.spec, plan.meant[entry], state)
                 missing = set(handle.spec.baseline or ()).difference(claim.baseline or ())
                 await rename.check_baseline(self.deps, self.managed, handle.spec, missing)
-                await self._record(handle, claim)
+                await self._record(handle, with_matches(claim, entry, state, plan.refused.get(entry, ())))
             if pending := access_changes.untried(work, Action.GRANT, plan.needed):
                 if work.exhausted:
                     break
@@ -247,6 +252,42 @@ class AccessReconciler:
             proof = proof.model_copy(update={"created_on": plan.state.newest(meant)})
         return claim.model_copy(update={"ownership": proof})
 
+    async def _revoke_renamed(
+        self, held: Mapping[Entry, ClaimHandle], plan: AccessPlan
+    ) -> tuple[AccessPlan, Blocked | None]:
+        """Revoke the grants on objects that were renamed out of a pattern. Also return the reason if some remain."""
+        deps, work, role = self.deps, self._work, plan.state.role
+        await self.cached.confirm()
+        async with changes.grantee_lock(deps, Identity(self.planner.account, "", Entry(role).binding)):
+            state = await self._observe(held, math.inf)
+            removals = await self.planner.renamed(_claims(held), state)
+            revoked = {grant for each in removals.values() for grant in each.revoked}
+            pending = access_changes.untried(work, Action.REVOKE, revoked)
+            for entry in removals:
+                await rename.check_not_renaming(deps, self.managed, held[entry].spec)
+            await self._check_claims_moved(role, pending)
+            singly = access_changes.split(work, Action.REVOKE, pending)
+            await access_changes.send(work, self.client, plan_changes(Action.REVOKE, state, pending, singly=singly))
+            state = await self._observe(held)
+            for entry, removal in removals.items():
+                for other, grants in removal.left:
+                    await self._record(ClaimHandle(deps.store, other.claim), take_over(other, grants))
+                left = {grant for _, grants in removal.left for grant in grants}
+                claim = with_matches(held[entry].spec, entry, state, plan.refused.get(entry, ()), left)
+                await self._record(held[entry], claim)
+        if gone := revoked - state.held:
+            message = f"revoked {pluralize(len(gone), 'grant')} on renamed objects that no longer match a pattern"
+            self.writer.record_event(Reason.REVOKED, message)
+        # The rest of the newer observation was not planned for, so it must not enter the hash for the resync.
+        plan = replace(plan, state=replace(plan.state, held=plan.state.held - gone))
+        return plan, self._explain_remaining(revoked - gone) if revoked - gone else None
+
+    async def _check_claims_moved(self, role: Parts, grants: Iterable[Grant]) -> None:
+        """Raise `ReconcileError` while a claim on one of the grants may still have an earlier name of the object."""
+        for grant in {each._replace(privilege=""): each for each in grants}.values():
+            identity = Identity(self.planner.account, "", grant.binding(role_part(role)))
+            await rename.check_not_renaming(self.deps, self.managed, identity, nested=True)
+
     async def _revoke_undeclared(
         self, entries: Collection[Entry], undeclared: set[Grant]
     ) -> tuple[set[Grant], Blocked | None]:
@@ -263,10 +304,7 @@ class AccessReconciler:
             # A claim precedes its GRANT, so the claims are read after the grants.
             undeclared, state = await self.planner.undeclared(entries, await self._observe(entries))
             pending = sorted(access_changes.untried(work, Action.REVOKE, undeclared), key=str)[:_UNDECLARED_BATCH]
-            for grant in {each._replace(privilege=""): each for each in pending}.values():
-                # A claim on the grant may still have an earlier name of the object.
-                identity = Identity(account, "", grant.binding(role_part(role)))
-                await rename.check_not_renaming(deps, managed, identity, nested=True)
+            await self._check_claims_moved(role, pending)
             reserved_at, count = await drop.reserve_drops(deps, managed, len(pending))
             singly = access_changes.split(work, Action.REVOKE, pending)
             revokes = plan_changes(Action.REVOKE, state, pending[:count], singly=singly)
@@ -279,9 +317,12 @@ class AccessReconciler:
             return remaining, None
         if count < len(pending) and config:
             return remaining, blocked_by_revoke_limit(config)
-        if access_changes.untried(work, Action.REVOKE, remaining):
-            return remaining, work.in_progress(f"{self.writer}: {pluralize(len(remaining), 'grant')} left to revoke")
-        return remaining, explain_not_revoked(work, remaining, self.client.role, Reason.PRIVILEGE_NOT_REVOKED)
+        return remaining, self._explain_remaining(remaining)
+
+    def _explain_remaining(self, remaining: Collection[Grant]) -> Blocked:
+        if access_changes.untried(self._work, Action.REVOKE, remaining):
+            return self._work.in_progress(f"{self.writer}: {pluralize(len(remaining), 'grant')} left to revoke")
+        return explain_not_revoked(self._work, remaining, self.client.role, Reason.PRIVILEGE_NOT_REVOKED)
 
     async def _report(self, plan: AccessPlan, undeclared: Collection[Grant]) -> None:
         writer, state = self.writer, plan.state

@@ -41,6 +41,11 @@ def is_plain(parts: Parts) -> bool:
     return set(parts[len(exact_prefix(parts)) :]) <= {WILDCARD}
 
 
+def is_within(parts: Parts, names: Collection[Parts]) -> bool:
+    """Return True if an object or one of its containers has one of the names."""
+    return bool(names) and any(parts[:depth] in names for depth in range(len(parts) + 1))
+
+
 def _matches(pattern: Parts, parts: Parts) -> bool:
     """Return True if the parts that both have match."""
     return all(map(matches, pattern, parts))
@@ -96,6 +101,8 @@ class Inventory:
         name = Name(grant.parts, grant.arguments)
         if name in self.objects.get(object_type, ()):
             return True
+        if grant.parts[1:] and Name(grant.parts[:1]) in self.skipped.get("DATABASE", ()):
+            return False
         return grant.type == object_type and name not in self.skipped.get(object_type, ())
 
 
@@ -136,7 +143,7 @@ class Selector:
     def leaves_out(self, parts: Parts) -> bool:
         """Return True if an object is left out, or anything that a container can have."""
         prefixes, containers, others = self._exclusions
-        if parts in containers or any(parts[:depth] in prefixes for depth in range(len(parts) + 1)):
+        if parts in containers or is_within(parts, prefixes):
             return True
         return any(_matches(each, parts) for each in others)
 
@@ -246,6 +253,14 @@ class Entry:
     def includes(self, grant: Grant, inventory: Inventory) -> bool:
         """Return True if the entry means an existing grant."""
         return any(each.includes(grant, inventory) for each in self.selectors)
+
+    @cached_property
+    def renamable_depths(self) -> tuple[int, ...]:
+        """The name lengths of the objects that can leave the pattern by a rename that keeps them in their database."""
+        if not (self.type and self.selectors[0].is_pattern):
+            return ()
+        outer = (1,) if is_pattern(self.parts[:1]) else ()
+        return (*outer, 2, 3) if self.excluded or set(self.parts[1:]) - {WILDCARD} else outer
 
     def without(self, names: Iterable[Parts]) -> Entry:
         """Return the entry with further objects or containers left out."""

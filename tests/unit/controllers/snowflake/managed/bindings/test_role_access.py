@@ -258,6 +258,13 @@ async def test_without_manage_grants_new_objects_are_granted_at_resync() -> None
     assert (rig.grants(), rig.claims) == (set(), [])
 
 
+async def test_owner_of_a_managed_access_schema_makes_future_grants_without_manage_grants() -> None:
+    rig = AccessRig(manages_grants=False)
+    rig.sql("ALTER SCHEMA D.S ENABLE MANAGED ACCESS", "R")
+    key = await rig.synced(READS_S)
+    assert (rig.grants(), rig.condition(key, "FutureGrantsSkipped")) == (S_READ, "")
+
+
 async def test_objects_that_the_role_may_not_grant_on_are_counted() -> None:
     rig = AccessRig(manages_grants=False)
     rig.sql("GRANT OWNERSHIP ON TABLE D.S.B TO ROLE OTHER")
@@ -323,6 +330,16 @@ async def test_undeclared_revocations_count_as_drops(rig: AccessRig, owned: dict
     sent = await rig.reconcile(key := rig.access(owned), key)
     assert sum(each.startswith("REVOKE") for each in sent) == 3
     assert "deletion.maxPerHour of 3" in rig.sync_error(key)
+
+
+@pytest.mark.parametrize("case", OTHER_KINDS)
+async def test_undeclared_revoke_spares_future_ownership_and_each_kind_of_claim(rig: AccessRig, case: str) -> None:
+    kind, spec, given = OTHER_KINDS[case]
+    await rig.reconcile(rig.apply("AccountRole", "role", {"name": "READER", **ADOPT}), rig.apply(kind, "other", spec))
+    for each in ("OWNERSHIP ON FUTURE VIEWS IN SCHEMA D.P", "USAGE ON WAREHOUSE W"):
+        rig.sql(f"GRANT {each} TO ROLE READER")
+    await rig.synced({"members": {}, "undeclared": "Revoke"})
+    assert rig.grants() == {*given, "OWNERSHIP D.P.<VIEW>"}
 
 
 async def test_undeclared_revoke_needs_a_role_of_the_namespace(rig: AccessRig) -> None:
@@ -393,6 +410,106 @@ async def test_baseline_follows_a_renamed_table(rig: AccessRig) -> None:
     await rig.reconcile(renamed)
     await rig.reconcile(rig.delete(key))
     assert rig.grants() == {"SELECT D.S.Z"}
+
+
+def tables(name: str, *excluded: str) -> dict[str, Any]:
+    return {"objects": [{"type": "TABLE", "name": name, "except": list(excluded), "level": "Read"}]}
+
+
+EXCEPT_P = {"schemas": [{"name": "D.*", "except": ["D.P*"], "level": "Read"}]}
+RENAME_A = "ALTER TABLE D.S.A RENAME TO D.S.X"
+
+
+@pytest.mark.parametrize("deleted", [False, True])
+@pytest.mark.parametrize(
+    ("spec", "change", "left"),
+    [
+        (tables("D.S.*", "D.S.X"), RENAME_A, {"SELECT D.S.B"}),
+        (tables("D.S.A*"), RENAME_A, set()),
+        (tables("D.S.A*"), "ALTER TABLE D.S.A RENAME TO D.S.A2", {"SELECT D.S.A2"}),
+        (tables("D.S.A*"), "ALTER TABLE D.S.A SWAP WITH D.S.B", {"SELECT D.S.A"}),
+        (EXCEPT_P, "ALTER TABLE D.S.A RENAME TO D.P.X", S_READ - {"SELECT D.S.A"}),
+        (EXCEPT_P, "ALTER SCHEMA D.S RENAME TO D.P2", {"USAGE D"}),
+        (READS_ANY_S, "ALTER SCHEMA D.S RENAME TO D.X", set()),
+        ({"schemas": [{"name": "D*.*", "level": "Read"}]}, "ALTER DATABASE D RENAME TO E", set()),
+        ({"warehouses": [{"name": "W*", "level": "Use"}]}, "ALTER WAREHOUSE W RENAME TO X", set()),
+    ],
+)
+async def test_object_renamed_out_of_a_pattern_loses_its_grants(
+    rig: AccessRig, spec: Any, change: str, left: set[str], deleted: bool
+) -> None:
+    key = await rig.synced(spec)
+    rig.sql(change, "R")
+    planned = await rig.plan({} if deleted else {key: rig.stored(key)["spec"]})
+    sent = await rig.reconcile(rig.delete(key) if deleted else key)
+    assert (rig.grants(), rig.errors) == (set() if deleted else left, {})
+    assert deleted or sorted(planned[0].statements) == sorted(sent)
+
+
+async def test_renamed_schema_keeps_only_the_grants_that_the_pattern_did_not_make(rig: AccessRig) -> None:
+    rig.sql("GRANT SELECT ON TABLE D.S.B TO ROLE READER")
+    key = await rig.synced(EXCEPT_P)
+    rig.sql("GRANT SELECT ON TABLE D.P.A TO ROLE READER")
+    rig.sql("ALTER SCHEMA D.S RENAME TO D.P2", "R")
+    rig.create("TABLE D.P2.NEW (N INT)")
+    on = {"onSchemaObject": {"objectType": "TABLE", "objectName": "D.P2.A"}}
+    await rig.reconcile(rig.apply(GRANT, "a", {"accountRole": "READER", "privileges": ["SELECT"], **on, **ADOPT}), key)
+    assert rig.grants() == {"USAGE D", "SELECT D.P.A", "SELECT D.P2.A", "SELECT D.P2.B"}
+    rig.sql("GRANT USAGE ON SCHEMA D.P2 TO ROLE READER")
+    assert await rig.reconcile(key) == []
+
+
+async def test_table_with_the_same_creation_time_does_not_count_as_renamed(rig: AccessRig) -> None:
+    rig.rewrite_rows = lambda text, rows: (
+        [{**each, "created_on": rows[0]["created_on"]} for each in rows] if text.startswith("SHOW TABLES") else rows
+    )
+    key = await rig.synced(tables("D.S.A*"))
+    rig.sql("GRANT SELECT ON TABLE D.S.B TO ROLE READER")
+    rig.sql("DROP TABLE D.S.A", "R")
+    assert await rig.reconcile(key) == []
+
+
+async def test_renamed_table_keeps_its_grant_in_detect_only_and_read_only_mode(rig: AccessRig) -> None:
+    key = await rig.synced({**tables("D.S.A*"), "managementPolicies": {"driftPolicy": "detect-only"}})
+    rig.sql(RENAME_A, "R")
+    assert (await rig.reconcile(key), '"X"' in rig.condition(key, "UndeclaredGrants")) == ([], True)
+    assert await rig.reconcile(rig.access(tables("D.S.A*")), read_only=True) == []
+    planned = rig.stored(key)["status"]["plan"]
+    assert (await rig.reconcile(key), rig.grants()) == (planned, set())
+
+
+async def test_schema_resource_renamed_into_an_exception_keeps_only_its_baseline(rig: AccessRig) -> None:
+    await rig.reconcile(schema := rig.apply("Schema", "s", {"databaseName": "D", "name": "S", **ADOPT}))
+    rig.sql("GRANT SELECT ON TABLE D.S.B TO ROLE READER")
+    await rig.synced(EXCEPT_P)
+    rig.stored(schema)["spec"] |= {"name": "P2", "previousName": "S"}
+    await rig.settle()
+    assert (rig.grants(), rig.errors) == ({"USAGE D", "SELECT D.P2.B"}, {})
+
+
+async def test_crash_leaves_no_grant_on_a_renamed_schema() -> None:
+    async def prepare() -> AccessRig:
+        rig = AccessRig()
+        await rig.synced(EXCEPT_P)
+        rig.sql("ALTER SCHEMA D.S RENAME TO D.P2", "R")
+        return rig
+
+    async for rig, _ in crashed_estates(prepare):
+        await rig.settle()
+        assert (rig.grants(), rig.errors) == ({"USAGE D"}, {})
+
+
+async def test_rows_that_imported_privileges_imply_are_neither_undeclared_nor_revoked(rig: AccessRig) -> None:
+    imported = {"databases": [{"name": "SNOWFLAKE", "privileges": ["IMPORTED PRIVILEGES"]}]}
+    key = await rig.synced({**imported, "schemas": [{"name": "*.*", "level": "Read"}]})
+    implied = [
+        {"privilege": "USAGE", "granted_on": "DATABASE_ROLE", "name": "SNOWFLAKE.USAGE_VIEWER"},
+        {"privilege": "USAGE", "granted_on": "SCHEMA", "name": "SNOWFLAKE.ACCOUNT_USAGE"},
+        {"privilege": "SELECT", "granted_on": "VIEW", "name": "SNOWFLAKE.ACCOUNT_USAGE.USERS"},
+    ]
+    rig.rewrite_rows = lambda text, rows: [*rows, *implied] if text == 'SHOW GRANTS TO ROLE "READER"' else rows
+    assert not [each for each in await rig.reconcile(rig.access(imported)) if "SNOWFLAKE" in each]
+    assert (rig.sync_error(key), rig.condition(key, "UndeclaredGrants")) == ("", "")
 
 
 WRITES_D = {"schemas": [{"name": "D.*", "except": ["D.X"], "level": "Write"}], "members": {"users": ["JANE"]}}

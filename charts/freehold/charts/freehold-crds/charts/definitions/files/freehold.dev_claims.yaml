@@ -435,6 +435,18 @@ spec:
                 type: array
                 description: The objects of the baseline on which the grantee also had the grant option. Unset unless the
                   holder gives it.
+              matches:
+                type: object
+                description: For a pattern of a RoleAccess, the quoted names of the objects that it grants on, by type, database
+                  and creation time. An object that is renamed so that it no longer matches loses these grants.
+                additionalProperties:
+                  type: string
+              skippedMatches:
+                type: object
+                description: Like matches, for the objects that the pattern was never allowed to grant on. Nothing is revoked
+                  there.
+                additionalProperties:
+                  type: string
               released:
                 description: Set while the claim is in phase Released. A resource of the same kind and namespace can bind
                   to it.

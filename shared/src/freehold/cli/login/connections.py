@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import sys
 import tomllib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 from pydantic import ValidationError
 
@@ -18,10 +20,11 @@ from freehold.base.identifiers import InvalidName, split
 from freehold.snowflake.client import credentials
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.provider import login_policy
+from freehold.snowflake.provider import login_policy, result_storage
 from freehold.snowflake.provider.config import ProviderConfigSpec
 
 _ALIASES = {
+    "mfa_passcode": "passcode",
     "username": "user",
     "private_key_path": "private_key_file",
     "private_key_passphrase": "private_key_file_pwd",
@@ -30,6 +33,16 @@ _TOKENS: Mapping[str, Callable[[str, str], credentials.Credential]] = {
     "PROGRAMMATIC_ACCESS_TOKEN": credentials.ProgrammaticAccessToken,
     "OAUTH": credentials.OAuthToken,
 }
+_BROWSER_AUTHENTICATORS = ("EXTERNALBROWSER", "OAUTH_AUTHORIZATION_CODE")
+_INTERACTIVE_KEYS = (
+    *("authenticator", "oauth_authorization_url", "oauth_client_id", "oauth_redirect_uri", "oauth_scope"),
+    "oauth_token_request_url",
+)
+_INTERACTIVE_SWITCHES = (
+    *("client_store_temporary_credential", "oauth_disable_pkce", "oauth_enable_single_use_refresh_tokens"),
+    "passcode_in_password",
+)
+_INTERACTIVE_TIMEOUT = timedelta(minutes=5)
 
 
 class ConnectionNotFound(ConfigurationError):
@@ -98,7 +111,7 @@ def _build_settings(name: str, values: Mapping[str, str]) -> ConnectionSettings:
     except ValueError as error:
         raise ConfigurationError(f"{source}: port {values['port']!r} is not a number") from error
     credential = _build_credential(source, values)
-    if "user" not in values and not isinstance(credential, credentials.OAuthToken):
+    if "user" not in values and not values.get("authenticator", "").upper().startswith("OAUTH"):
         raise ConfigurationError(f"{source}: user is required; set it to the login name")
     roots = _read_value(source, values, "", "custom_root_store_path")
     host, port = login_policy.account_address(spec)
@@ -112,9 +125,20 @@ def _build_settings(name: str, values: Mapping[str, str]) -> ConnectionSettings:
         warehouse=exact_name(f"{source}: warehouse", values.get("warehouse")),
         credential=credential,
         ca_bundle=roots.decode(errors="replace") if roots else None,
-        domains=login_policy.SNOWFLAKE_HOSTS,
+        # The only login happens before the cloud of the account is known.
+        domains=(*login_policy.SNOWFLAKE_HOSTS, *result_storage.CLOUD_DOMAINS, *_token_hosts(source, values)),
+        login_timeout=_INTERACTIVE_TIMEOUT if isinstance(credential, credentials.InteractiveLogin) else None,
         allowed_hosts=(*login_policy.SNOWFLAKE_HOSTS, host),
     )
+
+
+def _token_hosts(source: str, values: Mapping[str, str]) -> Iterator[str]:
+    """Yield the host of the identity provider that the connector requests a token from, if there is one."""
+    try:
+        if host := urlsplit(values.get("oauth_token_request_url", "")).hostname:
+            yield host
+    except ValueError as error:
+        raise ConfigurationError(f"{source}: oauth_token_request_url is not a valid URL; correct it") from error
 
 
 def exact_name(source: str, text: str | None) -> str | None:
@@ -131,14 +155,25 @@ def _build_credential(source: str, values: Mapping[str, str]) -> credentials.Cre
     authenticator = values.get("authenticator", "SNOWFLAKE_JWT" if key else "SNOWFLAKE").upper()
     if authenticator == "SNOWFLAKE_JWT" and key:
         return credentials.parse_key_pair(key, values.get("private_key_file_pwd", "").encode() or None, source)
+    if authenticator in _BROWSER_AUTHENTICATORS:
+        return _interactive_login(source, {**values, "authenticator": authenticator}, None)
     if authenticator in ("SNOWFLAKE", "USERNAME_PASSWORD_MFA") and "password" in values:
+        if authenticator != "SNOWFLAKE" or values.keys() & {"passcode", "passcode_in_password"}:
+            return _interactive_login(source, {**values, "authenticator": "USERNAME_PASSWORD_MFA"}, values["password"])
         return credentials.Password(source, values["password"])
     if authenticator in _TOKENS and (token := _read_value(source, values, "token", "token_file_path")):
         return _TOKENS[authenticator](source, credentials.parse_token(token, source))
     raise ConfigurationError(
         f"{source}: no usable credential for the authenticator {authenticator}; set private_key_file, password, or "
-        "token with the authenticator PROGRAMMATIC_ACCESS_TOKEN or OAUTH"
+        "token with the authenticator PROGRAMMATIC_ACCESS_TOKEN or OAUTH, or use EXTERNALBROWSER"
     )
+
+
+def _interactive_login(source: str, values: Mapping[str, str], password: str | None) -> credentials.InteractiveLogin:
+    options: list[tuple[str, str | bool]] = [(key, values[key]) for key in _INTERACTIVE_KEYS if key in values]
+    options += ((key, values[key].lower() in ("true", "1")) for key in _INTERACTIVE_SWITCHES if key in values)
+    passcode, client_secret = values.get("passcode"), values.get("oauth_client_secret")
+    return credentials.InteractiveLogin(source, tuple(options), password, passcode, client_secret)
 
 
 def _read_value(source: str, values: Mapping[str, str], key: str, file_key: str) -> bytes:

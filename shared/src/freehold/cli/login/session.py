@@ -93,6 +93,9 @@ async def open_login(options: LoginOptions, provider_config: str | None, namespa
         client = SnowflakeClient("freehold-cli", statement_timeout=_STATEMENT_TIMEOUT, rate_limiter=limiter)
         await stack.enter_async_context(client)
         session = await client.verify(settings)
+        if provider is None:
+            # Each login of a person may open a browser or ask for a second factor.
+            await client.keep_session(settings)
         configured = strictest_limits(
             [provider.spec.rate_limit if provider else None, RateLimitSettings(per_account=RATE_LIMIT)]
         )

@@ -534,6 +534,13 @@ class SnowflakeClient:
         async with self._pool.session(settings) as session:
             return replace(info, oauth_issuer=session.info.oauth_issuer)
 
+    async def keep_session(self, settings: ConnectionSettings) -> None:
+        """Use the session of `verify` also for the settings with its account key, which saves a login.
+
+        That session can download large results only from `settings.domains`.
+        """
+        self._pool.move(settings, replace(settings, account_key=await self.account_key(settings)))
+
     async def current_time(self, settings: ConnectionSettings, tag: QueryTag) -> datetime:
         """Return Snowflake's current time, truncated to milliseconds like created_on."""
         (row,) = (await self._live_reads.read(settings, sql.keywords("SELECT CURRENT_TIMESTAMP() AS NOW"), tag)).rows

@@ -110,7 +110,21 @@ class CloudIdentity:
     impersonation_path: tuple[str, ...] = ()
 
 
-RoleScopedCredential = ProgrammaticAccessToken | OAuthToken | ClientCredentials
+@dataclass(frozen=True, slots=True)
+class InteractiveLogin:
+    """A login that a person confirms in a browser or with a second factor. A ProviderConfig never has one.
+
+    `options` are the connector's arguments other than the secrets, including the authenticator.
+    """
+
+    source: str
+    options: tuple[tuple[str, str | bool], ...]
+    password: str | None = field(default=None, repr=False)
+    passcode: str | None = field(default=None, repr=False)
+    client_secret: str | None = field(default=None, repr=False)
+
+
+RoleScopedCredential = ProgrammaticAccessToken | OAuthToken | ClientCredentials | InteractiveLogin
 """Credentials that may be limited to one role. The role must be set at login, not with USE ROLE."""
 
 Credential = KeyPair | Password | RoleScopedCredential | WorkloadIdentity | CloudIdentity

@@ -31,11 +31,13 @@ os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
 from snowflake.connector import __version__, aio, errors
 
 from freehold.base import redaction, sql
+from freehold.base.identifiers import qualified_as_needed
 from freehold.base.sql import Sql
 from freehold.snowflake.client import oauth
 from freehold.snowflake.client.credentials import (
     ClientCredentials,
     CloudIdentity,
+    InteractiveLogin,
     KeyPair,
     OAuthToken,
     Password,
@@ -144,6 +146,8 @@ async def authentication_options(settings: ConnectionSettings, timeout_seconds: 
         return {"authenticator": "SNOWFLAKE_JWT", "private_key": credential.private_key}
     if isinstance(credential, Password):
         return {"authenticator": "SNOWFLAKE", "password": credential.password}
+    if isinstance(credential, InteractiveLogin):
+        return _interactive_options(credential, settings.role, timeout_seconds)
     if isinstance(credential, ProgrammaticAccessToken):
         return _role_scoped_options("PROGRAMMATIC_ACCESS_TOKEN", credential.token, settings)
     if isinstance(credential, OAuthToken):
@@ -159,6 +163,21 @@ async def authentication_options(settings: ConnectionSettings, timeout_seconds: 
         }
     token = _read_token_file(credential.token_file)
     return {"authenticator": "WORKLOAD_IDENTITY", "workload_identity_provider": "OIDC", "token": token}
+
+
+def _interactive_options(login: InteractiveLogin, role: str | None, timeout_seconds: float) -> ConnectorOptions:
+    options: dict[str, object] = {
+        # If the account allows it, a cached token saves the prompt of the next command.
+        "client_store_temporary_credential": True,
+        "authentication_timeout": int(timeout_seconds),
+        # The connector copies the role into the OAuth scope, including any quotes.
+        "role": qualified_as_needed((role,)) if role else None,
+        "password": login.password,
+        "passcode": login.passcode,
+        "oauth_client_secret": login.client_secret,
+        **dict(login.options),
+    }
+    return {name: value for name, value in options.items() if value is not None}
 
 
 def _role_scoped_options(authenticator: str, token: str, settings: ConnectionSettings) -> ConnectorOptions:
@@ -289,7 +308,10 @@ class Connection:
             ROW_LIMIT_PARAMETER: settings.context.max_rows,
         }
         login_seconds = int((settings.login_timeout or LOGIN_TIMEOUT).total_seconds())
-        auth_options = await authentication_options(settings, login_seconds)
+        auth_options: ConnectorOptions = {
+            "client_store_temporary_credential": False,
+            **await authentication_options(settings, login_seconds),
+        }
         secrets = frozenset({*redaction.collect_secrets(settings), str(auth_options.get("token", ""))} - {""})
         storage = _ResultStorage(settings, reachable=frozenset(settings.storage_hosts))
         with _ca_bundle_file(settings.ca_bundle) as ca_path:
@@ -304,7 +326,6 @@ class Connection:
                     session_parameters={**dict(settings.parameters), **managed_parameters},
                     login_timeout=login_seconds,
                     retry_max_attempts=1,
-                    client_store_temporary_credential=False,
                     enable_server_session_keep_alive_auto_detection=False,  # Warns on each connect if unset.
                     custom_root_store_path=ca_path,
                     **proxy_options(settings),
@@ -439,6 +460,11 @@ def _login_error(error: errors.Error, settings: ConnectionSettings, secrets: fro
             error_class=ErrorClass.TRANSIENT,
         )
     address = f"{settings.host}:{settings.port}"
+    if isinstance(settings.credential, InteractiveLogin):
+        return LoginFailed(
+            f"the login to {address} was not completed: {cause}. Check {settings.credential.source}, and confirm the "
+            "login in your browser or on your device"
+        )
     if any(text in cause for text in _TLS_ERROR_FRAGMENTS):
         return TlsFailed(
             f"TLS connection to {address} failed: {cause}. If the host uses a private CA, add its root certificate "

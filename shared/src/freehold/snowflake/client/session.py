@@ -261,6 +261,11 @@ class SessionPool:
         entry = self._entries.get(settings)
         return entry is not None and entry.session is not None
 
+    def move(self, old: ConnectionSettings, new: ConnectionSettings) -> None:
+        """Use the idle session of `old` for `new`, unless that has its own. The session must satisfy both."""
+        if self.is_open(old) and not self._entries[old].users and new not in self._entries:
+            self._entries[new] = self._entries.pop(old)
+
     def evict(self, settings: ConnectionSettings) -> None:
         """Evict the session for these settings, so the next caller logs in again. Its last user closes it."""
         if entry := self._entries.get(settings):

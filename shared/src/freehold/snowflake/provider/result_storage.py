@@ -27,6 +27,12 @@ _CLOUD_STORAGE = re.compile(
 )
 """Object storage only. Other names in these domains, such as those of load balancers, can have private addresses."""
 
+CLOUD_DOMAINS = (
+    *(".amazonaws.com", ".amazonaws.com.cn", ".googleapis.com"),
+    *(".blob.core.windows.net", ".blob.core.usgovcloudapi.net", ".blob.core.chinacloudapi.cn"),
+)
+"""The domains of that storage in all regions. They have other hosts too, so they are not for a ProviderConfig."""
+
 _LOOPBACK = frozenset({"127.0.0.1", "localhost"})
 
 

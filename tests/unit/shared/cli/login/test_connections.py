@@ -38,8 +38,8 @@ def test_connection_in_config_toml_with_a_locator_and_a_token(tmp_path: Path) ->
         ("[c]", "account is required"),
         (f'[c]\n{LOGIN}port = "x"', "is not a number"),
         (
-            f'[c]\n{LOGIN}authenticator = "externalbrowser"',
-            "no usable credential for the authenticator EXTERNALBROWSER",
+            f'[c]\n{LOGIN}authenticator = "username_password_mfa"',
+            "no usable credential for the authenticator USERNAME_PASSWORD_MFA",
         ),
         (f'[c]\n{LOGIN}private_key_file = "missing.p8"', "No such file"),
     ],

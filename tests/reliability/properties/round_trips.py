@@ -12,10 +12,10 @@ import yaml
 
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.catalog.crd_rules import find_violations
+from freehold.importing.access.resources import GRANT_KINDS
 from freehold.importing.account.claimed import Claimed
 from freehold.importing.account.read import read_account
 from freehold.importing.account.scope import ImportScope
-from freehold.importing.grants import GRANT_KINDS
 from freehold.importing.inventory import Inventory
 from freehold.importing.manifests import KUSTOMIZATION, RenderOptions, render_folder
 from freehold.importing.reader import Progress

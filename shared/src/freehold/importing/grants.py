@@ -11,31 +11,30 @@ from freehold.importing.access.coverage import Coverage
 from freehold.importing.access.folding import Objects
 from freehold.importing.access.held import IMPORTED_PRIVILEGES, OWNERSHIP, PUBLIC, HeldGrant, Principal
 from freehold.importing.access.listing import GrantReader
-from freehold.importing.access.resources import fits_role_access, other_resources, role_resources, why_not_importable
-from freehold.importing.inventory import Inventory, is_system_database
+from freehold.importing.access.resources import (
+    GRANT_KINDS,
+    fits_role_access,
+    other_resources,
+    role_resources,
+    why_not_importable,
+)
+from freehold.importing.inventory import Inventory, is_system_database, kind_of
 from freehold.importing.reader import TAG, AccountReader, Progress
 from freehold.importing.result import ImportResult, Skipped
 from freehold.importing.selection import Selection
 from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS
 from freehold.snowflake.kinds.principals.account_role import SYSTEM_ROLES
-from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
-from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
-GRANT_KINDS = (
-    "RoleAccess", "GrantPrivilegesToAccountRole", "GrantPrivilegesToDatabaseRole", "GrantPrivilegesToShare",
-    "AccountRoleAssignment", "DatabaseRoleAssignment", "GrantOwnership",
-)  # fmt: skip
-"""The kinds that `read_access` writes."""
-
-_COMPUTE_KINDS = {"WAREHOUSE": "Warehouse", "COMPUTE POOL": "ComputePool"}
 _INCOMPLETE_NOTE = "The role may have more grants, because they could not all be read. Do not set undeclared: Revoke."
 
 
-def why_left_alone(held: HeldGrant, excluded: Mapping[Principal, str]) -> str:
+def why_left_alone(held: HeldGrant, excluded: Mapping[Principal, str], provisioners: Collection[str]) -> str:
     """Return the reason that a grant is not meant to be managed, or an empty string.
 
     `excluded` has the reason for each role or user whose access Freehold itself depends on.
+    `provisioners` are the roles of identity providers, which grant roles only to users.
     """
     if held.built_in:
         return "built-in grant"
@@ -43,7 +42,7 @@ def why_left_alone(held: HeldGrant, excluded: Mapping[Principal, str]) -> str:
         return "ownership is not imported as a grant"
     if _is_on_system_object(held):
         return "grant on a system object"
-    if held.granted_role and held.grantor in SCIM_PROVISIONER_ROLES:
+    if held.granted_role and held.grantee.type == "USER" and held.grantor in provisioners:
         return "role granted by SCIM"
     return excluded.get(held.grantee, "")
 
@@ -54,8 +53,8 @@ def _is_on_system_object(held: HeldGrant) -> bool:
     if grant.type == "DATABASE" or grant.future or grant.parts[1:]:
         is_by_choice = grant.is_membership or grant.privilege == IMPORTED_PRIVILEGES
         return not is_by_choice and any(map(is_system_database, grant.parts[:1]))
-    kind = _COMPUTE_KINDS.get(grant.type) if held.grantee == PUBLIC else None
-    return kind is not None and KINDS[kind].imports.is_system({"name": grant.parts[0]})
+    is_public_compute = held.grantee == PUBLIC and grant.type in ("WAREHOUSE", "COMPUTE POOL")
+    return is_public_compute and kind_of(grant.type).imports.is_system({"name": grant.parts[0]})
 
 
 async def read_access(
@@ -65,10 +64,12 @@ async def read_access(
     progress: Progress,
     claims: Iterable[Claim] = (),
     excluded: Mapping[Principal, str] | None = None,
+    *,
+    provisioners: Collection[str] = (),
 ) -> ImportResult:
     """Return resources for the access of the selected roles and shares, except for what the account's `claims` cover.
 
-    `excluded` is as for `why_left_alone`.
+    `excluded` and `provisioners` are as for `why_left_alone`.
 
     Raises:
         SnowflakeError: The login failed, or Snowflake is unavailable.
@@ -89,9 +90,20 @@ async def read_access(
             )
     administrators = {each for each in grants if _is_administrator(each, selection)}
     grants = [each for each in grants if each not in administrators]
-    result = _convert(grants, set(grantees), objects, Coverage(claims), listing.incomplete, excluded or {})
+    result = _convert(
+        grants,
+        set(grantees),
+        objects,
+        Coverage(claims),
+        listing.incomplete,
+        excluded=excluded or {},
+        provisioners=provisioners,
+        as_role_access=selection.has_kind(ROLE_ACCESS.name),
+    )
     skipped = [Skipped(subject, reason, is_failure=True) for subject, reason in sorted(listing.failed.items())]
     skipped += (Skipped(each, "users of a privileged role need --role") for each in sorted(map(str, administrators)))
+    unselected = (each for each in result.resources if not selection.has_kind(each.kind))
+    skipped += (Skipped(" ".join(each.name), f"needs --kind {each.kind}") for each in unselected)
     if not (selection.is_whole_account or selection.roles):
         skipped.append(Skipped("grants to account roles", "no account role is selected; add --role"))
     return ImportResult(
@@ -117,7 +129,10 @@ def _convert(
     objects: Objects,
     coverage: Coverage,
     incomplete: Collection[Principal],
+    *,
     excluded: Mapping[Principal, str],
+    provisioners: Collection[str],
+    as_role_access: bool,
 ) -> ImportResult:
     by_role: defaultdict[Principal, list[HeldGrant]] = defaultdict(list)
     implied: defaultdict[Principal, list[Grant]] = defaultdict(list)
@@ -125,13 +140,13 @@ def _convert(
     for held in grants:
         if held.grant.type == "DATABASE" and held.grant.privilege == "USAGE":
             implied[held.grantee].append(held.grant)
-        if reason := why_left_alone(held, excluded) or excluded.get(held.granted_role or held.grantee):
+        if reason := why_left_alone(held, excluded, provisioners) or excluded.get(held.granted_role or held.grantee):
             skipped.append(Skipped(str(held), reason))
         elif coverage.holders(held, objects.inventory):
             skipped.append(Skipped(str(held), "already claimed"))
         elif reason := why_not_importable(held):
             skipped.append(Skipped(str(held), reason, is_failure=True))
-        elif fits_role_access(held):
+        elif as_role_access and fits_role_access(held):
             by_role[_declaring_role(held, grantees)].append(held)
         else:
             others.append(held)

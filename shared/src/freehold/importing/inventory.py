@@ -87,11 +87,11 @@ class Inventory:
 
     async def databases(self) -> Sequence[ListedObject]:
         """Return all databases, including shared ones and those of the system."""
-        return await self.objects(KINDS["Database"])
+        return await self.objects(kind_of("DATABASE"))
 
     async def schemas(self, within: tuple[str, ...] = ()) -> Sequence[ListedObject]:
         """Return the schemas of the account or of one database."""
-        return await self.objects(KINDS["Schema"], within)
+        return await self.objects(kind_of("SCHEMA"), within)
 
     async def objects(self, listed: Kind | ListedType, within: tuple[str, ...] = ()) -> Sequence[ListedObject]:
         """Return what the SHOW of a kind lists in the account, or `within` a database or schema, sorted by name.
@@ -161,6 +161,11 @@ class Inventory:
         message = f"{reason} (in {qualified_as_needed(within)})" if within else reason
         # Listings end in any order, and the result must not depend on it.
         self.failures[listed.keywords] = min(message, self.failures.get(listed.keywords, message))
+
+
+def kind_of(object_type: str) -> Kind:
+    """Return a kind of an object type, given in SQL keywords. All kinds of a type share its listing."""
+    return next(each for each in KINDS.values() if not each.has_bindings and each.object_type == object_type)
 
 
 def is_system_database(name: str) -> bool:

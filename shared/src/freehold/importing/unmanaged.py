@@ -9,12 +9,13 @@ from freehold.importing.access.account import AccountGrants
 from freehold.importing.access.coverage import Coverage
 from freehold.importing.access.held import HeldGrant, Principal
 from freehold.importing.access.listing import GrantReader
+from freehold.importing.access.resources import GRANT_KINDS
 from freehold.importing.account.bindings import BindingImporter
 from freehold.importing.account.details import Details
 from freehold.importing.account.objects import ObjectImporter
 from freehold.importing.account.read import by_cause, check_selection, describe_gaps, objects_without_kind
 from freehold.importing.account.scope import ImportScope
-from freehold.importing.grants import GRANT_KINDS, why_left_alone
+from freehold.importing.grants import why_left_alone
 from freehold.importing.inventory import ListedObject
 from freehold.importing.result import ImportedResource
 from freehold.importing.selection import Selection
@@ -63,13 +64,14 @@ async def _unmanaged_grants(scope: ImportScope, account: AccountGrants) -> list[
     names_containers = selection.databases or selection.schemas
     grantees = await account.grantees(Selection(owners=selection.owners)) if names_containers else sorted(selected)
     coverage, excluded = Coverage(scope.claimed.claims), scope.excluded_principals
+    provisioners = scope.provisioners
     grants = await account.read(grantees)
     inventory = (await account.objects(grants, by_database=False)).inventory
     return [
         each
         for each in grants
         if _is_selected(each, selection, selected)
-        and not (why_left_alone(each, excluded) or coverage.holders(each, inventory))
+        and not (why_left_alone(each, excluded, provisioners) or coverage.holders(each, inventory))
     ]
 
 

@@ -9,7 +9,7 @@ from freehold.base.identity import Name
 from freehold.importing.access.folding import Objects
 from freehold.importing.access.held import IMPORTED_PRIVILEGES, HeldGrant, Principal
 from freehold.importing.access.listing import GrantReader, merge
-from freehold.importing.inventory import Inventory, ListedObject, ListedType, is_system_database
+from freehold.importing.inventory import Inventory, ListedObject, ListedType, is_system_database, kind_of
 from freehold.importing.reader import Progress
 from freehold.importing.selection import Selection
 from freehold.snowflake.kinds.grants import access_entries
@@ -54,7 +54,7 @@ class AccountGrants:
 
     async def grantees(self, selection: Selection) -> list[Principal]:
         """Return the selected roles and database roles, and for the whole account also its users and shares."""
-        listed = [("ROLE", each) for each in await self.inventory.objects(KINDS["AccountRole"])]
+        listed = [("ROLE", each) for each in await self.inventory.objects(kind_of("ROLE"))]
         if selection.is_whole_account or selection.databases:
             shared = await self.shared_databases()
             databases = [each.parts for each in await self.inventory.databases() if each.parts[0] not in shared]
@@ -62,8 +62,8 @@ class AccountGrants:
             listings = await self.progress.map(_STEP, self._database_roles, selected)
             listed += (("DATABASE ROLE", each) for listing in listings for each in listing)
         if selection.is_whole_account:
-            listed += (("USER", each) for each in await self.inventory.objects(KINDS["User"]))
-            shares = await self.inventory.objects(KINDS["Share"])
+            listed += (("USER", each) for each in await self.inventory.objects(kind_of("USER")))
+            shares = await self.inventory.objects(kind_of("SHARE"))
             listed += (("SHARE", each) for each in shares if each.row.get("kind") == "OUTBOUND")
         return [
             Principal(object_type, each.parts)
@@ -72,7 +72,7 @@ class AccountGrants:
         ]
 
     async def _database_roles(self, database: tuple[str, ...]) -> Sequence[ListedObject]:
-        return await self.inventory.objects(KINDS["DatabaseRole"], database)
+        return await self.inventory.objects(kind_of("DATABASE ROLE"), database)
 
     async def shared_databases(self) -> set[str]:
         """Return the databases that take IMPORTED PRIVILEGES."""
@@ -99,7 +99,7 @@ class AccountGrants:
         """
         found: list[HeldGrant] = []
         shared = await self.shared_databases()
-        pending = [Grant("", "WAREHOUSE", each.parts) for each in await self.inventory.objects(KINDS["Warehouse"])]
+        pending = [Grant("", "WAREHOUSE", each.parts) for each in await self.inventory.objects(kind_of("WAREHOUSE"))]
         pending += (
             Grant("", "DATABASE", e.parts) for e in await self.inventory.databases() if e.parts[0] not in shared
         )

@@ -54,7 +54,8 @@ class Details:
                 errors.append(_rejection(error))
         fields = (inner for each in kind.fields for inner in (each, *getattr(each.property.items, "attributes", ())))
         names = {name for each in fields for name in each.property.details}
-        queries = (*(each for each in kind.queries if each.name in names), *kind.imports.queries)
+        for_import = (*kind.imports.queries, *kind.imports.related(observation.row))
+        queries = (*(each for each in kind.queries if each.name in names), *for_import)
         return await self.add(
             kind, target, observation, (*queries, *(kind.health.queries if kind.health else ())), errors
         )

@@ -145,6 +145,8 @@ class ObjectImporter:
             return "owned by an application"
         if (type_, *listed.parts) in (("ROLE", scope.provider_role), ("USER", scope.provider_user)):
             return LOGIN_REASON
+        if type_ in ("USER", "ROLE") and listed.owner in scope.provisioners:
+            return f"managed by an identity provider through role {listed.owner}"
         if reason := scope.claimed.reason(identity):
             return reason
         return "" if any(map(scope.is_requested, kinds)) else _ON_REQUEST

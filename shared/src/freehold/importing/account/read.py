@@ -39,7 +39,13 @@ async def read_account(scope: ImportScope) -> ImportResult:
         await objects.read(),
         await BindingImporter(scope, details, objects.reserved).read(),
         await read_access(
-            reader, scope.selection, scope.inventory, scope.progress, scope.claimed.claims, scope.excluded_principals
+            reader,
+            scope.selection,
+            scope.inventory,
+            scope.progress,
+            scope.claimed.claims,
+            scope.excluded_principals,
+            provisioners=scope.provisioners,
         ),
     ]
     not_visible = await describe_gaps(scope)

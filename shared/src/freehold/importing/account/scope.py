@@ -51,6 +51,11 @@ class ImportScope:
             **{Principal.role(each): "part of the registry" for each in self.claimed.registry_roles},
         }
 
+    @property
+    def provisioners(self) -> frozenset[str]:
+        """The roles whose users and roles are left to an identity provider. A role that --owner names is not one."""
+        return self.claimed.provisioners.difference(self.selection.owners)
+
     def is_requested(self, kind: Kind) -> bool:
         """Return True if resources of the kind are written. dbt and loaders own most tables and views."""
         return self.selection.has_kind(kind.name, by_default=not (kind.imports.on_request or is_relation(kind)))

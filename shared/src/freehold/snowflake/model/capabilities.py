@@ -15,7 +15,7 @@ from typing import Any, Generic, TypeVar
 
 from freehold.api.reasons import Reason
 from freehold.base import sql
-from freehold.base.identifiers import qualified
+from freehold.base.identifiers import join_exact, qualified, with_arguments
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.snowflake.model.observation import (
@@ -239,6 +239,49 @@ class BindingSearch:
     read: Callable[[Target, Row], Iterable[FoundBinding]]
 
 
+@dataclass(frozen=True, slots=True)
+class FoundGrant:
+    """The existing privileges of one grantee on one securable. A role is granted as USAGE on that role.
+
+    Attributes:
+        type: The type of the securable as in GRANT, or ACCOUNT.
+        parts, arguments: The exact name of the object, or of the container for a future or inherited grant.
+        future: True for a future or inherited grant.
+    """
+
+    privileges: Sequence[str]
+    type: str
+    parts: tuple[str, ...]
+    arguments: tuple[str, ...] | None = None
+    future: bool = False
+    inherited: bool = False
+
+    @property
+    def name(self) -> str:
+        """The name as a spec has it. Empty for the account."""
+        return with_arguments(spec_name(self.parts), self.arguments)
+
+
+def spec_name(parts: tuple[str, ...]) -> str:
+    """Return the value of a field that has either one exact name or a dotted name."""
+    return join_exact(parts) if parts[1:] else "".join(parts)
+
+
+@dataclass(frozen=True, kw_only=True)
+class GrantImport:
+    """The existing grants that a kind describes.
+
+    Attributes:
+        grantees: The field for the grantee, by its type in GRANT.
+        accepts: Returns True for a privilege and a securable type that the kind grants.
+        fields: Returns the other fields, except for withGrantOption.
+    """
+
+    grantees: Mapping[str, str]
+    accepts: Callable[[str, str], bool]
+    fields: Callable[[FoundGrant], Mapping[str, object]]
+
+
 @dataclass(frozen=True, kw_only=True)
 class ImportOptions:
     """Options for `freehold import`, which otherwise writes each field as its codec's `spec_value`.
@@ -247,17 +290,23 @@ class ImportOptions:
         adjust: Returns the fields that depend on others, by manifest name. None removes a field. It receives the
             observation and the values so far. It raises ValueError with the reason if no spec describes the object.
         queries: Queries that only `adjust` reads.
+        related: Returns more such queries, for other objects that the SHOW row names.
         is_system: Returns True for the SHOW row of an object that Snowflake itself creates.
         is_preferred: Returns False for a SHOW row that the kind can adopt, but that another kind describes better.
         searches: Find the bindings of a binding kind.
+        grants: Takes the place of `searches` for a grant, because all grants are listed together.
+        provisioner: The field with the role through which an identity provider manages users and roles.
         on_request: The kind is imported only if it is named. This is implied for tables and views.
     """
 
     adjust: Callable[[Observation, Mapping[str, Any]], Mapping[str, object]] = lambda _observation, _values: {}
     queries: tuple[Query, ...] = ()
+    related: Callable[[Row], Iterable[Query]] = lambda _row: ()
     is_system: Callable[[Row], bool] = lambda _row: False
     is_preferred: Callable[[Row], bool] = lambda _row: True
     searches: tuple[BindingSearch, ...] = ()
+    grants: GrantImport | None = None
+    provisioner: str = ""
     on_request: bool = False
 
 

@@ -215,3 +215,13 @@ async def test_users_of_a_privileged_role_are_imported_only_on_request() -> None
     estate = granted_account("GRANT ROLE ACCOUNTADMIN TO USER JOE")
     assert "ACCOUNTADMIN" not in role_access(await read(estate))
     assert role_access(await read(estate, roles=("ACCOUNTADMIN",)))["ACCOUNTADMIN"]["members"] == {"users": ["JOE"]}
+
+
+async def test_selected_kind_takes_the_place_of_role_access() -> None:
+    result = await read(granted_account(), roles=("TEAM",), kinds=frozenset({"AccountRoleAssignment"}))
+    assert {"roleName": "TEAM", "toUser": "JANE"} in [each.spec for each in result.resources]
+
+
+async def test_grants_that_need_another_kind_are_counted_as_skipped() -> None:
+    result = await read(granted_account(), roles=("TEAM",), kinds=frozenset({"RoleAccess"}))
+    assert "needs --kind GrantPrivilegesToAccountRole" in [each.reason for each in result.skipped]

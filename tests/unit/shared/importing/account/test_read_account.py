@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -11,10 +13,10 @@ import pytest
 from freehold.base.identity import Identity, Name
 from freehold.claims.store import parse_claim
 from freehold.importing import inventory as inventory_module
+from freehold.importing.access.resources import GRANT_KINDS
 from freehold.importing.account.claimed import read_claimed
 from freehold.importing.account.read import NothingSelected, read_account
 from freehold.importing.account.scope import ImportScope
-from freehold.importing.grants import GRANT_KINDS
 from freehold.importing.inventory import Inventory
 from freehold.importing.reader import AccountReader, Progress
 from freehold.importing.result import ImportResult
@@ -219,3 +221,74 @@ async def test_adoption_sends_a_secret_unless_it_is_assumed_to_be_applied(assume
     assert len(await rig.reconcile(key)) == (not assume_applied)
     rig.secrets["s"] = "1", {"k": "b"}
     assert len(await rig.reconcile(key)) == 1
+
+
+SCIM = (
+    'CREATE ROLE "idp"',
+    'GRANT ROLE "idp" TO ROLE ACCOUNTADMIN',
+    "CREATE SECURITY INTEGRATION I TYPE = SCIM SCIM_CLIENT = 'GENERIC' RUN_AS_ROLE = '\"idp\"' ENABLED = TRUE",
+    'GRANT CREATE USER, CREATE ROLE ON ACCOUNT TO ROLE "idp"',
+)
+
+
+async def test_users_groups_and_members_of_a_custom_scim_role_are_skipped() -> None:
+    rig = account(*SCIM, "CREATE USER U")
+    for each in ("CREATE USER SYNCED", "CREATE ROLE G", "GRANT ROLE G TO USER SYNCED", "GRANT ROLE G TO ROLE SYSADMIN"):
+        rig.sql(each, "idp")
+    result = await read(rig, kinds=["User", "AccountRole", "RoleAccess"])
+    assert set(specs(result)) == {"User U", "AccountRole R", "AccountRole idp"}
+    assert reasons(result)["user SYNCED"] == "managed by an identity provider through role idp"
+    assert reasons(result)["ROLE G TO USER SYNCED"] == "role granted by SCIM"
+    assert {"roleName": "G", "members": {"roles": ["SYSADMIN"]}} in [each.spec for each in result.resources]
+    assert list(specs(await read(rig, kinds=["User"], owners=['"idp"']))) == ["User SYNCED"]
+
+
+async def test_unreadable_scim_role_is_reported() -> None:
+    rig = account(*SCIM)
+    rig.rewrite_rows = lambda text, rows: () if text.startswith("DESCRIBE SECURITY INTEGRATION") else rows
+    (phrase,) = (await read(rig, kinds=["User"])).not_visible
+    assert phrase.startswith("runAsRole of security integration I")
+
+
+async def test_iceberg_tables_have_the_type_of_their_catalog() -> None:
+    arn = "'arn:aws:iam::123456789012:role/r'"
+    rig = account(
+        "CREATE EXTERNAL VOLUME V STORAGE_LOCATIONS = "
+        f"((NAME = 'a' STORAGE_PROVIDER = 'S3' STORAGE_BASE_URL = 's3://b/' STORAGE_AWS_ROLE_ARN = {arn}))",
+        f"CREATE CATALOG INTEGRATION C CATALOG_SOURCE = GLUE TABLE_FORMAT = ICEBERG GLUE_AWS_ROLE_ARN = {arn} "
+        "GLUE_CATALOG_ID = '123456789012' CATALOG_NAMESPACE = 'n' ENABLED = TRUE",
+        *(f"CREATE ICEBERG TABLE D.S.{t} EXTERNAL_VOLUME = 'V' CATALOG = 'C' CATALOG_TABLE_NAME = '{t}'" for t in "AB"),
+    )
+    assert [each["catalogType"] for each in specs(await read(rig, kinds=["IcebergTable"])).values()] == ["GLUE"] * 2
+    assert rig.queries.count('DESCRIBE CATALOG INTEGRATION "C"') == 1
+
+
+@pytest.mark.parametrize(
+    "header",
+    [
+        'FUNCTION "F"("A" NUMBER(38,0), "B" VARCHAR DEFAULT null)',
+        'FUNCTION D.S.F("A" NUMBER(38,0), "B" VARCHAR(16777216) DEFAULT null)',
+        '"F"(A NUMBER, B VARCHAR DEFAULT null)',
+        'FUNCTION "F"("A" INTEGER, "B" STRING DEFAULT null)',
+    ],
+    ids=["usual", "qualified", "as in the SQL reference", "ENABLE_GET_DDL_USE_DATA_TYPE_ALIAS"],
+)
+async def test_default_of_an_argument_is_read_from_each_form_of_get_ddl(header: str) -> None:
+    rig = account("CREATE FUNCTION D.S.F(A INT, B STRING DEFAULT NULL) RETURNS INT AS 'A'")
+    ddl = f"CREATE OR REPLACE {header}\nRETURNS NUMBER(38,0)\nAS 'A';"
+    rig.rewrite_rows = lambda text, rows: [{"ddl": ddl}] if "GET_DDL" in text else rows
+    (spec,) = specs(await read(rig, kinds=["FunctionSQL"])).values()
+    assert [(each["name"], each.get("defaultValue")) for each in spec["arguments"]] == [("A", None), ("B", "null")]
+
+
+def test_importer_has_no_name_of_a_kind() -> None:
+    package = Path(inventory_module.__file__).parent
+    # The resource types of other tools can only be mapped by name.
+    files = (each for each in package.rglob("*.py") if each.parent.name not in ("terraform", "permifrost"))
+    words = {(each.name, word) for each in files for word in re.findall(r'"(\w+)"', each.read_text())}
+    assert not [each for each in words if each[1] in KINDS]
+
+
+def test_every_binding_kind_declares_how_it_is_imported() -> None:
+    bindings = (each for each in KINDS.values() if each.has_bindings)
+    assert {each.name for each in bindings if not each.imports.searches} == set(GRANT_KINDS)

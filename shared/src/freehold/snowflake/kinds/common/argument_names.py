@@ -17,7 +17,7 @@ ExactNames = Callable[[str], Collection[str]]
 """Returns the names that a body refers to in their case-sensitive spelling."""
 
 _DDL_HEADER = re.compile(r'(?:"[^"]*+"|[^"(])*+\(')
-_DDL_ARGUMENT = re.compile(r'("(?:[^"]|"")++" (?:(?! DEFAULT ).)++)(?: DEFAULT (.+))?', re.DOTALL)
+_DDL_ARGUMENT = re.compile(r'((?:"(?:[^"]|"")++"|[^" ]++) (?:(?! DEFAULT ).)++)(?: DEFAULT (.+))?', re.DOTALL)
 _TYPE_DELIMITER = re.compile(r'"[^"]*"|[(),]')
 
 
@@ -85,7 +85,10 @@ def described_arguments(signature: str) -> list[dict[str, str]]:
 
 
 def declared_arguments(ddl: str) -> list[dict[str, str]]:
-    """Like `described_arguments` for a result of GET_DDL, which also has the full types and the default values."""
+    """Like `described_arguments` for a result of GET_DDL, which also has the full types and the default values.
+
+    The examples of GET_DDL in the Snowflake SQL reference have argument names both with and without quotes.
+    """
     header, arguments = _DDL_HEADER.match(ddl), []
     parts = [_DDL_ARGUMENT.fullmatch(each) for each in lexer.split_list(ddl[header.end() :])] if header else [None]
     for each in parts:

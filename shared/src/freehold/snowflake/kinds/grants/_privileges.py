@@ -20,13 +20,14 @@ from freehold.snowflake.kinds.common.object_references import SecurableResolver,
 from freehold.snowflake.kinds.grants import _inherited
 from freehold.snowflake.kinds.grants._assignments import grant_statement, revoke_statement
 from freehold.snowflake.kinds.grants._fields import AllObjects, FutureObjects, GrantSpec, OnSchema, OnSchemaObject
-from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, merge_into_oldest
+from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.model.capabilities import BindingStatements, FoundGrant, ListQuery, merge_into_oldest
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.references import resolve_field
 from freehold.snowflake.sql import bindings, privileges
 from freehold.snowflake.sql.bindings import BindingPart
-from freehold.snowflake.sql.securables import type_for_plural
+from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
 
 _IMPORTED = "IMPORTED PRIVILEGES"
 _ONE_SIDED_COLUMNS = frozenset({"granted_by_role_type", "is_inherited"})
@@ -250,3 +251,26 @@ GRANT_STATEMENTS = BindingStatements(
     is_grant=True,
 )
 """Statements that list, grant and revoke privileges."""
+
+
+def is_regular_privilege(privilege: str, object_type: str) -> bool:
+    """Return False for ownership and for the grant of a role, which have their own kinds."""
+    return privilege != "OWNERSHIP" and not Grant(privilege, object_type, ()).is_membership
+
+
+def imported_objects(found: FoundGrant) -> Mapping[str, object]:
+    """Return the selector of a future or inherited grant."""
+    container = ("inAccount", "inDatabase", "inSchema")[len(found.parts)]
+    return {"objectTypePlural": SECURABLES[found.type].plural, container: found.name or True}
+
+
+def imported_fields(found: FoundGrant, outside_schemas: Mapping[str, object]) -> Mapping[str, object]:
+    """Return the privileges and the selector. `outside_schemas` selects the account or an object directly in it."""
+    selector = outside_schemas
+    if found.type == "SCHEMA" and not found.inherited:
+        selector = {"onSchema": {"futureSchemasInDatabase" if found.future else "schemaName": found.name}}
+    elif found.future:
+        selector = {"onSchemaObject": {"inherited" if found.inherited else "future": imported_objects(found)}}
+    elif found.parts[1:]:
+        selector = {"onSchemaObject": {"objectType": found.type, "objectName": found.name}}
+    return {"privileges": found.privileges, **selector}

@@ -11,6 +11,7 @@ from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName
 from freehold.snowflake.kinds.grants import _assignments
 from freehold.snowflake.kinds.grants._assignments import grant_option
+from freehold.snowflake.model.capabilities import GrantImport, ImportOptions
 from freehold.snowflake.model.fields import identifying, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
@@ -71,5 +72,12 @@ ACCOUNT_ROLE_ASSIGNMENT = BindingKind(
             "withGrantOption is not supported for a user; remove the field",
             "withGrantOption",
         ),
+    ),
+    imports=ImportOptions(
+        grants=GrantImport(
+            grantees={"ROLE": "toRole", "USER": "toUser"},
+            accepts=lambda privilege, object_type: (privilege, object_type) == ("USAGE", "ROLE"),
+            fields=lambda found: {"roleName": found.name},
+        )
     ),
 )

@@ -11,6 +11,7 @@ from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName, split_exact
 from freehold.snowflake.kinds.grants import _assignments
 from freehold.snowflake.kinds.grants._assignments import grant_option
+from freehold.snowflake.model.capabilities import GrantImport, ImportOptions
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
@@ -77,5 +78,12 @@ DATABASE_ROLE_ASSIGNMENT = BindingKind(
             "withGrantOption is not supported for a share; remove the field",
             "withGrantOption",
         ),
+    ),
+    imports=ImportOptions(
+        grants=GrantImport(
+            grantees={"ROLE": "toRole", "DATABASE ROLE": "toDatabaseRole", "SHARE": "toShare"},
+            accepts=lambda privilege, object_type: (privilege, object_type) == ("USAGE", "DATABASE ROLE"),
+            fields=lambda found: {"databaseRole": found.name},
+        )
     ),
 )

@@ -23,7 +23,13 @@ from freehold.snowflake.kinds.common.grant_rows import matches_securable, normal
 from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
 from freehold.snowflake.kinds.grants import _privileges
 from freehold.snowflake.kinds.grants._fields import AllObjects, FutureObjects
-from freehold.snowflake.model.capabilities import BindingStatements, ListQuery, Transfer
+from freehold.snowflake.model.capabilities import (
+    BindingStatements,
+    GrantImport,
+    ImportOptions,
+    ListQuery,
+    Transfer,
+)
 from freehold.snowflake.model.codecs import BoundName, Codec
 from freehold.snowflake.model.fields import identifying, prop, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
@@ -331,4 +337,12 @@ GRANT_OWNERSHIP = BindingKind(
     ),
     validate=lambda spec: object_references.reference_errors(spec.object_ref, spec.object_type),
     warnings=_warnings,
+    # The owner of an existing object is imported as its useRole.
+    imports=ImportOptions(
+        grants=GrantImport(
+            grantees={"ROLE": "accountRole", "DATABASE ROLE": "databaseRole"},
+            accepts=lambda privilege, _object_type: privilege == "OWNERSHIP",
+            fields=lambda found: {"future": _privileges.imported_objects(found)},
+        )
+    ),
 )

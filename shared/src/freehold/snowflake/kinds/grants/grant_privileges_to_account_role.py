@@ -18,6 +18,7 @@ from freehold.snowflake.kinds.grants._fields import (
     OnSchema,
     OnSchemaObject,
 )
+from freehold.snowflake.model.capabilities import FoundGrant, GrantImport, ImportOptions
 from freehold.snowflake.model.fields import identifying, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
@@ -75,6 +76,11 @@ def _validate(spec: GrantPrivilegesToAccountRoleSpec) -> Iterator[str]:
     yield from _privileges.grant_errors(spec, _securable_type(spec))
 
 
+def _imported(found: FoundGrant) -> Mapping[str, object]:
+    on_object = {"objectType": found.type, "objectName": found.name}
+    return _privileges.imported_fields(found, {"onAccountObject": on_object} if found.parts else {"onAccount": True})
+
+
 GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = BindingKind(
     spec=GrantPrivilegesToAccountRoleSpec,
     domain=Domain.ACCOUNT,
@@ -90,4 +96,7 @@ GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = BindingKind(
     ),
     validate=_validate,
     warnings=lambda spec: _privileges.grant_warnings(spec, _securable_type(spec)),
+    imports=ImportOptions(
+        grants=GrantImport(grantees={"ROLE": "accountRole"}, accepts=_privileges.is_regular_privilege, fields=_imported)
+    ),
 )

@@ -13,6 +13,7 @@ from freehold.base.identity import Name as Named
 from freehold.snowflake.kinds.common.object_references import SecurableResolver
 from freehold.snowflake.kinds.grants import _privileges
 from freehold.snowflake.kinds.grants._fields import PRIVILEGE_RULES, GrantSpec, OnSchema, OnSchemaObject
+from freehold.snowflake.model.capabilities import GrantImport, ImportOptions
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
@@ -87,4 +88,11 @@ GRANT_PRIVILEGES_TO_DATABASE_ROLE = BindingKind(
     ),
     validate=_validate,
     warnings=lambda spec: _privileges.grant_warnings(spec, _securable_type(spec)),
+    imports=ImportOptions(
+        grants=GrantImport(
+            grantees={"DATABASE ROLE": "databaseRole"},
+            accepts=_privileges.is_regular_privilege,
+            fields=lambda found: _privileges.imported_fields(found, {"onDatabase": found.name}),
+        )
+    ),
 )

@@ -16,13 +16,13 @@ from freehold.base.identifiers import (
     split_in_database,
     split_in_schema,
 )
-from freehold.base.identity import Binding
+from freehold.base.identity import Binding, namespace_class_of
 from freehold.snowflake.kinds.common.grant_rows import list_by_object, normalize_type
 from freehold.snowflake.kinds.common.object_references import SecurableResolver, errors_at, parse_object_name
 from freehold.snowflake.kinds.grants import _privileges
 from freehold.snowflake.kinds.grants._assignments import revoke_statement
 from freehold.snowflake.kinds.grants._fields import PrivilegesSpec
-from freehold.snowflake.model.capabilities import BindingStatements, ListQuery
+from freehold.snowflake.model.capabilities import BindingStatements, FoundGrant, GrantImport, ImportOptions, ListQuery
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Row
@@ -170,6 +170,10 @@ def _grant(binding: Binding, _spec: Any) -> sql.Sql:
     return sql.sql("GRANT {it}", it=sql.name_sql(binding))
 
 
+def _imported(found: FoundGrant) -> Mapping[str, object]:
+    return {"privileges": found.privileges, f"on{found.type.rpartition(' ')[2].capitalize()}": found.name}
+
+
 GRANT_PRIVILEGES_TO_SHARE = BindingKind(
     spec=GrantPrivilegesToShareSpec,
     domain=Domain.ACCOUNT,
@@ -201,4 +205,11 @@ GRANT_PRIVILEGES_TO_SHARE = BindingKind(
         ),
     ),
     validate=_validate,
+    imports=ImportOptions(
+        grants=GrantImport(
+            grantees={"SHARE": "share"},
+            accepts=lambda _privilege, object_type: namespace_class_of(object_type) in _FIELD_BY_TYPE,
+            fields=_imported,
+        )
+    ),
 )

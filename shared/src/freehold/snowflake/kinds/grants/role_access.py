@@ -7,8 +7,8 @@ the Snowflake SQL reference.
 from __future__ import annotations
 
 import json
-from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
 from operator import attrgetter
 from typing import Annotated, Any, Literal
@@ -21,7 +21,14 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, PrinterColumn, exactly_one, with_cel_rules
 from freehold.api.text import Names, OneOf, Text
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, qualified, split_exact, split_exact_signature
+from freehold.base.identifiers import (
+    InvalidName,
+    join_exact,
+    qualified,
+    split_exact,
+    split_exact_signature,
+    with_arguments,
+)
 from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.snowflake.kinds.common.object_references import errors_at, parse_object_name
@@ -39,7 +46,7 @@ from freehold.snowflake.kinds.grants.access_entries import (
 )
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, depth_of, role_part
 from freehold.snowflake.kinds.grants.access_levels import LEVELS
-from freehold.snowflake.model.capabilities import BindingStatements
+from freehold.snowflake.model.capabilities import BindingStatements, spec_name
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
@@ -344,6 +351,32 @@ def _for_first_grant(name: str) -> Any:
         return getattr(statements, name)(grant, *arguments)
 
     return call
+
+
+def imported_spec(role: Parts, entries: Sequence[Entry]) -> dict[str, Any]:
+    """Return the spec that has these entries."""
+    lists: defaultdict[str, list[Any]] = defaultdict(list)
+    members: defaultdict[str, list[str]] = defaultdict(list)
+    for entry in entries:
+        if entry.type == "USER" and MEMBER in entry.privileges:
+            members["users"].append(entry.parts[0])
+        elif entry.type in ROLE_TYPES:
+            (members["roles"] if MEMBER in entry.privileges else lists["memberOf"]).append(join_exact(entry.parts))
+        else:
+            lists[LIST_BY_TYPE.get(entry.type, "objects")].append(_imported_item(entry))
+    spec: dict[str, Any] = {"databaseRole" if role[1:] else "roleName": spec_name(role), **lists}
+    return {**spec, "members": dict(members)} if members else spec
+
+
+def _imported_item(entry: Entry) -> dict[str, Any]:
+    item = {
+        "type": None if entry.type in LIST_BY_TYPE else entry.type,
+        "name": with_arguments(join_exact(entry.parts), entry.arguments),
+        "except": [join_exact(each) for each in entry.excluded],
+        "level": entry.level,
+        "privileges": list(entry.privileges),
+    }
+    return {field: value for field, value in item.items() if value}
 
 
 ROLE_ACCESS = BindingKind(

@@ -19,7 +19,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, at_most_one, only_when, required_exactly_when
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import quote, split_exact, split_in_schema
+from freehold.base.identifiers import quote, split_exact, split_in_schema, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.iceberg import _columns
@@ -41,7 +41,15 @@ from freehold.snowflake.model.codecs import Choice, Codec, IdentifierLiteral, Op
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import Options, clause, comment, custom, items, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, column
+from freehold.snowflake.model.observation import (
+    DESCRIBE_QUERY,
+    PARSE_ERRORS,
+    UNKNOWN,
+    Observation,
+    Row,
+    column,
+    describe_property,
+)
 from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Target, any_change, set_to, spec_fields
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql import lexer
@@ -368,16 +376,27 @@ _RULES = (
 )
 
 
-def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
-    """SHOW does not name the type of an external catalog. REST allows every field that GLUE does."""
+def _catalog_queries(row: Row) -> Iterator[Query]:
+    """SHOW does not name the type of an external catalog."""
+    if row.get("iceberg_table_type") != _MANAGED and (name := row.get("catalog_name")):
+        yield Query("catalog", lambda _table: Target("CATALOG INTEGRATION", (unquote(str(name)),)).describe())
+
+
+def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
     if values.get("catalogType") == _MANAGED:
         # Snowflake appends a random suffix to the base location.
         location = str(values.get("baseLocation")).rpartition(".")[0].rstrip("/")
         is_default = location == "/".join(values[each] for each in ("databaseName", "schemaName", "name"))
         return {"catalog": None, "baseLocation": None if is_default else location or None}
-    if "catalogTableName" not in values and "baseLocation" not in values:
+    rows = tuple(row for each in _catalog_queries(observation.row) for row in each.rows(observation))
+    catalog = Observation({}, details={DESCRIBE_QUERY: rows})
+    if "catalogTableName" in values:
+        # REST allows every field that GLUE does, so it also fits a catalog that the role cannot describe.
+        catalog_type = "GLUE" if describe_property("CATALOG_SOURCE")(catalog) == "GLUE" else "REST"
+    elif "baseLocation" in values and describe_property("TABLE_FORMAT")(catalog) != "ICEBERG":
+        catalog_type = "DELTA_FILES"
+    else:
         raise ValueError("Snowflake does not return metadataFilePath")
-    catalog_type = "REST" if "catalogTableName" in values else "DELTA_FILES"
     inapplicable = {name for types, names in _ONLY_FOR.items() if catalog_type not in types for name in names.split()}
     return {**dict.fromkeys((*inapplicable, "columns")), "catalogType": catalog_type}
 
@@ -417,5 +436,5 @@ ICEBERG_TABLE = ObjectKind(
     write_only={"pathLayout": (lambda spec: spec.path_layout, "FLAT")},
     rules=_RULES,
     validate=_validate,
-    imports=ImportOptions(adjust=_imported),
+    imports=ImportOptions(adjust=_imported, related=_catalog_queries),
 )

@@ -13,7 +13,13 @@ from freehold.api.text import Text
 from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, adopts_only
 from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEGRATION, mandatory
 from freehold.snowflake.kinds.sso._fields import DISABLE_IF_KEPT, GrantedRole, NetworkPolicyName, subtype
-from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, SecretOutput, StatusOptions
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    CreateOptions,
+    ImportOptions,
+    SecretOutput,
+    StatusOptions,
+)
 from freehold.snowflake.model.codecs import IdentifierLiteral
 from freehold.snowflake.model.fields import comment, described, ref
 from freehold.snowflake.model.observation import column
@@ -72,4 +78,5 @@ SCIM_INTEGRATION = IntegrationKind(
             "syncPassword",
         ),
     ),
+    imports=ImportOptions(provisioner="runAsRole"),
 )

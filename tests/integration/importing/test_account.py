@@ -78,6 +78,14 @@ def test_default_connection_only_reads_and_gives_the_same_bytes_twice(emulator: 
     assert files("first") == files("second")
 
 
+def test_observe_adopts_nothing_and_a_connection_logs_in_once(emulator: EmulatorProcess) -> None:
+    before = len(emulator.logins("ADMIN"))
+    assert run("--schema", "SALES.RAW", "--kind", "Schema", "--observe").exit_code == 0
+    spec = yaml.safe_load(files("manifests")["schemas/sales.raw.yaml"])["spec"]
+    assert spec["managementPolicies"] == {"observeOnly": True}
+    assert len(emulator.logins("ADMIN")) == before + 1
+
+
 def test_provider_config_in_a_file_needs_no_use_role_for_its_own_objects(emulator: EmulatorProcess) -> None:
     result = run("--provider-file", "config.yaml", "--allowed-hosts", emulator.host, "--kind", "Schema,User")
     assert result.exit_code == 0, result.output
@@ -145,3 +153,7 @@ def test_error_writes_nothing(arguments: str, message: str) -> None:
     result = run(*arguments.split())
     assert (result.exit_code, Path("manifests").exists()) == (2, False)
     assert message in result.stderr
+
+
+def test_progress_is_shown_on_standard_error() -> None:
+    assert "Listing objects...\nReading objects...\n" in run("--kind", "Database").stderr

@@ -27,6 +27,7 @@ from tests.integration.snowflake.helpers import PASSWORD
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="the driver would open the real browser")
 
+REGISTRY = RegistrySpec.model_validate({"database": "D", "schema": "S", "role": "DEPUTY"})
 BROWSER = """#!{python}
 import ssl, sys, urllib.request
 urllib.request.urlopen(sys.argv[1], context=ssl.create_default_context(cafile="{ca}"))
@@ -115,9 +116,8 @@ async def test_command_asks_once(
 ) -> None:
     for key, value in keys.items():
         monkeypatch.setenv(f"SNOWFLAKE_{key}", value)
-    registry = RegistrySpec.model_validate({"database": "D", "schema": "S", "role": "DEPUTY"})
     async with open_login(LoginOptions(), None, "team") as login:
-        claimed = await read_claimed(login.reader, Inventory(login.reader, Progress()), (), registry)
+        claimed = await read_claimed(login.reader, Inventory(login.reader, Progress()), (), REGISTRY)
         await asyncio.gather(*(login.reader.query(keywords("SELECT 1")) for _ in range(5)))
 
     assert [{key: each.get(key) for key in sent} for each in provider.logins] == [sent]
@@ -132,3 +132,11 @@ async def test_failure_names_the_connection(provider: IdentityProvider, monkeypa
     with pytest.raises(LoginFailed, match="connection default"):
         async with open_login(LoginOptions(), None, "team"):
             pass
+
+
+@pytest.mark.usefixtures("provider")
+async def test_registry_that_the_role_cannot_see_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("SNOWFLAKE_AUTHENTICATOR", "externalbrowser")
+    async with open_login(LoginOptions(login_role="OPERATOR"), None, "team") as login:
+        claimed = await read_claimed(login.reader, Inventory(login.reader, Progress()), (), REGISTRY)
+    assert "needs role DEPUTY or RESOLVE ALL" in claimed.not_visible[0]

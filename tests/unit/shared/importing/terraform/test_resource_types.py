@@ -17,6 +17,7 @@ from freehold.importing.terraform.draft import NO_FIELD, NotConvertible
 from freehold.importing.terraform.resource_types import REMOVED_TYPES, TYPES
 from freehold.importing.terraform.state import Instance
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Observation
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.paths import DOCS
 from tests.harness.terraform import RESOURCES, type_of
@@ -29,11 +30,24 @@ CASES = yaml.load(
     Path(__file__).with_name("cases.yaml").read_text().replace("CERTIFICATE", CERTIFICATE), yaml.CSafeLoader
 )
 
+UNMANAGED_OBJECTS = {
+    "account": "ACCOUNT",
+    "cortex_agent": "AGENT",
+    "current_organization_account": "ORGANIZATION ACCOUNT",
+    "listing": "LISTING",
+    "managed_account": "MANAGED ACCOUNT",
+    "mcp_server": "MCP SERVER",
+    "postgres_instance": "POSTGRES INSTANCE",
+    "semantic_view": "SEMANTIC VIEW",
+    "storage_lifecycle_policy": "STORAGE LIFECYCLE POLICY",
+    "user_programmatic_access_token": "PROGRAMMATIC ACCESS TOKEN",
+}
+REJECTED_ROWS = {"hybrid_table": ("TABLE", {"is_hybrid": "Y"}), "job_service": ("SERVICE", {"is_job": "true"})}
 TYPES_WITHOUT_KIND = {
-    *("account", "api_integration_external_mcp_dynamic_client", "api_integration_external_mcp_oauth2", "cortex_agent"),
-    *("current_organization_account", "execute", "grant_application_role", "hybrid_table", "job_service", "listing"),
-    *("managed_account", "mcp_server", "postgres_instance", "semantic_view", "storage_lifecycle_policy"),
-    "user_programmatic_access_token",
+    *UNMANAGED_OBJECTS,
+    *REJECTED_ROWS,
+    *("api_integration_external_mcp_dynamic_client", "api_integration_external_mcp_oauth2", "grant_application_role"),
+    "execute",  # It has no object to adopt, and a SQLStatement would run it again.
 }
 KINDS_WITHOUT_TYPE = {
     "RoleAccess",
@@ -95,6 +109,21 @@ def test_every_type_that_has_a_kind_is_converted_tested_and_documented() -> None
     assert not REMOVED_TYPES.keys() & PROVIDER.keys()
     documented = set(re.findall(r"`snowflake_(\w+)`", (DOCS / "migration/terraform.md").read_text()))
     assert documented >= TYPES_WITHOUT_KIND
+
+
+def test_no_kind_manages_a_type_that_is_not_converted() -> None:
+    objects = [each for each in KINDS.values() if not each.has_bindings]
+    assert {each.object_type for each in objects}.isdisjoint(UNMANAGED_OBJECTS.values())
+    for name, (object_type, row) in REJECTED_ROWS.items():
+        (kind,) = (each for each in objects if each.object_type == object_type)
+        assert name.partition("_")[0] in str(kind.adoption.check(Observation(row)))
+    assert "mcp" not in str(KINDS["APIIntegration"].spec.model_fields["api_provider"].annotation)
+    assert not [each for each in KINDS.values() if "APPLICATION ROLE" in each.object_class]
+
+
+def test_each_type_that_is_not_converted_is_a_failure() -> None:
+    result = convert_state([Instance(each, f"snowflake_{each}", {}) for each in TYPES_WITHOUT_KIND]).result
+    assert {each.source for each in result.failures} == TYPES_WITHOUT_KIND
 
 
 def test_every_kind_that_the_provider_has_is_written_and_no_secret_is() -> None:

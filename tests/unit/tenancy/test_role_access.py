@@ -108,7 +108,7 @@ async def test_identical_entry_is_a_conflict_and_an_overlap_is_not(account: Shar
     [
         {"name": "SALES.*.*", "except": ["SALES.PRIVATE.NONE"]},
         {"name": "SALES.*.*", "except": ["SALES.*.NONE"]},
-        {"name": "SALES.PRIVATE.*"},
+        {"name": "SALES.PRIVATE*.*"},
     ],
 )
 async def test_owner_of_a_schema_decides_despite_an_exception_or_a_table_named_like_the_pattern(

@@ -67,11 +67,21 @@ class AccessPermissions:
         owners = OwnerLookup(subject.get, self.account, subject.namespace)
         registries = [each.spec for each in subject.policy.registries() if each.account == self.account]
         verb: Verb = "observe" if subject.spec.management_policies.observe_only else "grantOn"
+
+        async def is_current(claim: ClaimSpec) -> bool:
+            identity, proof = claim.identity.identity, claim.ownership
+            listed = state.creation_times(claim.identity.namespace_class, identity.parts)
+            return not listed or (proof is not None and proof.created_on in listed)
+
+        async def is_refused(touched: TouchedObject) -> bool:
+            answer = await owners.ask(touched)
+            return answer.consent is Consent.REFUSED or await owners.find_outdated(touched, is_current) is not None
+
         for entry in entries:
             only_usage = entry.type != "DATABASE" or entry.selectors[0].privileges == ("USAGE",)
             for touched in dict.fromkeys(_matches(entry, state.inventory)):
                 is_reserved = any(reached_part(each, touched, grants_only_usage=only_usage) for each in registries)
-                if is_reserved or (await owners.ask(replace(touched, verb=verb))).consent is Consent.REFUSED:
+                if is_reserved or await is_refused(replace(touched, verb=verb)):
                     refused.setdefault(entry, []).append(touched.name)
         return refused
 
@@ -96,7 +106,6 @@ def _matches(entry: Entry, inventory: Inventory) -> Iterator[TouchedObject]:
             # An exception for some objects leaves the others of their schema selected.
             whole = tuple(each[:2] for each in selector.excluded if each[2:] == (WILDCARD,))
             schemas = Selector(selector.privileges, "SCHEMA", selector.parts[:2], whole)
-            # An exact name is asked too. At admission, the owner of an object named `*` may have answered for it.
             names = (each for each in inventory.containers(schemas.parts) if not schemas.leaves_out(each))
             yield from (TouchedObject("SCHEMA", each, "grantOn", "") for each in names)
         else:

@@ -19,6 +19,7 @@ from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.common.grant_rows import show_grants_on, show_grants_to
 from freehold.snowflake.kinds.grants.access_grants import Grant, parse_future_row
 from freehold.snowflake.model.observation import Row
+from freehold.snowflake.observer.user_grantees import with_exact_users
 
 
 class GrantReader:
@@ -60,13 +61,14 @@ class GrantReader:
     async def members_of(self, role: Principal) -> list[HeldGrant]:
         """Return the grants of a role to users, roles and shares."""
         query = sql.sql("SHOW GRANTS OF {role}", role=_to_sql(role))
-        return merge(parse_member(role, row) for row in await self._read(query, f"members of {role}", role) or ())
+        rows = await self._read(query, f"members of {role}", role)
+        return merge(parse_member(role, row) for row in await with_exact_users(rows or (), self._reader.query))
 
     async def grants_on(self, securable: Grant) -> list[HeldGrant]:
         """Return the grants to all grantees on the object of a grant."""
         subject = f"grants on {securable.type} {qualified_as_needed(securable.parts)}"
         rows = await self._read(show_grants_on(securable.securable), subject)
-        return merge(parse_holder(securable, row) for row in rows or ())
+        return merge(parse_holder(securable, row) for row in await with_exact_users(rows or (), self._reader.query))
 
     async def future_types_in(self, schema: tuple[str, ...]) -> set[str] | None:
         """Return the types on which any role has a future grant in a schema, or None if they are not known."""

@@ -46,6 +46,7 @@ from freehold.snowflake.model.bulk_grants import BulkGrant
 from freehold.snowflake.model.observation import Row, UnrecognizedRow, select_rows
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.observer.scope_grants import ObjectReads, PartialRead, list_objects
+from freehold.snowflake.observer.user_grantees import with_exact_users
 from freehold.snowflake.planner.role_access import AccessState, Listing, ListingKey, selectors_of
 from freehold.snowflake.planner.scope_grants import Overlap
 from freehold.snowflake.sql.securables import SECURABLES
@@ -230,6 +231,7 @@ class AccessReader:
         # The objects are listed first, so that a future grant has already applied to each of them.
         state = await self.with_objects(AccessState(role), selectors)
         present, future, members = await run_concurrently([partial(read, each) for each in queries])
+        members = await with_exact_users(members, self.observer.query)
         state = _with_rows(state, present, future, members, entries)
         return state if state.complete else await self._read_by_object(state, entries)
 

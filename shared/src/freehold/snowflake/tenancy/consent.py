@@ -13,6 +13,8 @@ from enum import Enum, auto
 from freehold.api.access import AccessRule
 from freehold.api.text import Verb
 from freehold.base.identity import Identity, Name, containers_of
+from freehold.snowflake.kinds.grants.access_entries import exact_prefix, is_pattern, parse_entry
+from freehold.snowflake.kinds.grants.access_grants import ROLE_TYPES
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold.snowflake.tenancy.request import ADOPTION_FIELD, AccessRequest
@@ -51,6 +53,8 @@ def actions(request: AccessRequest, provider_role: str | None) -> Iterator[Touch
     # Objects of other accounts have no claims here.
     objects = [each for each in request.objects if each.type in SECURABLES]
     others = [each for each in objects if each.verb != "createIn"]
+    if any(map(parse_entry, request.names)):
+        others = list(filter(None, map(_without_pattern, others)))
     if request.observes:
         yield from (replace(each, verb="observe") for each in (*filter(None, [request.own_object]), *others))
         return
@@ -61,6 +65,14 @@ def actions(request: AccessRequest, provider_role: str | None) -> Iterator[Touch
             # The adopter of an object that was there before can grant on it.
             yield replace(container, verb="grantOn", field=ADOPTION_FIELD)
     yield from others
+
+
+def _without_pattern(touched: TouchedObject) -> TouchedObject | None:
+    """Replace a pattern by its container, or by None in the account. An object of that very name must not answer."""
+    if touched.verb != "grantOn" or touched.type in ROLE_TYPES or not is_pattern(touched.name):
+        return touched
+    container = exact_prefix(touched.name)
+    return replace(touched, type="SCHEMA" if container[1:] else "DATABASE", name=container) if container else None
 
 
 def _depth(touched: TouchedObject) -> int:

@@ -107,6 +107,7 @@ class Selector:
         excluded: Patterns of objects, or of their containers, that are left out.
         with_future: Also selects the future objects in each container whose objects all match.
         parent_of: For a pattern of databases that a level on schemas implies, the selector of those schemas.
+        refused: Like `excluded`, but exact names, in which `*` is no wildcard.
     """
 
     privileges: tuple[str, ...]
@@ -116,6 +117,7 @@ class Selector:
     arguments: tuple[str, ...] | None = None
     with_future: bool = True
     parent_of: Selector | None = None
+    refused: tuple[Parts, ...] = ()
 
     @cached_property
     def is_pattern(self) -> bool:
@@ -143,7 +145,7 @@ class Selector:
     @cached_property
     def _exclusions(self) -> tuple[set[Parts], set[Parts], list[Parts]]:
         """The names that are left out with all their contents, the containers of those, and the other patterns."""
-        prefixes = {exact_prefix(each) for each in self.excluded if is_plain(each)}
+        prefixes = {exact_prefix(each) for each in self.excluded if is_plain(each)}.union(self.refused)
         containers = {each[:depth] for each in prefixes for depth in range(1, len(each))}
         return prefixes, containers, [each for each in self.excluded if not is_plain(each)]
 
@@ -158,7 +160,7 @@ class Selector:
             yield from (Grant(each, self.type, self.parts, False, self.arguments) for each in self.privileges)
             return
         for name in inventory.find(self.type, self.parts):
-            if not (self.excluded and self.leaves_out(name.parts)):
+            if not ((self.excluded or self.refused) and self.leaves_out(name.parts)):
                 for each in self.privileges:
                     if self.type != "STAGE" or (each == "USAGE") == (name in inventory.external_stages):
                         yield Grant(each, self.type, name.parts, False, name.arguments)
@@ -203,6 +205,7 @@ class Entry:
         parts: Name parts. Except in a membership, `*` matches any characters.
         privileges: Sorted privileges. A membership has the privilege of its `Grant`.
         excluded: Sorted patterns of the `except` field.
+        refused: The names that `without` has left out. They are no part of the binding.
     """
 
     role: Parts
@@ -212,6 +215,7 @@ class Entry:
     privileges: tuple[str, ...] = ()
     excluded: tuple[Parts, ...] = ()
     arguments: tuple[str, ...] | None = None
+    refused: tuple[Parts, ...] = ()
 
     @cached_property
     def selectors(self) -> tuple[Selector, ...]:
@@ -219,15 +223,18 @@ class Entry:
         if not self.type:
             return ()
         privileges = LEVELS[self.type][self.level] if self.level else self.privileges
-        own = Selector(privileges, self.type, self.parts, self.excluded, self.arguments)
+        own = Selector(privileges, self.type, self.parts, self.excluded, self.arguments, refused=self.refused)
         if not (self.level and self.type == "SCHEMA"):
             return (own,)
         whole = tuple(each[:1] for each in self.excluded if set(each[1:]) <= {WILDCARD})
         contents = (
-            Selector(LEVELS[each][self.level], each, (*self.parts, WILDCARD), self.excluded) for each in SCHEMA_CONTENTS
+            Selector(LEVELS[each][self.level], each, (*self.parts, WILDCARD), self.excluded, refused=self.refused)
+            for each in SCHEMA_CONTENTS
         )
         child = own if is_pattern(self.parts[:1]) else None
-        return own, Selector(PARENT_PRIVILEGES, "DATABASE", self.parts[:1], whole, parent_of=child), *contents
+        databases = tuple(each for each in self.refused if not each[1:])
+        parent = Selector(PARENT_PRIVILEGES, "DATABASE", self.parts[:1], whole, parent_of=child, refused=databases)
+        return own, parent, *contents
 
     def expand(self, inventory: Inventory) -> frozenset[Grant]:
         """Return the grants that the entry means."""
@@ -249,7 +256,7 @@ class Entry:
 
     def without(self, names: Iterable[Parts]) -> Entry:
         """Return the entry with further objects or containers left out."""
-        return replace(self, excluded=(*self.excluded, *added)) if (added := tuple(names)) else self
+        return replace(self, refused=(*self.refused, *added)) if (added := tuple(names)) else self
 
     @property
     def written_grants(self) -> Iterator[Grant]:

@@ -1,0 +1,60 @@
+"""RoleAccess with names that look like a pattern or like another name, or that now mean another object."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.harness.tenants.shared_account import SharedAccount, finance, sales
+from tests.unit.tenancy.test_role_access import ACCESS, CREATE_IN, IN_PRIVATE, access, granted, reads
+
+
+@pytest.fixture
+def account() -> SharedAccount:
+    account = SharedAccount()
+    account.allow(allowedSchemas=["SALES.*"], allowedUsers=["*EVE"])
+    return account
+
+
+async def create_in_schema_of_finance(account: SharedAccount, table: str) -> None:
+    await account.create(finance("Schema"), {"databaseName": "SALES", "name": "PRIVATE", **CREATE_IN})
+    await account.create(sales("Table"), {**IN_PRIVATE, "name": table, "columns": [{"name": "N", "type": "INT"}]})
+
+
+@pytest.mark.parametrize("name", ["*", "**"])
+async def test_schema_named_like_a_pattern_blocks_only_itself(account: SharedAccount, name: str) -> None:
+    await account.create(sales("Schema"), {"databaseName": "SALES", "name": name})
+    await account.create(finance("RoleAccess"), reads("SALES.*"))
+    assert {"SALES", "SALES.RAW", "SALES.RAW.<TABLE>"} <= granted(account)
+    assert not [each for each in granted(account) if "*" in each]
+
+
+async def test_table_named_like_a_pattern_does_not_answer_for_its_schema(account: SharedAccount) -> None:
+    await create_in_schema_of_finance(account, "*")
+    spec = access(objects=[{"type": "TABLE", "name": "SALES.PRIVATE.*", "level": "Read"}])
+    assert (await account.denial(ACCESS, spec)).startswith("NotAllowedByOwner")
+
+
+@pytest.mark.parametrize("is_replaced", [False, True])
+async def test_claim_on_an_earlier_table_gives_no_consent_to_a_match(account: SharedAccount, is_replaced: bool) -> None:
+    await create_in_schema_of_finance(account, "T")
+    if is_replaced:
+        account.sql("CREATE OR REPLACE TABLE SALES.PRIVATE.T (SALARY INT)", "R")
+    await account.create(ACCESS, access(objects=[{"type": "TABLE", "name": "SALES.PRIV*.T", "level": "Read"}]))
+    assert granted(account) == (set() if is_replaced else {"SALES.PRIVATE.T"})
+
+
+@pytest.mark.parametrize("prefix", ["", "USER$"])
+@pytest.mark.parametrize("users", [["EVE"], ["USER$EVE"], ["EVE", "USER$EVE"]])
+async def test_user_named_like_a_prefixed_user_is_revoked(
+    account: SharedAccount, prefix: str, users: list[str]
+) -> None:
+    for each in ("EVE", "USER$EVE"):
+        account.sql(f"CREATE USER {each}")
+    account.rewrite_rows = lambda _text, rows: tuple(
+        {**row, "grantee_name": f"{prefix}{row['grantee_name']}"} if row.get("granted_to") == "USER" else row
+        for row in rows
+    )
+    await account.create(ACCESS, access(members={"users": users}))
+    assert len(account.sql("SHOW GRANTS OF ROLE SALES_READER")) == len(users)
+    await account.reconcile(account.delete(ACCESS))
+    assert not account.sql("SHOW GRANTS OF ROLE SALES_READER")

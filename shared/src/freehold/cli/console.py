@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 from collections.abc import Sequence
 from enum import StrEnum
 from itertools import zip_longest
@@ -67,8 +69,9 @@ def print_fields(pairs: Sequence[tuple[str, str]]) -> None:
 
 
 def print_json(document: Any) -> None:
-    """Print a document as indented JSON."""
-    typer.echo(orjson.dumps(document, option=orjson.OPT_INDENT_2))
+    """Print a document as indented JSON, with unprintable characters escaped."""
+    text = orjson.dumps(document, option=orjson.OPT_INDENT_2).decode()
+    typer.echo(re.sub(r"[^\n -~]", lambda each: each[0] if each[0].isprintable() else json.dumps(each[0])[1:-1], text))
 
 
 def error(message: str) -> None:

@@ -181,9 +181,14 @@ def _parse(source: str, stream: IO[bytes] | bytes) -> list[Any]:
         raise ManifestError(str(error)) from error
     except ValueError as error:
         raise ManifestError(f"{source}: {error}") from error
+    check_aliases(source, documents)
+    return documents
+
+
+def check_aliases(source: str, documents: list[Any]) -> None:
+    """Raise ManifestError if expanding the aliases of parsed YAML would take too long."""
     if _count_repeated(documents) > _MAX_REPEATED_VALUES:
         raise ManifestError(f"{source}: YAML aliases repeat more than {_MAX_REPEATED_VALUES:,} values; use fewer")
-    return documents
 
 
 def _count_repeated(documents: list[Any]) -> int:

@@ -18,6 +18,7 @@ from freehold.cli.importing.output import (
     Output,
     ProviderConfigOption,
 )
+from freehold.cli.manifest_files import ManifestError, check_aliases
 
 
 def permifrost(
@@ -39,23 +40,35 @@ def permifrost(
 
     output = Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
     try:
-        result = convert(_load(file))
+        document = _load(file, {})
+        check_aliases(str(file), [document])
+        result = convert(document)
+    except ManifestError as error:
+        raise console.fail(str(error), console.EXIT_USAGE) from error
     except InvalidFile as error:
         raise console.fail(f"{file}: {error}", console.EXIT_USAGE) from error
     output.finish(result)
 
 
-def _load(file: Path, parents: tuple[Path, ...] = ()) -> object:
-    """Parse a YAML file, or exit. `!include PATH` inserts a YAML file relative to this one, as in Permifrost."""
+def _load(file: Path, loaded: dict[Path, object], parents: tuple[Path, ...] = ()) -> object:
+    """Parse a YAML file, or exit. `!include PATH` inserts a YAML file relative to this one, as in Permifrost.
+
+    `loaded` has the files that were included so far, so a repeated one is like an alias.
+    """
 
     class Loader(yaml.SafeLoader):
         pass
 
     def include(loader: Loader, node: yaml.ScalarNode) -> object:
         included = file.parent / loader.construct_scalar(node)
-        if included.suffix not in (".yaml", ".yml"):
-            raise console.fail(f"{file}: !include {included} must name a .yaml or .yml file", console.EXIT_USAGE)
-        return _load(included, (*parents, file.resolve()))
+        chain, target = (*parents, file.resolve()), included.resolve()
+        # Any text is valid YAML, so a key file could end up in a manifest.
+        if target.suffix not in (".yaml", ".yml") or not target.is_relative_to(chain[0].parent):
+            message = f"{file}: !include {included} must name a .yaml or .yml file in {chain[0].parent} or below it"
+            raise console.fail(message, console.EXIT_USAGE)
+        if target not in loaded:
+            loaded[target] = _load(included, loaded, chain)
+        return loaded[target]
 
     Loader.add_constructor("!include", include)
     try:
@@ -65,6 +78,6 @@ def _load(file: Path, parents: tuple[Path, ...] = ()) -> object:
             return yaml.load(stream, Loader)  # noqa: S506  # It is a SafeLoader.
     except OSError as error:
         raise console.fail(f"{file}: {error.strerror}", console.EXIT_USAGE) from error
-    except (yaml.YAMLError, ValueError, RecursionError) as error:
+    except (yaml.YAMLError, ValueError, LookupError, AttributeError, RecursionError) as error:
         problem = " ".join(str(error).split())
         raise console.fail(f"{file} is not valid YAML: {problem}", console.EXIT_USAGE) from error

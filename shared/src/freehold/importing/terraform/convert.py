@@ -33,9 +33,11 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 
 _FREE_TEXT = re.compile(
     r"comment|statement|body|query|action|condition|when|config|header|origin|url\w*|value|tag_value|query_tag"
-    r"|\w+_(statement|definition)|from_specification\w*|session_parameters"
+    r"|\w+_(statement|definition)|from_specification\w*|session_parameters|(ordered_)?allowed_values"
 )
 """Attributes that may have a secret if they are marked as sensitive. The provider itself marks none of them."""
+_DEFINING_BLOCKS = frozenset({"column", "arguments"})
+"""Blocks with free text, such as a default value. Without them, a spec would mean another object."""
 _MALFORMED = (AttributeError, IndexError, KeyError, TypeError, ValueError, StopIteration, RecursionError)
 _ALL_OBJECTS = (
     "Terraform granted this once. Freehold also grants it on objects that were created since, and later ones."
@@ -135,6 +137,8 @@ def _resource_type(instance: Instance) -> ResourceType:
 def drafts(instance: Instance, databases: parameters.DatabaseLevels) -> Iterator[Draft]:
     """Yield the drafts of an instance, each with its complete spec. Raises NotConvertible."""
     resource_type = _resource_type(instance)
+    if marked := instance.sensitive & _DEFINING_BLOCKS:
+        raise NotConvertible(f"a part of {min(marked)} is marked as sensitive; write the manifest by hand")
     first = Draft(resource_type.kind, deepcopy(dict(instance.values)), deepcopy(dict(resource_type.fields)))
     for key in sorted(filter(_FREE_TEXT.fullmatch, instance.sensitive)):
         first.omit(key, "is marked as sensitive, so it is not written")

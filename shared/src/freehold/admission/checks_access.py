@@ -70,7 +70,11 @@ class AccessPermissions:
 
         async def is_current(claim: ClaimSpec) -> bool:
             identity, proof = claim.identity.identity, claim.ownership
-            listed = state.creation_times(claim.identity.namespace_class, identity.parts)
+            listed = {
+                each.created[identity.parts]
+                for (object_type, _), each in state.listings.items()
+                if namespace_class_of(object_type) == identity.namespace_class and identity.parts in each.created
+            }
             return not listed or (proof is not None and proof.created_on in listed)
 
         async def is_refused(touched: TouchedObject) -> bool:

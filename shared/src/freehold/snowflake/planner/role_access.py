@@ -14,7 +14,7 @@ from functools import cached_property
 from freehold.api.access import WILDCARD
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
-from freehold.base.identity import Identity, Name, digest, namespace_class_of
+from freehold.base.identity import Identity, Name, digest
 from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.claims.model import Claim, ClaimSpec
@@ -122,11 +122,6 @@ class AccessState:
         object_type = ("SCHEMA" if grant.parts[1:] else "DATABASE") if grant.future else grant.type
         listing = self.listings.get((object_type, grant.parts[:1] if grant.parts[1:] else ()))
         return listing.created.get(grant.parts, NO_TIMESTAMP) if listing else NO_TIMESTAMP
-
-    def creation_times(self, object_class: str, parts: Parts) -> set[datetime]:
-        """Return the creation times that the listings have for a name."""
-        listings = (each for key, each in self.listings.items() if namespace_class_of(key[0]) == object_class)
-        return {each.created[parts] for each in listings if parts in each.created}
 
     def newest(self, grants: Iterable[Grant]) -> datetime:
         """Return the `created_on` for the proof of an entry that has been applied to these grants."""

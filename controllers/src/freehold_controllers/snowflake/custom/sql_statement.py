@@ -188,7 +188,11 @@ class SQLStatementReconciler(CustomReconciler):
 
     def __init__(self, deps: Dependencies) -> None:
         super().__init__(deps)
-        self._attempted: dict[Key, tuple[int, set[ScriptPurpose]]] = {}
+        self._attempted: dict[Key, tuple[str, int, set[ScriptPurpose]]] = {}
+
+    def forget(self, key: Key) -> None:
+        super().forget(key)
+        self._attempted.pop(key, None)
 
     async def reconcile(self, ctx: ReconcileContext) -> Result:
         self._check_enabled()
@@ -381,10 +385,12 @@ class SQLStatementReconciler(CustomReconciler):
         else:
             await handle.record_progress(None)
             self._deps.record_event(ctx.resource, Reason.DRIFT_CORRECTED, f"spec.{purpose} has run")
-        generation, attempted = self._attempted.setdefault(ctx.key, (ctx.resource.generation, set()))
-        if generation != ctx.resource.generation:
-            attempted = set()
-        self._attempted[ctx.key] = ctx.resource.generation, {*attempted, purpose}
+        self._attempted[ctx.key] = ctx.resource.uid, ctx.resource.generation, {*self._attempts(ctx), purpose}
+
+    def _attempts(self, ctx: ReconcileContext) -> set[ScriptPurpose]:
+        """Return the scripts that have run for this generation of the resource without producing the effect."""
+        uid, generation, attempted = self._attempted.get(ctx.key, ("", 0, set()))
+        return attempted if (uid, generation) == (ctx.resource.uid, ctx.resource.generation) else set()
 
     def _build_proof(
         self,
@@ -404,7 +410,6 @@ class SQLStatementReconciler(CustomReconciler):
     ) -> StatementInput:
         progress, annotations = handle.spec.progress, ctx.resource.annotations
         number = len(progress.completed) + 1 if progress and progress.in_flight else None
-        generation, attempted = self._attempted.get(ctx.key, (ctx.resource.generation, set()))
         return StatementInput(
             spec=spec,
             claim=handle.spec,
@@ -413,7 +418,7 @@ class SQLStatementReconciler(CustomReconciler):
             declared_outcome=annotations.get(OUTCOME_ANNOTATION),
             in_flight=number is not None
             and self._deps.in_flight.is_in_flight(handle.uid, number, statement_timeout(spec)),
-            attempted=attempted if generation == ctx.resource.generation else (),
+            attempted=self._attempts(ctx),
         )
 
     def _check_enabled(self) -> None:

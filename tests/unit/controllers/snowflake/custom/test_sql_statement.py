@@ -387,3 +387,15 @@ async def test_login_details_are_shown_only_for_a_provider_in_the_same_namespace
     await env.settle()
     _, reason, message = env.condition()
     assert (reason, "private-key" in message) == ("SecretNotFound", namespace == "n")
+
+
+async def test_recreated_resource_does_not_inherit_the_attempts_of_the_deleted_one() -> None:
+    env = SqlStatementEnv(observe=OBSERVE, observeExpect=[{"column": "a", "value": "1"}], update=SECOND)
+    env.snowflake.query_rows = lambda: ({"a": 2},) if env.snowflake.ran else ()
+    reconciler = await env.settle(await env.settle())
+    env.delete()
+    await env.settle(await env.settle(reconciler))
+    env.snowflake.ran.clear()
+    env.kube.put(PATH, "x", "n", metadata={"generation": 1}, spec=env.spec)
+    await env.settle(await env.settle(reconciler))
+    assert env.snowflake.ran == [INSERT, SECOND]

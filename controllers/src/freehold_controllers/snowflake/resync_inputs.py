@@ -7,7 +7,7 @@ another reconcile would do nothing. Any difference, including one that is due to
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache
 from importlib.metadata import version
 from typing import Any
@@ -100,6 +100,13 @@ class Settled:
     listings: Mapping[str, str]
     namespaces: Collection[str]
     container: Sequence[str]
+
+    def never_skipped(self) -> Settled | None:
+        """Return the outcome for a resource that has an input which only a reconcile reads.
+
+        No resync matches its hash, but its scope still compares its detail listings. Return None if it has none.
+        """
+        return replace(self, inputs=replace(self.inputs, rows=["unknown"])) if self.listings else None
 
     def record(self, resource: Object, status: Mapping[str, Any]) -> ReconcileInputs | None:
         """Return the record for a new status, or None if that status reports a problem."""

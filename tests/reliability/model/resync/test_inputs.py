@@ -140,6 +140,7 @@ CHANGES: dict[str, tuple[Key, Change]] = {
     "status": (TABLE, lambda rig: rig.stored(TABLE)["status"].update(trackedParameters={"comment": ""})),
     "deleted claim": (TABLE, lambda rig: rig.kube.remove(CLAIM.path, claim_of(rig, "t").name)),
     "create attempt": (TABLE, edit_claim("t", createAttempt={"attempt": 9})),
+    "intent": (TABLE, edit_claim("t", intent={"statement": "DROP", "createdOn": WHEN})),
     "pending revoke": (GRANT, edit_claim("one", withdrawnAt=WHEN)),
     "provider spec": (TABLE, lambda rig: provider(rig)["metadata"].update(generation=2)),
     "provider role": (TABLE, lambda rig: provider(rig)["status"].update(privilegedRoles=["ACCOUNTADMIN"])),
@@ -227,9 +228,21 @@ async def test_resources_are_skipped_again_after_a_deep_resync(monkeypatch: pyte
     async with started(rig) as controller:
         await start_settled(controller)
         later = time.monotonic() + 2 * history.DEEP_RESYNC_INTERVAL.total_seconds()
-        monkeypatch.setattr(history, "time", SimpleNamespace(monotonic=lambda: later))
+        monkeypatch.setattr(history, "time", SimpleNamespace(monotonic=lambda: later, time=time.time))
         assert await controller.reconcile(*await controller.resync()) == set(SPECS)
         assert await controller.resync() == set()
+
+
+async def test_hourly_restarts_do_not_postpone_the_deep_resync(monkeypatch: pytest.MonkeyPatch) -> None:
+    keys, observed, now = {Key("Table", "n", f"t{number}") for number in range(50)}, set[Key](), 0
+    monkeypatch.setattr(history, "time", SimpleNamespace(monotonic=lambda: now, time=lambda: now))
+    async with started(ReconcilerRig(["CREATE ROLE R"])) as controller:
+        while now < history.DEEP_RESYNC_INTERVAL.total_seconds():
+            restarted = history.ReconcileHistory(controller.deps.connector)
+            assert restarted.due_for_deep(keys, ("n", "default")) == set()
+            now += 3600
+            observed |= restarted.due_for_deep(keys, ("n", "default"))
+    assert observed == keys
 
 
 async def test_dropped_schema_is_not_reported_as_an_incomplete_listing() -> None:
@@ -282,6 +295,27 @@ async def test_column_drift_is_corrected_by_one_resync_each_time() -> None:
             assert await controller.reconcile(*await controller.resync()) == {TABLE}
             assert [each["null?"] for each in rig.sql("DESCRIBE TABLE D.S.T")] == ["N", "Y"]
         assert await controller.resync() == set()
+
+
+async def test_column_drift_is_corrected_in_the_database_of_another_namespace() -> None:
+    rig = await create_estate()
+    shared = {"name": "SHARED", "access": [{"namespaces": ["n"], "verbs": ["createIn"]}]}
+    rig.kube.put(KINDS["Database"].resource.path, "shared", "m", metadata={"generation": 1}, spec=shared)
+    schema = rig.apply("Schema", "inner", {"name": "S", "databaseName": "SHARED"})
+    table = rig.apply("Table", "inner", {"name": "T", "schemaRef": {"name": "inner"}, "columns": COLUMNS})
+    async with started(rig) as controller:
+        await controller.reconcile(Key("Database", "m", "shared"), schema, priority=Priority.CREATION)
+        # The table now depends on the schema's claim, which each reconcile verifies.
+        edit_claim("shared", access=[])(rig)
+        await controller.reconcile(table, priority=Priority.CREATION)
+        assert table in await controller.resync()
+        rig.queries.clear()
+        await controller.reconcile(table)
+        assert not any(each.startswith("DESCRIBE") for each in rig.queries)
+        rig.sql("ALTER TABLE SHARED.S.T ALTER COLUMN NOTE SET NOT NULL", "R")
+        assert table in await controller.resync()
+        await controller.reconcile(table)
+    assert [each["null?"] for each in rig.sql("DESCRIBE TABLE SHARED.S.T")] == ["N", "Y"]
 
 
 async def test_listing_in_an_unexpected_form_costs_one_deep_observation() -> None:

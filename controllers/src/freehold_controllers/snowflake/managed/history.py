@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 import time
+import zlib
 from collections.abc import Iterable
 from datetime import timedelta
 
@@ -24,6 +25,16 @@ from freehold_controllers.snowflake.managed.read_only import PlanMetrics
 
 DEEP_RESYNC_INTERVAL = timedelta(hours=6)
 """Default interval between deep observations, which also read parameters and run detail queries."""
+
+
+def _first_deep_delay(offset: float, interval: float) -> float:
+    """Return the seconds until the first deep observation of a resource that is new to this process.
+
+    It is due at the fraction `offset` of each interval on the wall clock, so restarts and moving shards do not keep
+    postponing it. Those of the next tenth of an interval move to the second half of it, which keeps a start cheap.
+    """
+    delay = (offset * interval - time.time()) % interval
+    return max(delay, (interval / 10 + delay) / 2)
 
 
 class ReconcileHistory:
@@ -49,9 +60,12 @@ class ReconcileHistory:
         deep = (self._connector.intervals(*provider).deep or DEEP_RESYNC_INTERVAL).total_seconds()
         now, due = time.monotonic(), set()
         for key in keys:
-            offset = hash(key) % 1000 / 1000
-            # Assume a past deep observation after a restart. The per-key offset and jitter spread the load.
-            if now >= self._last_deep_observation.setdefault(key, now - offset * deep) + deep * (0.9 + offset / 5):
+            # The offset spreads the load, and is the same in every process.
+            offset = zlib.crc32(str(key).encode()) % 1000 / 1000
+            period = deep * (0.9 + offset / 5)
+            if key not in self._last_deep_observation:
+                self._last_deep_observation[key] = now + _first_deep_delay(offset, deep) - period
+            if now >= self._last_deep_observation[key] + period:
                 due.add(key)
         return due
 

@@ -400,9 +400,10 @@ async def reconcile(ctx: ReconcileContext) -> None:
         )
     reported = [each for each in results if each is not None]
     has_timer = ctx.until_next_period or writer.stored.previous_key_expires_at
-    if ctx.may_settle and not (deps.read_only or has_timer or relies_on_claims or writer.skipped or held.stale):
+    if ctx.may_settle and not (deps.read_only or has_timer or writer.skipped or held.stale):
         reserved = wanted.declared.keys() if wanted else ()
-        writer.settled = await _settled(ctx, managed, login, held, reported, prepared.detail_queries, reserved)
+        settled = await _settled(ctx, managed, login, held, reported, prepared.detail_queries, reserved)
+        writer.settled = settled.never_skipped() if settled and relies_on_claims else settled
     await writer.report_success(managed.spec, login, reported)
     # The status no longer tracks the removed fields, so they have been reset.
     await release_reservations(deps, managed, wanted, ctx.cached)

@@ -99,7 +99,9 @@ class SecretCache:
             async with asyncio.timeout(_SYNC_TIMEOUT_SECONDS):
                 await reflector.attempted.wait()
         if not reflector.synced.is_set() and not isinstance(reflector.failure, Forbidden):
-            raise reflector.failure or ApiError(0, "", f"Secret {namespace}/{name}: no response from the API server")
+            error = reflector.failure or ApiError(0, "", f"Secret {namespace}/{name}: no response from the API server")
+            # The stored error would otherwise collect the frames of every reconcile that raises it.
+            raise error.with_traceback(None)
         return reflector
 
     def _start_watch(self, namespace: str, name: str) -> Reflector:

@@ -54,6 +54,8 @@ _FIRST_PAGE_PAUSE_SECONDS = 2.5
 starting process needs the CPU to list other types, join its peers and log in.
 """
 
+_MEMORY_RELEASE_INTERVAL_SECONDS = 60.0
+
 BackgroundTask = Callable[[], Coroutine[None, None, None]]
 """A background task that is not triggered by events."""
 
@@ -184,7 +186,7 @@ class Manager:
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self.replica.run())
             tasks.create_task(run_workers(self._queue, reconcile, settings.resync))
-            background_tasks = [tasks.create_task(each()) for each in background]
+            background_tasks = [tasks.create_task(each()) for each in (*background, _release_free_memory)]
             await self._stop.wait()
             self._queue.close()
             self.replica.leave()
@@ -324,6 +326,18 @@ def tune_interpreter() -> None:
     _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     with suppress(ValueError, OSError):  # macOS reports an unlimited hard limit but refuses to set it
         resource.setrlimit(resource.RLIMIT_NOFILE, (hard_limit, hard_limit))
+
+
+async def _release_free_memory() -> None:
+    """Return free memory to the system until canceled. See malloc_trim(3) in the GNU C library.
+
+    The Snowflake driver needs a connection and a thread for each concurrent statement. The allocator would keep the
+    memory of the largest burst, such as the one after a takeover.
+    """
+    malloc_trim = getattr(ctypes.CDLL(None), "malloc_trim", None)
+    while malloc_trim:
+        await asyncio.sleep(_MEMORY_RELEASE_INTERVAL_SECONDS)
+        malloc_trim(ctypes.c_size_t(0))
 
 
 _AF_UNSPEC_ADDRESS = bytes(16)

@@ -319,6 +319,9 @@ class WorkQueue:
             due, priority = min(due, earlier), _highest_priority(priority, other)
         self._due[key] = (due, priority)
         heapq.heappush(self._heap, (due, priority, key))
+        if len(self._heap) > 2 * len(self._due):
+            # Most entries have been replaced, and would stay until their time. A sorted list is a heap.
+            self._heap = sorted((at, rank, each) for each, (at, rank) in self._due.items())
         self._changed.set()
 
     def _promote_due(self) -> float | None:

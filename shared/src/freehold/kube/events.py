@@ -140,8 +140,13 @@ class EventRecorder:
 
     def _recent_similar(self, key: SeriesKey, now: datetime) -> list[_EventSeries]:
         """Return the recent Events with this key. The list is cached, so the caller may append to it."""
-        similar = [each for each in self._recent.get(key, ()) if now - each.last_seen <= SERIES_TIMEOUT]
-        self._recent[key] = similar
+
+        def ongoing(of: SeriesKey) -> list[_EventSeries]:
+            return [each for each in self._recent.get(of, ()) if now - each.last_seen <= SERIES_TIMEOUT]
+
+        while self._recent and not ongoing(next(iter(self._recent))):
+            self._recent.popitem(last=False)
+        self._recent[key] = similar = ongoing(key)
         self._recent.move_to_end(key)
         if len(self._recent) > _CACHE_SIZE:
             self._recent.popitem(last=False)

@@ -121,3 +121,14 @@ async def test_forbidden_secret_raises_the_configured_error(release_namespace: s
     (await manager.started.get())._record_failure(Forbidden(403, "", "no"))
     with pytest.raises(LookupError, match=f"n/password.*{remedy}"):
         await reading
+
+
+async def test_failure_of_a_watch_does_not_keep_the_frames_of_every_reader() -> None:
+    manager, depths = SingleWatchManager(MemoryKube()), set()
+    secrets = SecretCache(manager, DependencyTracker())
+    secrets._start_watch("n", "password")._record_failure(Unavailable(0, "", "away"))
+    for _ in range(3):
+        with pytest.raises(Unavailable) as raised:
+            await secrets.read(USER, "n", "password")
+        depths.add(len(raised.traceback))
+    assert len(depths) == 1

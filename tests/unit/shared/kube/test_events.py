@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from freehold.kube.client import KubeClient
-from freehold.kube.events import MAX_DISTINCT_NOTES, MAX_NOTE_BYTES, EventRecorder
+from freehold.kube.events import MAX_DISTINCT_NOTES, MAX_NOTE_BYTES, SERIES_TIMEOUT, EventRecorder
 from freehold.kube.objects import Object
 from tests.harness.fakes.clock import ManualClock
 from tests.harness.fakes.scripted_api import Script, disconnect, error_response, reply
@@ -154,3 +154,12 @@ async def test_event_rejected_by_terminating_namespace_logs_no_warning(
         async with recording(kube, ManualClock(START)) as recorder:
             recorder.record(RESOURCE, "Normal", "Created", "made it")
     assert [each.levelname for each in caplog.records][1:] == levels
+
+
+async def test_ended_series_are_discarded(kube: KubeClient) -> None:
+    clock = ManualClock(START)
+    recorder = EventRecorder(kube, "freehold-test", "pod-1", clock=clock)
+    for reason in ("Created", "Updated", "Deleted"):
+        recorder.record(RESOURCE, "Normal", reason, "")
+        clock.now += SERIES_TIMEOUT
+    assert [reason for _, _, reason in recorder._recent] == ["Updated", "Deleted"]

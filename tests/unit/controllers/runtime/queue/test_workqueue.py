@@ -454,3 +454,13 @@ async def test_key_is_never_processed_concurrently_or_lost(
             pending.discard(key)
             queue.done(key)
     assert not pending
+
+
+async def test_replaced_timers_do_not_accumulate(queue: WorkQueue, clock: ManualClock[float]) -> None:
+    queue.add(B, after=10)
+    for _ in range(20):
+        queue.add(A)
+        queue.done((await queue.get()).key, requeue_after=3600)
+    assert len(queue._heap) <= 4
+    clock.now += 3600
+    assert await take_ready(queue) == [B, A]

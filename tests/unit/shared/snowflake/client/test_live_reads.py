@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import gc
+import weakref
 from collections.abc import Callable
 from typing import cast
 
@@ -57,3 +59,17 @@ async def test_callers_send_their_own_queries_if_the_listing_is_rejected() -> No
     account = Account()
     await asyncio.gather(*(account.reads.read(SETTINGS, each, TAG, SCOPE) for each in (A, B)))
     assert account.sent == [(ALL, None), (A, TAG), (B, TAG)]
+
+
+async def test_finished_read_is_freed_without_the_garbage_collector() -> None:
+    account = Account()
+    gc.disable()
+    try:
+        reading = asyncio.create_task(account.reads.read(SETTINGS, A, TAG))
+        await account.started.wait()
+        (read,) = (weakref.ref(each.task) for each in account.reads._latest.values())
+        account.resume.set()
+        await reading
+        assert read() is None
+    finally:
+        gc.enable()

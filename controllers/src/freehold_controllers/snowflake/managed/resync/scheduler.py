@@ -10,10 +10,10 @@ import asyncio
 import logging
 import random
 import time
-from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from datetime import timedelta
+from weakref import WeakValueDictionary
 
 from prometheus_client import Counter, Gauge
 from pydantic import ValidationError
@@ -132,10 +132,11 @@ class ResyncScheduler:
         """Run the timers until canceled. `interval` applies to ProviderConfigs that set none."""
         for each in self._deps.reflectors.values():
             await each.attempted.wait()
-        limits = defaultdict[object, asyncio.Semaphore](lambda: asyncio.Semaphore(MAX_CONCURRENT_REQUESTS))
+        limits = WeakValueDictionary[object, asyncio.Semaphore]()
 
         async def check(scope: ResyncScope) -> None:
-            async with limits[scope.provider, _tenant(self._members.get(scope, ()))]:
+            group = scope.provider, _tenant(self._members.get(scope, ()))
+            async with limits.setdefault(group, asyncio.Semaphore(MAX_CONCURRENT_REQUESTS)):
                 enqueue(await self._check(scope))
 
         async with asyncio.TaskGroup() as tasks:

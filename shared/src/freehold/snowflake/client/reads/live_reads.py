@@ -107,6 +107,8 @@ class LiveReads:
 
         if previous:
             await previous.task.wait_done(MAX_WAIT_SECONDS)
+        # The traceback of a failure keeps this frame, which would link all consecutive failed reads.
+        del previous
         try:
             with context.use_fencing_token(token):
                 rows = await self._executor.read(settings, choose, None)

@@ -177,11 +177,11 @@ class SharedTask(Generic[T]):
         """Start the read. `on_done` is called when it ends for any reason, before the waiters resume."""
         self.abandoned = False
         self._waiters = 0
-        self._on_done = on_done
         # The read serves all waiters, so it must not inherit the priority, log or trace context of one of them.
         self._priority, context = new_shared_priority()
         self._task = asyncio.create_task(read, context=context)
-        self._task.add_done_callback(self._handle_done)
+        # `on_done` may refer to this object. As an attribute, it would keep the rows until a full garbage collection.
+        self._task.add_done_callback(partial(self._handle_done, on_done))
 
     async def join(self) -> T:
         self._waiters += 1
@@ -198,8 +198,8 @@ class SharedTask(Generic[T]):
         """Wait for the read to end, ignoring its outcome, but for no longer than `seconds`."""
         await asyncio.wait([self._task], timeout=seconds)
 
-    def _handle_done(self, task: asyncio.Task[T]) -> None:
-        self._on_done()
+    def _handle_done(self, on_done: Callable[[], None], task: asyncio.Task[T]) -> None:
+        on_done()
         if not task.cancelled():
             # Retrieve the exception, or asyncio would log it when there are no waiters.
             task.exception()

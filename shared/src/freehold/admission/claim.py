@@ -82,6 +82,8 @@ async def _new_reservations(subject: Subject[Any, Any], account: Account, claims
     """Return the reservations to acquire, and whether others are left to the reconciler."""
     added = await _added_reservations(subject, account, claims.store) if isinstance(subject.kind, Kind) else []
     limit = MAX_ADMITTED_RESERVATIONS if claims.time_limited else len(added)
+    if not added:
+        return [], False
     requested = (reservations.new_reservation(each, account.name, subject.holder) for each in added[:limit])
     missing, foreign = await reservations.without_held(claims.store, requested)
     # Checking another holder parses its spec. It is nearly always live, so the first one decides.

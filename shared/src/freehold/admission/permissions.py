@@ -19,7 +19,6 @@ from freehold.api.reasons import Reason
 from freehold.api.text import Verb
 from freehold.base.identifiers import InvalidName, qualified
 from freehold.base.identity import Binding
-from freehold.base.large_inputs import without_blocking
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, is_usable_by, resolve, resolve_provider
 from freehold.claims.model import ClaimSpec
@@ -174,7 +173,7 @@ async def _foreign_references(subject: Subject[Any, Any]) -> AsyncIterator[tuple
     namespace, get = subject.namespace, subject.cached_get or subject.get
     references = await subject.references() if isinstance(subject.kind, Kind) else ()
     foreign = [each for each in references if each.namespace != namespace]
-    verbs = await without_blocking(partial(reference_verbs, subject.spec, foreign), subject.spec) if foreign else {}
+    verbs = await subject.compute(partial(reference_verbs, subject.spec, foreign)) if foreign else {}
     for each in foreign:
         yield each, "observe" if subject.spec.management_policies.observe_only else verbs.get(each.field, "use")
     pending = {(each.kind, each.name): each.field for each in references if each.namespace == namespace}
@@ -257,7 +256,7 @@ async def objects_allowed(subject: Subject[Any, Any]) -> AsyncIterator[Finding]:
         yield replace(error(Cause.INVALID, str(invalid), tolerable=True), final=True)
         return
     permissions = permissions_of(provider, subject.namespace, subject.policy)
-    if denial := await without_blocking(partial(permissions.check, request), subject.spec):
+    if denial := await subject.compute(partial(permissions.check, request)):
         yield await denied(subject, denial.reason, denial.message)
         return
     if missing:

@@ -15,7 +15,7 @@ from freehold.api.model import Model
 from freehold.api.resource import ResourceType
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Name
-from freehold.base.large_inputs import without_blocking
+from freehold.base.large_inputs import is_large, without_blocking
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_provider, resolve_references
@@ -35,6 +35,7 @@ from freehold.snowflake.tenancy.request import AccessRequest
 
 K = TypeVar("K", bound=DeclaredKind)
 S = TypeVar("S", bound=Model)
+T = TypeVar("T")
 
 MAX_NAMED_OBJECTS = 1200
 """Limit on the different objects that a spec names. Each costs a read of its claim. The longest lists have 1,000."""
@@ -100,6 +101,7 @@ class Subject(Generic[K, S]):
     parents: dict[Key, Object | None] = field(default_factory=dict)
     comparable: bool | None = field(default=None, init=False)
     item_diffs: ItemDiffs = field(default_factory=dict, init=False)
+    _is_large: bool | None = field(default=None, init=False)
     _resolution: Resolution | None = field(default=None, init=False)
     _references: tuple[ResourceRef, ...] | None = field(default=None, init=False)
     _request: tuple[AccessRequest, dict[ResourceRef, Unresolved]] | None = field(default=None, init=False)
@@ -132,6 +134,12 @@ class Subject(Generic[K, S]):
             self._results[validate] = tuple(validate(self.kind, self.spec))
         return self._results[validate]
 
+    async def compute(self, function: Callable[[], T]) -> T:
+        """Run a pure function of the spec as `without_blocking` does. A small spec is measured once for all checks."""
+        if self._is_large is None:
+            self._is_large = is_large(self.spec)
+        return await without_blocking(function, self.spec) if self._is_large else function()
+
     async def read(self, path: ResourceType, reference: ResourceRef) -> Object | None:
         """Return a referenced resource, or None if it does not exist."""
         key = Key(path.kind, reference.namespace, reference.name)
@@ -160,7 +168,7 @@ class Subject(Generic[K, S]):
     async def references(self) -> tuple[ResourceRef, ...]:
         """Return the resources that the spec references, including its parents."""
         if self._references is None:
-            self._references = await without_blocking(partial(find_references, self.spec, self.namespace), self.spec)
+            self._references = await self.compute(partial(find_references, self.spec, self.namespace))
         return self._references
 
     async def request(self: Subject[Any, Any]) -> tuple[AccessRequest, dict[ResourceRef, Unresolved]]:
@@ -177,7 +185,7 @@ class Subject(Generic[K, S]):
             resolved = await resolve_references(references, self.cached_get or self.get)
             names = {ref.field: each for ref, each in resolved.items() if isinstance(each, Name)}
             parts = {path: each.parts for path, each in names.items()}
-            touched = await without_blocking(partial(touched_objects, spec, parts), spec)
+            touched = await self.compute(partial(touched_objects, spec, parts))
             _check_count({(each.type, each.name) for each in touched})
             request = AccessRequest(
                 kind,

@@ -137,7 +137,7 @@ async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_
         findings = list(_check_spec(SPEC_CHECKS, subject, advisory=True))
     blocker = _blocker(findings)
     failed = {each.check for each in findings}
-    needs_object = any(each.if_exists and each.name in failed for each in SPEC_CHECKS)
+    needs_object = failed and any(each.if_exists and each.name in failed for each in SPEC_CHECKS)
     recreates = blocker and blocker.check == checks.recreation_confirmed.__name__
     if needs_object and subject.old and not await identity.object_exists(subject, subject.old, store):
         findings = list(_check_spec((each for each in SPEC_CHECKS if not each.if_exists), subject, advisory=True))

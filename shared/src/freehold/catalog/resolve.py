@@ -90,7 +90,9 @@ class Resolved:
         account = self.provider.account
         if account is None:
             return None
-        return tuple(sorted({Identity(account.key, self.kind.object_class, name) for name in self.names}, key=_HASH))
+        unique = {Identity(account.key, self.kind.object_class, name) for name in self.names}
+        # Most resources have one identity, and `sorted` would still compute its digest.
+        return tuple(sorted(unique, key=_HASH) if len(unique) > 1 else unique)
 
 
 @dataclass(frozen=True, slots=True)

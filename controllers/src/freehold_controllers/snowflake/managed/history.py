@@ -64,7 +64,8 @@ class ReconcileHistory:
             offset = zlib.crc32(str(key).encode()) % 1000 / 1000
             period = deep * (0.9 + offset / 5)
             if key not in self._last_deep_observation:
-                self._last_deep_observation[key] = now + _first_deep_delay(offset, deep) - period
+                # The assumed time is never in the future, so that a shorter interval applies at once.
+                self._last_deep_observation[key] = now - max(period - _first_deep_delay(offset, deep), 0)
             if now >= self._last_deep_observation[key] + period:
                 due.add(key)
         return due

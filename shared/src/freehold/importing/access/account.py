@@ -41,7 +41,12 @@ def with_imported_privileges(grants: Iterable[HeldGrant], shared: Collection[str
             return held._replace(grant=grant._replace(privilege=IMPORTED_PRIVILEGES))
         return held._replace(built_in=True) if grant.parts[1:] and not grant.is_membership else held
 
-    return [correct(each) if each.grant.parts and each.grant.parts[0] in shared else each for each in grants]
+    def is_implied_role(held: HeldGrant) -> bool:
+        return held.grant.type == "DATABASE ROLE" and (held.grantee, held.grant.parts[:1]) in imported
+
+    corrected = [correct(each) if each.grant.parts and each.grant.parts[0] in shared else each for each in grants]
+    imported = {(each.grantee, each.grant.parts) for each in corrected if each.grant.privilege == IMPORTED_PRIVILEGES}
+    return [each._replace(built_in=True) if is_implied_role(each) else each for each in corrected]
 
 
 @dataclass(frozen=True)

@@ -225,3 +225,12 @@ async def test_selected_kind_takes_the_place_of_role_access() -> None:
 async def test_grants_that_need_another_kind_are_counted_as_skipped() -> None:
     result = await read(granted_account(), roles=("TEAM",), kinds=frozenset({"RoleAccess"}))
     assert "needs --kind GrantPrivilegesToAccountRole" in [each.reason for each in result.skipped]
+
+
+async def test_database_roles_that_imported_privileges_imply_are_skipped() -> None:
+    estate = granted_account()
+    row = {"privilege": "USAGE", "granted_on": "DATABASE_ROLE", "name": "SNOWFLAKE.USAGE_VIEWER", "granted_by": "R"}
+    listings = ('SHOW GRANTS TO ROLE "TEAM"', 'SHOW GRANTS TO ROLE "READER"')
+    estate.rewrite_rows = lambda text, rows: (*rows, row) if text in listings else rows
+    specs = role_access(await read(estate))
+    assert (specs["TEAM"]["memberOf"], specs["READER"]["memberOf"]) == (["D.DR", "READER"], [row["name"]])

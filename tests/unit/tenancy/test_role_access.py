@@ -194,3 +194,29 @@ async def test_undeclared_revoke_with_another_role_spares_the_role_of_the_provid
         ACCESS, {"roleName": "SALES_NEW", "useRole": "SALES_WRITER", "members": {}, "undeclared": "Revoke"}
     )
     assert [row["grantee_name"] for row in account.sql("SHOW GRANTS OF ROLE SALES_NEW")] == ["R"]
+
+
+@pytest.mark.parametrize("adopts_later", [False, True])
+@pytest.mark.parametrize("pattern", ["SALES.*R*", "SALES.*"])
+@pytest.mark.parametrize("consents", [False, True])
+async def test_adoption_of_a_fully_granted_pattern_needs_the_consent_of_each_match(
+    account: SharedAccount, adopts_later: bool, pattern: str, consents: bool
+) -> None:
+    account.put_provider("sales", "own")
+    adopt = {"managementPolicies": {"adoptionPolicy": "adopt"}}
+    private = {"databaseName": "SALES", "name": "PRIVATE", **adopt}
+    spec = access(providerRef={"name": "own"}, schemas=[{"name": pattern, "privileges": ["USAGE"]}])
+    for each in ("DROP SCHEMA SALES.PUBLIC", "CREATE SCHEMA SALES.PRIVATE"):
+        account.sql(each, "R")
+    for each in ("ALL", "FUTURE") if pattern == "SALES.*" else ("ALL",):
+        account.sql(f"GRANT USAGE ON {each} SCHEMAS IN DATABASE SALES TO ROLE SALES_READER")
+    before = granted(account)
+    if adopts_later:
+        await account.create(ACCESS, spec)
+    await account.create(finance("Schema"), private)
+    assert await account.reconcile(account.put(ACCESS, {**spec, **adopt}), ACCESS) == []
+    if consents:
+        await account.create(finance("Schema"), {**private, **GRANT_ON})
+        await account.reconcile(ACCESS)
+    await account.reconcile(account.delete(ACCESS))
+    assert granted(account) == (set() if consents else before - {"SALES.RAW"})

@@ -12,12 +12,12 @@ from freehold.admission.subject import SnowflakeSubject
 from freehold.api.reasons import Blocked
 from freehold.base.identifiers import qualified
 from freehold.base.identity import Identity, Name
-from freehold.base.text import pluralize
+from freehold.base.text import format_names, pluralize
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
 from freehold.claims.store import ClaimStore
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.kinds.grants.access_entries import Entry, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import Entry, Selector, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import Grant, role_part
 from freehold.snowflake.kinds.grants.role_access import declared_entries
 from freehold.snowflake.kinds.registry import KINDS
@@ -74,6 +74,16 @@ class AccessPlans:
                 found.setdefault(grantee, []).append(Overlap(applied, resource))
         return found
 
+    @cached_property
+    def _database_futures(self) -> Mapping[str, set[Selector]]:
+        """The selectors by which the manifests declare future grants on databases, by account."""
+        found: dict[str, set[Selector]] = {}
+        for other in (each for claims in self._claims.values() for each in claims if each.entry or each.future):
+            selectors = (replace(each, with_future=True) for each in rules.selectors_of(other))
+            account = other.claim.spec.identity.account.key
+            found.setdefault(account, set()).update(each for each in selectors if 1 in each.future_depths)
+        return found
+
     async def plan(
         self,
         store: ClaimStore,
@@ -102,9 +112,9 @@ class AccessPlans:
         if isinstance(after := await planner.first_claims(before, state), Blocked):
             return replace(result, action=PlanAction.DENY, reason=after.message)
         plan = _without_future_results(await planner.plan({**held, **after}, state))
-        after = {entry: planner.with_baseline(claim, plan.meant[entry], state) for entry, claim in after.items()}
+        after = {entry: planner.with_baseline(claim, entry, plan) for entry, claim in after.items()}
         undeclared, state = await planner.undeclared(held, state)
-        notes = [plan.future_note(observer.role), plan.refusal_note]
+        notes = [plan.future_note(observer.role), await self._order_note(account, reader, plan), plan.refusal_note]
         renamed = await planner.renamed_revokes(after, state)
         changes = plan.changes() + rules.plan_changes(Action.REVOKE, state, renamed)
         undeclared -= renamed
@@ -118,6 +128,25 @@ class AccessPlans:
             return replace(result, action=PlanAction.DENY, reason=blocked.message)
         statements = tuple(each.statement.for_review for each in changes)
         return replace(result, action=_action(before, after, statements), statements=statements)
+
+    async def _order_note(self, account: str, reader: AccessReader, plan: AccessPlan) -> str:
+        """Return the message about future grants on schemas that conflict with other manifests, or an empty string."""
+        futures = {each for each in plan.needed if each.future and each.parts[1:]}
+        own = {each for entry in plan.meant for each in entry.selectors}
+        planned = {
+            grant
+            for object_type, database in {(each.type, each.parts[:1]) for each in futures}
+            for selector in self._database_futures.get(account, ())
+            if selector not in own
+            and selector.may_include(grant := Grant(selector.privileges[0], object_type, database, future=True))
+        }
+        if not (planned and (conflicts := await reader.shut_out_futures(futures | planned))):
+            return ""
+        return (
+            f"the future grants in {format_names(sorted({qualified(each.parts) for each in conflicts}))} depend on the "
+            "order of the reconciles, because another manifest declares future grants on the database. They either "
+            "disable those there, or are not made. To keep those of the database, apply that manifest first."
+        )
 
     def _planned_claims(self, identity: Identity) -> Sequence[Overlap]:
         return self._claims.get(identity.grantee_hash, ())

@@ -169,13 +169,16 @@ class AccessPlanner:
         result, observer = dict(claims), self.reader.observer
         if not (new := [entry for entry, claim in claims.items() if claim.ownership is None]):
             return result
-        existing = self.existing_grants(claims, state)
+        refused = await self.tenant.refused_matches(new, state)
+        withheld = {each: rules.refused_grants(each, refused.get(each, ()), state) for each in new}
+        existing = self.existing_grants(claims, state).union(*withheld.values())
         overlaps = [*earlier, *await self.read_claims(state.role, existing)]
         state, now = await self.reader.with_subtypes(state, overlaps, existing), await observer.now()
         for entry in new:
             meant = entry.expand(state.inventory)
             missing = state.missing(meant)
-            baseline = rules.find_baseline(state.held_by(entry), overlaps, state) if existing else ()
+            held = withheld[entry] if self.adopts else state.held_by(entry)
+            baseline = rules.find_baseline(held, overlaps, state) if existing else ()
             if blocked := check_baseline(entry.binding, baseline):
                 return blocked
             proof = OwnershipProof(
@@ -185,30 +188,38 @@ class AccessPlanner:
                 time=now,
                 provider=observer.settings.provider,
             )
-            refused = await self.tenant.refused_matches([entry], state) if missing else {}
             claim = rules.with_matches(claims[entry], entry, state, refused.get(entry, ()))
             result[entry] = claim.model_copy(update={"ownership": proof, "baseline": baseline or None})
         return result
 
-    def with_baseline(self, claim: ClaimSpec, meant: Iterable[Grant], state: AccessState) -> ClaimSpec:
+    def with_baseline(self, claim: ClaimSpec, entry: Entry, plan: AccessPlan) -> ClaimSpec:
         """Return a claim as it must be recorded before the next GRANT. A missing grant leaves the baseline."""
         if not (claim.baseline and claim.ownership):
             return claim
-        if self.spec.management_policies.adoption_policy == "adopt":
+        if self._adopts_baseline(claim):
             proof = claim.ownership.model_copy(update={"origin": "adopted"})
-            return claim.model_copy(update={"ownership": proof, "baseline": None})
-        missing = set(map(baseline_item, state.missing(meant)))
+            kept = set(map(baseline_item, rules.refused_grants(entry, plan.refused.get(entry, ()), plan.state)))
+            baseline = tuple(each for each in claim.baseline if each in kept)
+            return claim.model_copy(update={"ownership": proof, "baseline": baseline or None})
+        missing = set(map(baseline_item, plan.state.missing(plan.meant[entry])))
         return claim.model_copy(update={"baseline": tuple(e for e in claim.baseline if e not in missing) or None})
+
+    def _adopts_baseline(self, claim: ClaimSpec) -> bool:
+        return bool(claim.baseline) and self.spec.management_policies.adoption_policy == "adopt"
 
     async def plan(
         self, claims: Mapping[Entry, ClaimSpec | None], state: AccessState, failed: Collection[Grant] = ()
     ) -> AccessPlan:
-        """Decide about the missing grants. Nothing is read if there are none.
+        """Decide about the missing grants. Nothing is read unless grants are missing, skipped or to be adopted.
 
         `failed` has the future grants that Snowflake refused for lack of privileges.
         """
         meant = {each: each.expand(state.inventory) for each in claims}
-        incomplete = [e for e, claim in claims.items() if (claim and claim.skipped_matches) or state.missing(meant[e])]
+        incomplete = [
+            e
+            for e, claim in claims.items()
+            if (claim and (claim.skipped_matches or self._adopts_baseline(claim))) or state.missing(meant[e])
+        ]
         if not incomplete:
             return AccessPlan(state, meant, list(claims))
         refused = await self.tenant.refused_matches(incomplete, state)

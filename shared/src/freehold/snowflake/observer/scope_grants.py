@@ -284,12 +284,25 @@ def _may_give(entry: Entry, grant: Grant, *, on_all: bool = False) -> bool:
     )
 
 
+def gives_to_new_objects(other: Overlap, entry: Entry) -> bool:
+    """Return True if a claim is a future grant that can make a grant that an entry means."""
+    if (future := other.future) is None:
+        return False
+    return any(
+        future.privilege in each.privileges and all(map(matches, each.parts, future.container))
+        for each in entry.selectors
+        if each.type == future.type.keyword
+    )
+
+
 def _may_overlap(entry: Entry, other: Overlap) -> bool:
     """Return True if an entry and another claim of its grantee may mean the same grant."""
     if other.entry:
         own, others = ({name for e in each.selectors for name in e.shown_privileges} for each in (entry, other.entry))
         role = granted_role(entry.binding)
         return role == granted_role(other.binding) and (role is not None or not own.isdisjoint(others))
+    if gives_to_new_objects(other, entry):
+        return True
     if bulk := other.scope:
         grant = Grant(bulk.privilege, bulk.type.keyword, bulk.container)
     elif parsed := parse_binding(other.binding):

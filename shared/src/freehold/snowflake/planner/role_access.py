@@ -190,6 +190,11 @@ def _own_grants(claim: ClaimSpec, entry: Entry, state: AccessState) -> set[Grant
     return own - spared(claim, entry, own, state) - _in_skipped(claim, own, state)
 
 
+def refused_grants(entry: Entry, refused: Collection[Parts], state: AccessState) -> set[Grant]:
+    """Return the role's grants that an entry means and may neither make nor adopt, because of its refused matches."""
+    return state.held_by(entry) - state.held_by(entry.without(refused)) if refused else set()
+
+
 def _in_skipped(claim: ClaimSpec, grants: Iterable[Grant], state: AccessState) -> set[Grant]:
     if not (skipped := claim.skipped_matches):
         return set()

@@ -197,7 +197,7 @@ class AccessReconciler:
             plan = await self.planner.plan(_claims(held), state, failed)
             for entry, handle in held.items():
                 # The claim is written first. A grant that we make must have left the baseline.
-                claim = self.planner.with_baseline(handle.spec, plan.meant[entry], state)
+                claim = self.planner.with_baseline(handle.spec, entry, plan)
                 missing = set(handle.spec.baseline or ()).difference(claim.baseline or ())
                 await rename.check_baseline(self.deps, self.managed, handle.spec, missing)
                 await self._record(handle, with_matches(claim, entry, state, plan.refused.get(entry, ())))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 
 from freehold.api.reasons import Blocked, Reason
@@ -20,7 +20,7 @@ from freehold.snowflake.planner import role_access as rules
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.role_access import Removal, format_grants
 from freehold.snowflake.planner.scope_grants import Action, Overlap
-from freehold.snowflake.planner.state import ReconcileInput, Release, blocked_in_flight
+from freehold.snowflake.planner.state import ReconcileInput, Release
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.snowflake.managed import rename
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
@@ -41,6 +41,7 @@ class EntryRemoval:
     handle: ClaimHandle
     inputs: ReconcileInput
     entry: Entry
+    check_late_grants: Callable[[], Blocked | None]
 
     @property
     def _work(self) -> Work:
@@ -100,8 +101,8 @@ class EntryRemoval:
     def _explain_remaining(self, removal: Removal) -> Blocked | None:
         if removal.revoked:
             return explain_not_revoked(self._work, removal.revoked, self.client.role, Reason.DELETE_BLOCKED)
-        if self.inputs.in_flight:
-            return blocked_in_flight(self.inputs)
+        if blocked := self.check_late_grants():
+            return blocked
         if removal.awaited and not self.deps.read_only:
             message = (
                 f"{self.entry.binding} was removed, but {pluralize(len(removal.awaited), 'grant')} of it remain until "

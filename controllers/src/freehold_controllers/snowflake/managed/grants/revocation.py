@@ -67,8 +67,10 @@ class Revocation:
             return revoked
         if entry := parse_entry(binding):
             async with lock:
-                removal = EntryRemoval(self.deps, self.managed, self.client, self.handle, self.inputs, entry)
-                revoked = await removal.run(await self._read_overlaps())
+                overlaps = await self._read_overlaps()
+                check = partial(self._check_late_grants, [e for e in overlaps if reads.gives_to_new_objects(e, entry)])
+                removal = EntryRemoval(self.deps, self.managed, self.client, self.handle, self.inputs, entry, check)
+                revoked = await removal.run(overlaps)
             await rename.check_not_renaming(self.deps, self.managed, self.handle.spec)
             return revoked
         future = parse_bulk_grant(binding, "FUTURE")

@@ -634,3 +634,49 @@ async def test_resync_of_many_databases_lists_the_account(
         assert sum(each.startswith("SHOW TABLES") for each in rig.queries) == listings
         rig.create("SCHEMA D3.NEW")
         assert await controller.resync() == {keys[3]}
+
+
+def future_grant(privilege: str = "SELECT", plural: str = "TABLES", **container: str) -> dict[str, Any]:
+    on = {"future": {"objectTypePlural": plural, **(container or {"inDatabase": "D"})}}
+    return {"accountRole": "READER", "privileges": [privilege], "onSchemaObject": on}
+
+
+@pytest.mark.parametrize("deleted", [False, True])
+@pytest.mark.parametrize("spec", [READS_S, tables("D.S.A*")])
+async def test_removal_waits_for_a_terminating_future_grant(rig: AccessRig, spec: Any, deleted: bool) -> None:
+    await rig.reconcile(future := rig.apply(GRANT, "future", future_grant()))
+    key = await rig.synced(spec)
+    rig.delete(future)
+    await rig.reconcile(rig.delete(key) if deleted else rig.access({}))
+    assert rig.grants() == {"SELECT D.<TABLE>"}
+    rig.create("TABLE D.S.A2 (N INT)")
+    await rig.settle()
+    assert (rig.grants(), rig.errors) == (set(), {})
+
+
+@pytest.mark.parametrize("spec", [future_grant("INSERT"), future_grant(plural="STREAMS"), future_grant(inSchema="D.P")])
+async def test_removal_ignores_an_unrelated_terminating_future_grant(rig: AccessRig, spec: Any) -> None:
+    await rig.reconcile(future := rig.apply(GRANT, "future", spec))
+    key = await rig.synced(READS_S)
+    rig.delete(future)
+    await rig.reconcile(rig.delete(key))
+    assert not rig.stored(key)
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec", "warns"),
+    [
+        (GRANT, {**future_grant(), "accountRole": "OTHER"}, True),
+        (GRANT, future_grant(plural="STREAMS"), False),
+        (GRANT, {**future_grant(), "managementPolicies": {"observeOnly": True}}, False),
+        ("RoleAccess", {"roleName": "OTHER", **tables("D*.*.*")}, True),
+        ("RoleAccess", {"roleName": "OTHER", **EXCEPT_P}, False),
+    ],
+)
+async def test_plan_names_the_schemas_that_another_manifest_shuts_out(
+    rig: AccessRig, kind: str, spec: Any, warns: bool
+) -> None:
+    key = Key("RoleAccess", "n", "reader")
+    entries = await rig.plan({key: {"roleName": "READER", **READS_S}, Key(kind, "n", "other"): spec})
+    notes = [note for each in entries if each.resource == key for note in each.notes]
+    assert ['future grants in "D"."S" depend on the order' in each for each in notes] == [True] * warns

@@ -72,7 +72,7 @@ class LoginResolver:
         config = await self.get(PROVIDER_CONFIG.path, namespace, name)
         status = config.status if config else {}
         owner_role = use_role or provider.spec.role or str(status.get("role") or "")
-        spec, secret = await self._spec_and_secret(provider)
+        spec, secret = await self.spec_and_secret(provider)
         settings = build_connection_settings(
             spec,
             namespace=namespace,
@@ -105,7 +105,8 @@ class LoginResolver:
         values = secret.raw.get("data") or {} if secret else None
         return None if values is None else {key: base64.b64decode(value) for key, value in values.items()}
 
-    async def _spec_and_secret(self, provider: Provider) -> tuple[ProviderConfigSpec, Mapping[str, bytes] | None]:
+    async def spec_and_secret(self, provider: Provider) -> tuple[ProviderConfigSpec, Mapping[str, bytes] | None]:
+        """Return the spec and the Secret's data to log in with. The data is None without a Secret."""
         user = self.environment.get(USER_VARIABLE)
         if user is None:
             name = secret_name(provider.spec.model_dump(by_alias=True, exclude_none=True))

@@ -157,6 +157,10 @@ _POSTGRES_KINDS = tuple(path.kind for path in postgres.PLANNED_TYPES)
 _UNPLANNED_KINDS = CUSTOM_KINDS.keys() - _POSTGRES_KINDS
 _READ_TYPES = (PROVIDER_CONFIG.path, *(each.resource.path for each in CUSTOM_KINDS.values()), *BUILT_IN_TYPES)
 _NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold[cel]'`"
+_PARTIAL_PRUNE = (
+    "if all manifests of a namespace were removed, its deletions are not in this plan; "
+    "use `--prune` with `--selector` or `--namespace`"
+)
 
 _Planner = Callable[[KubeClient, Sequence[Mapping[str, Any]], set[Key]], Awaitable[Sequence[PlanEntry]]]
 """Plans the valid manifests, given the keys of the rejected ones."""
@@ -211,7 +215,10 @@ def plan(
         ),
     ] = False,
     selector: Annotated[
-        str | None, typer.Option("--selector", "-l", help="Label selector that limits --prune.")
+        str | None,
+        typer.Option(
+            "--selector", "-l", help="Label selector for --prune. Without --namespace, it covers all namespaces."
+        ),
     ] = None,
     offline: Annotated[
         bool,
@@ -242,9 +249,11 @@ def plan(
         manifests = _without_repetitions(manifests)
     except (ManifestError, OSError, RecursionError) as error:
         raise console.fail(str(error)) from error
-    if not (documents or (prune and namespace)):
+    if not (documents or selector or (prune and namespace)):
         raise console.fail("no manifests found; check the paths, or add --recursive")
     warnings = [] if can_evaluate_cel() else [_NO_CEL]
+    if prune and not (namespace or selector):
+        warnings.append(_PARTIAL_PRUNE)
     _warn_of_omissions(manifests, warnings, offline=offline)
     if offline:
         entries = plan_offline(manifests)

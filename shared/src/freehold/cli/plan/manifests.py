@@ -48,8 +48,7 @@ def overlay_built_ins(get: ResourceGetter, manifests: Mapping[Key, Mapping[str, 
 
     async def get_overlaid(path: ResourceType, namespace: str, name: str) -> Object | None:
         manifest = manifests.get(Key(path.kind, namespace, name))
-        # The values of a file that SOPS has encrypted are known only to the cluster.
-        if manifest is None or "sops" in manifest:
+        if manifest is None or is_encrypted(manifest):
             return await get(path, namespace, name)
         try:
             stored = await get(path, namespace, name) or Object({"metadata": {"uid": _NEW_UID}})
@@ -66,6 +65,11 @@ def overlay_built_ins(get: ResourceGetter, manifests: Mapping[Key, Mapping[str, 
     return get_overlaid
 
 
+def is_encrypted(manifest: Mapping[str, Any]) -> bool:
+    """Return True for a file that SOPS has encrypted. Its values are known only to the cluster."""
+    return "sops" in manifest
+
+
 def _secret_data(manifest: Mapping[str, Any]) -> dict[str, str]:
     plain = {key: base64.b64encode(value.encode()).decode() for key, value in manifest.get("stringData", {}).items()}
     return {**manifest.get("data", {}), **plain}
@@ -74,7 +78,7 @@ def _secret_data(manifest: Mapping[str, Any]) -> dict[str, str]:
 def check_secret(manifest: Mapping[str, Any]) -> PlanEntry | None:
     """Return the denial of a Secret that the API server would reject, or None."""
     try:
-        for each in () if "sops" in manifest else _secret_data(manifest).values():
+        for each in () if is_encrypted(manifest) else _secret_data(manifest).values():
             base64.b64decode(each.replace("\n", ""), validate=True)
     except (AttributeError, TypeError, ValueError):
         reason = "data must be a map of base64 strings, and stringData a map of strings"

@@ -59,6 +59,22 @@ async def plan_postgres(kube: KubeClient, manifests: Sequence[Mapping[str, Any]]
     return [entry for key in keys for entry in await planner.plan_resource(resources[key])]
 
 
+def plan_deletion(resource: Object) -> Iterator[PlanEntry]:
+    """Plan the deletion of a stored PostgresCluster or PostgresDatabase, from the policies in its spec."""
+    if resource.kind == CLUSTERS.kind:
+        name = ClusterNames(resource.namespace, resource.name).cluster
+        yield _plan_removal(resource.key, f"{CNPG_CLUSTERS.kind} {name}", resource.spec.get("clusterDeletionPolicy"))
+    for each in resource.spec.get("databases", ()):
+        yield _plan_removal(resource.key, f"database {each['name']}", each.get("deletionPolicy"))
+
+
+def _plan_removal(resource: Key, description: str, policy: str | None) -> PlanEntry:
+    if statements.should_retain(policy):
+        reason = "no longer declared, but kept because its deletion policy is not Delete"
+        return PlanEntry(resource, description, PlanAction.NONE, reason=reason)
+    return PlanEntry(resource, description, PlanAction.DROP)
+
+
 class _PostgresPlanner:
     def __init__(self, kube: KubeClient, resources: Mapping[Key, Object], stored: Mapping[Key, Object]) -> None:
         """Take the resources as they would be after applying (`resources`) and as they are now (`stored`)."""
@@ -140,14 +156,7 @@ class _PostgresPlanner:
         before = self._stored.get(resource.key)
         for entry in before.parsed(PostgresDatabaseSpec).databases if before else ():
             if entry.name not in {each.name for each in spec.databases}:
-                retained = statements.should_retain(entry.deletion_policy)
-                reason = "removed from the spec, but kept because its deletionPolicy is not Delete" if retained else ""
-                yield PlanEntry(
-                    resource.key,
-                    f"database {entry.name}",
-                    PlanAction.NONE if retained else PlanAction.DROP,
-                    reason=reason,
-                )
+                yield _plan_removal(resource.key, f"database {entry.name}", entry.deletion_policy)
 
     async def _get_child(self, path: ResourceType, namespace: str, name: str) -> Object | None:
         try:

@@ -14,11 +14,14 @@ from freehold.api.resource import ResourceType
 from freehold.base.concurrency import run_concurrently
 from freehold.catalog.resolve import Provider
 from freehold.cli import console
-from freehold.cli.login.provider import USER_VARIABLE, LoginResolver
+from freehold.cli.login.provider import USER_VARIABLE
 from freehold.cli.manifests import apply_manifest, manifest_key
+from freehold.cli.plan import postgres
+from freehold.cli.plan.logins import ManifestLogins
 from freehold.cli.plan.manifests import (
     RESOURCES_BY_KIND,
     UNPREDICTABLE,
+    is_encrypted,
     overlay_built_ins,
     overlay_manifests,
     plan_spec_change,
@@ -27,8 +30,9 @@ from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.snowflake import SnowflakePlanner
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import Forbidden, NotServed
-from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold.kube.snapshot import ClusterSnapshot
+from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SecretNotFound, SnowflakeError
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
@@ -57,7 +61,7 @@ async def plan_snowflake(
     Args:
         manifests: May include new ProviderConfigs, Namespaces and Secrets. Custom kinds are skipped.
         prune: Also plan the deletion of undeclared resources that match the label `selector`, in `namespace` and in
-            the namespaces of the manifests.
+            the namespaces of the manifests. A `selector` without a `namespace` applies to all namespaces.
         rejected: Further resources that are declared, but whose manifests are invalid.
     """
     kube = kube if isinstance(kube, ClusterSnapshot) else ClusterSnapshot(kube)
@@ -71,12 +75,20 @@ async def plan_snowflake(
     configs = {each.key: each for each in applied if each.kind == PROVIDER_CONFIG.kind}
     built_ins = {key: each for key, each in declared.items() if key.kind not in RESOURCES_BY_KIND}
     get = overlay_manifests(overlay_built_ins(live, built_ins), configs)
-    logins = LoginResolver(get, policy, os.environ, await _list_if_allowed(kube, PROVIDER_CONFIG.path))
+    stored = {key: each for key in configs if (each := await live(PROVIDER_CONFIG.path, key.namespace, key.name))}
+    logins = ManifestLogins(
+        get,
+        policy,
+        os.environ,
+        await _list_if_allowed(kube, PROVIDER_CONFIG.path),
+        declared={*configs, *(key for key, each in built_ins.items() if not is_encrypted(each))},
+        stored=list(stored.values()),
+    )
     async with SnowflakeClient("freehold-plan") as snowflake:
         snowflake.reuse_reads()
         entries = []
         for config in list(configs.values()):
-            entry = plan_spec_change(config, await live(PROVIDER_CONFIG.path, config.namespace, config.name))
+            entry = plan_spec_change(config, stored.get(config.key))
             if not config.status.get("account"):
                 configs[config.key], entry = await _verify(snowflake, logins, config, entry)
             if entry.is_notable:
@@ -84,28 +96,32 @@ async def plan_snowflake(
         denied = {*rejected, *(each.resource for each in entries if each.action is PlanAction.DENY)}
         planner = SnowflakePlanner(kube, snowflake, logins, resources, denied)
         keys = {*declared, *rejected}
-        namespaces = {*filter(None, [namespace]), *_namespaces(keys)} if prune else ()
+        namespaces = _pruned_namespaces(keys, namespace, selector) if prune else ()
         undeclared = await _list_undeclared(kube, namespaces, keys, selector)
-        scripts = [each for each in undeclared if each.kind not in KINDS]
+        custom = [each for each in undeclared if each.kind not in KINDS]
         undeclared = [each for each in undeclared if each.kind in KINDS]
         with _progress(len(resources) + len(undeclared)) as advance:
             entries += await planner.plan(advance)
             entries += await planner.prune(undeclared, advance)
-    return [*entries, *(_plan_revert(each) for each in scripts if each.spec.get("revert"))]
+    return [*entries, *(entry for each in custom for entry in _plan_custom_deletion(each))]
 
 
-def _plan_revert(statement: Object) -> PlanEntry:
-    shown = {"spec": {"revert": statement.spec["revert"]}}
-    return PlanEntry(statement.key, "", PlanAction.DROP, reason=UNPREDICTABLE, manifest=shown, runs_script=True)
+def _plan_custom_deletion(resource: Object) -> Iterator[PlanEntry]:
+    if resource.kind != SQL_STATEMENT.name:
+        yield from postgres.plan_deletion(resource)
+    elif revert := resource.spec.get("revert"):
+        shown = {"spec": {"revert": revert}}
+        yield PlanEntry(resource.key, "", PlanAction.DROP, reason=UNPREDICTABLE, manifest=shown, runs_script=True)
 
 
 async def _verify(
-    snowflake: SnowflakeClient, logins: LoginResolver, config: Object, entry: PlanEntry
+    snowflake: SnowflakeClient, logins: ManifestLogins, config: Object, entry: PlanEntry
 ) -> tuple[Object, PlanEntry]:
     """Log in with an unverified ProviderConfig. Return it with the status that it will get, and its completed entry."""
     provider = Provider.from_object(config)
     try:
-        settings = (await logins.resolve(provider, None)).settings
+        resolver = await logins.for_provider(provider)
+        settings = (await resolver.resolve(provider, None)).settings
         info = await snowflake.verify(settings)
     except (ConfigurationError, SnowflakeError) as error:
         reason = f"cannot log in: {str(error).removesuffix('.')}."
@@ -113,7 +129,7 @@ async def _verify(
             reason += f" Add its Secret to the manifests, or set {USER_VARIABLE} and a credential of another user."
         return config, PlanEntry(config.key, "", PlanAction.DENY, reason=reason)
     status: dict[str, Any] = {"account": {"key": info.key, "name": info.name}, "role": provider.spec.role}
-    if USER_VARIABLE in logins.environment:
+    if USER_VARIABLE in resolver.environment:
         reason = f"is not verified yet; its account is {info.name}, and its own credentials were not tested"
     else:
         reason = f"is not verified yet; it logs in to account {info.name} as user {info.user}"
@@ -156,22 +172,25 @@ async def _list_if_allowed(kube: KubeClient, path: ResourceType) -> Sequence[Obj
         return ()
 
 
-def _namespaces(keys: Iterable[Key]) -> set[str]:
-    """Return the namespaces that are declared, or that have a manifest of a Snowflake kind."""
-    return {key.namespace or key.name for key in keys if key.kind in KINDS or key.kind == NAMESPACES.kind}
+def _pruned_namespaces(keys: Iterable[Key], namespace: str | None, selector: str | None) -> Sequence[str | None]:
+    """Return the namespaces in which to look for resources without a manifest. None stands for all."""
+    if selector and not namespace:
+        return [None]
+    names = (key.name if key.kind == NAMESPACES.kind else key.namespace for key in keys if key.kind != SECRETS.kind)
+    return sorted({each for each in (namespace, *names) if each})
 
 
 async def _list_undeclared(
-    kube: KubeClient, namespaces: Iterable[str], declared: Collection[Key], selector: str | None
+    kube: KubeClient, namespaces: Sequence[str | None], declared: Collection[Key], selector: str | None
 ) -> Sequence[Object]:
     """Return the resources in the namespaces that no manifest declares."""
 
-    async def list_kind(path: ResourceType, namespace: str) -> Sequence[Object]:
+    async def list_kind(path: ResourceType, namespace: str | None) -> Sequence[Object]:
         # The CRD of a disabled kind may be missing.
         with suppress(NotServed):
             return await kube.list_all(path, namespace, label_selector=selector)
         return ()
 
-    paths = [*(kind.resource.path for kind in KINDS.values()), SQL_STATEMENT.resource.path]
-    reads = [partial(list_kind, path, each) for path in paths for each in sorted(namespaces)]
+    paths = [*(kind.resource.path for kind in KINDS.values()), SQL_STATEMENT.resource.path, DATABASES, CLUSTERS]
+    reads = [partial(list_kind, path, each) for path in paths for each in namespaces]
     return [each for listed in await run_concurrently(reads) for each in listed if each.key not in declared]

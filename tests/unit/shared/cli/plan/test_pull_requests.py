@@ -19,6 +19,7 @@ from freehold.cli.plan import session
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import NAMESPACES, SECRETS, Key
+from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from tests.harness.fakes.emulated_account import InterceptedClient, SqlConnection
@@ -47,7 +48,7 @@ def manifest(kind: str, resource: str, **spec: Any) -> Manifest:
 
 def plan(manifests: Sequence[Manifest], *options: str, namespace: str = "n") -> tuple[dict[str, Any], int]:
     """Return the last entry of each resource by its name, and the exit code."""
-    arguments = ["plan", "-f", "-", "-n", namespace, "-o", "json", *options]
+    arguments = ["plan", "-f", "-", *(["-n", namespace] if namespace else []), "-o", "json", *options]
     result = RUNNER.invoke(app, arguments, input=yaml.safe_dump_all(manifests), catch_exceptions=False)
     assert result.stdout, result.stderr
     return {each["name"]: each for each in orjson.loads(result.stdout)}, result.exit_code
@@ -225,3 +226,96 @@ def test_secret_that_is_named_as_a_public_key_is_not_shown(rig: ReconcilerRig) -
     )
     user = manifest("User", "u", name="U", rsaPublicKey={"name": "login", "key": "password"})
     assert "hunter2" not in str(plan([user]))
+
+
+def provider(**fields: Any) -> Manifest:
+    return {**PROVIDER, "spec": {**PROVIDER["spec"], **fields}}
+
+
+OTHER_HOST = "other-a.snowflakecomputing.com"
+OAUTH = {
+    "clientId": "c",
+    "clientSecretRef": {"name": "login", "key": "password"},
+    "tokenRequestURL": f"https://{OTHER_HOST}/token",
+}
+
+
+@pytest.fixture
+def stored_login(rig: ReconcilerRig) -> None:
+    rig.apply_provider_config(**PROVIDER["spec"])
+    for namespace in ("n", "new"):
+        rig.kube.put(SECRETS, "login", namespace, data={"password": base64.b64encode(b"stored").decode()})
+
+
+@pytest.mark.usefixtures("stored_login")
+@pytest.mark.parametrize("source", ["environment", "cluster"])
+@pytest.mark.parametrize(
+    ("namespace", "fields"),
+    [
+        ("new", {"account": "OTHER-A"}),
+        ("new", {"account": "OTHER-A", "host": "o-a.snowflakecomputing.com"}),
+        ("n", {"host": OTHER_HOST}),
+        ("n", {"port": 8443}),
+        ("n", {"proxy": {"host": OTHER_HOST, "port": 80}}),
+    ],
+)
+def test_manifest_cannot_redirect_credentials(
+    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch, source: str, namespace: str, fields: Manifest
+) -> None:
+    if source == "cluster":
+        monkeypatch.delenv("SNOWFLAKE_USER")
+    # An encrypted manifest stands for the stored Secret.
+    manifests = [provider(**fields), DATABASE, {**SECRET, "sops": {}}]
+    allowed = f"--allowed-hosts={OTHER_HOST},o-a.snowflakecomputing.com"
+    assert plan(manifests, allowed, namespace=namespace)[1] == 2
+    monkeypatch.setattr(rig, "connect", lambda: pytest.fail("the plan has logged in"))
+    entries, code = plan(manifests, namespace=namespace)
+    assert ("--allowed-hosts" in str(entries), code) == (True, 1)
+
+
+@pytest.mark.usefixtures("stored_login")
+def test_stored_secret_goes_only_to_the_endpoints_of_its_namespace(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delenv("SNOWFLAKE_USER")
+    assert actions([provider(warehouse="W"), DATABASE])["d"] == "create"
+    assert "--allowed-hosts" in plan([PROVIDER], namespace="new")[0]["default"]["message"]
+    changed = provider(authenticationType="OAuthClientCredentials", credentials=None, oauth=OAUTH)
+    assert "--allowed-hosts" in str(plan([changed, DATABASE]))
+
+
+@pytest.mark.usefixtures("rig")
+def test_new_account_is_planned_with_the_secret_of_the_manifests() -> None:
+    entries, code = plan([provider(account="OTHER-A"), SECRET, DATABASE], namespace="new")
+    assert ("it logs in to account" in entries["default"]["message"], code) == (True, 2)
+
+
+ELSEWHERE = {**SECRET, "metadata": {"name": "login", "namespace": "other"}}
+
+
+def test_selector_prunes_a_namespace_without_manifests(rig: ReconcilerRig) -> None:
+    apply(rig, manifest("Database", "unlabeled", name="E"))
+    asyncio.run(rig.reconcile(rig.apply("Database", "d", {"name": "D"}, labels={"app": "a"})))
+    entries, _ = plan([ELSEWHERE], "--prune", "-l", "app=a", namespace="")
+    assert {name: each["action"] for name, each in entries.items()} == {"d": "drop"}
+    assert plan([ELSEWHERE], "--prune", "-l", "app=a", namespace="other") == ({}, 0)
+
+
+def test_namespace_with_only_a_provider_config_is_pruned(rig: ReconcilerRig) -> None:
+    rig.apply_provider_config(**PROVIDER["spec"])
+    apply(rig, DATABASE)
+    config = {**provider(role="R"), "metadata": {"name": "default", "namespace": "n"}}
+    assert "d" in plan([config], "--prune", namespace="")[0]
+
+
+@pytest.mark.usefixtures("rig")
+@pytest.mark.parametrize("options", [(), ("-n", "other"), ("-l", "app=a")])
+def test_prune_warns_if_it_can_miss_a_namespace(options: tuple[str, ...]) -> None:
+    result = RUNNER.invoke(app, ["plan", "-f", "-", "--prune", "-o", "markdown", *options], yaml.safe_dump(ELSEWHERE))
+    assert ["all manifests of a namespace" in each for each in (result.stdout, result.stderr)] == [not options] * 2
+
+
+@pytest.mark.parametrize(("policy", "action"), [("Delete", "drop"), ("Retain", "none")])
+def test_postgres_resources_are_pruned(rig: ReconcilerRig, policy: str, action: str) -> None:
+    rig.kube.put(CLUSTERS, "c", "n", spec={"class": "small", "clusterDeletionPolicy": policy})
+    databases = [{"name": "app", "deletionPolicy": policy}]
+    rig.kube.put(DATABASES, "d", "n", spec={"clusterRef": {"name": "c"}, "databases": databases})
+    assert actions([SECRET], "--prune") == {"c": action, "d": action}

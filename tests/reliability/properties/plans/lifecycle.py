@@ -8,10 +8,13 @@ from typing import Any
 
 from freehold.admission.subject import Subject
 from freehold.admission.validate import spec_error
+from freehold.api.annotations import CONFIRM_CHANGE
+from freehold.api.reasons import Reason
 from freehold.base.sql import MASK
 from freehold.cli.plan.manifests import check_crd
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.objects import Object
+from freehold_devstack.snowflake.engine.state import StateLine
 from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree
 from tests.reliability.properties.lifecycles import Lifecycle
@@ -21,16 +24,33 @@ _SECRET_VALUES = list(prerequisites.SECRETS["texts"].values())
 
 
 class PlannedLifecycle(Lifecycle):
-    """A lifecycle that plans the creation, each edit and the deletion before it applies them."""
+    """A lifecycle that plans the creation, each edit, the deletion and adoptions before it applies them."""
 
     async def run(self, first: SpecTree, second: SpecTree, last: SpecTree) -> set[tuple[str, str]]:
         """Run the lifecycle. It covers no field, because it checks only the plans."""
         self._env.reset()
+        snapshots = []
         for tree in (first, second, last):
             self.history.append(f"spec: {tree}")
             await self._apply(tree)
+            snapshots.append(self._env.accounts.snapshot())
         await self._delete(last, [])
+        for number, tree in enumerate((second, first)):
+            self.history.append(f"adoption of the object of spec {number + 1} with spec: {tree}")
+            await self._adopt(snapshots[number], tree)
         return set()
+
+    async def _adopt(self, accounts: list[StateLine], tree: SpecTree) -> None:
+        """Adopt an object that has no claim. The adoption may be blocked, as long as the plan predicts that."""
+        self._env.reset()
+        self._env.accounts.restore(accounts)
+        tree = {**tree, "managementPolicies": {**tree.get("managementPolicies", {}), "adoptionPolicy": "adopt"}}
+        problem, written = await self._reconcile(tree)
+        if confirmation := re.search(rf"{re.escape(CONFIRM_CHANGE)}=(\w+)", problem):
+            problem, _ = await self._reconcile(tree, annotations={CONFIRM_CHANGE: confirmation[1]})
+            assert "if it is corrected" not in problem, "the confirmed change is reported as drift"
+        elif problem and not written:
+            assert await self._reconcile(tree) == (problem, []), "a retry has another result"
 
     async def _reconcile(self, tree: SpecTree, **metadata: Any) -> tuple[str, list[str]]:
         metadata["labels"] = {_LABEL: "true"}
@@ -39,10 +59,11 @@ class PlannedLifecycle(Lifecycle):
         self.history += [f"  plan: {each.title} {each.reason} {each.statements}" for each in entries]
         is_admitted = self._is_admitted(tree, metadata)
         problem, written = await super()._reconcile(tree, **metadata)
+        self.history += [f"  {problem}"] if problem else []
         assert not any(value[:15] in each for value in _SECRET_VALUES for each in planned), "a secret is shown"
         if any(each.action is PlanAction.DENY for each in entries):
-            assert problem or not is_admitted, "the plan denies a change that is applied"
-        elif problem:
+            assert (problem and not written) or not is_admitted, "the plan denies a change that is applied"
+        elif problem and not (written and problem.startswith(Reason.DRIFT_DETECTED)):
             # Only Snowflake can tell that it rejects a statement.
             assert written or any(each.reason for each in entries), f"the plan does not predict: {problem}"
             assert not written or any(_is_same([each], written[:1]) for each in planned), "a statement is not planned"

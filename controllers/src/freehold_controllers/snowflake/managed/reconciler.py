@@ -709,7 +709,7 @@ async def _converge(
                 # Clear the intent before any ALTER, so that a crash does not leave a wait for a DROP that is over.
                 await handle.clear_intent()
             case Blocked() as blocked, _:
-                await _record_if_applied(writer, inputs, state)
+                await _record_progress(writer, inputs, state)
                 raise ReconcileError.of(blocked)
             case (InSync() | ReportDrift()) as result, Observation() as observed:
                 # A crash or lost response may have left two values of the binding recorded as ours.
@@ -743,10 +743,14 @@ async def _find_drift(inputs: ReconcileInput, state: ObservedState | None) -> tu
     return await without_blocking(partial(find_drift, inputs, state), inputs.spec, state)
 
 
-async def _record_if_applied(writer: ManagedStatusWriter, inputs: ReconcileInput, state: ObservedState | None) -> None:
-    """Record the spec of an unhealthy object, so that retries do not send the values that cannot be observed."""
+async def _record_progress(writer: ManagedStatusWriter, inputs: ReconcileInput, state: ObservedState | None) -> None:
+    """Record whether a blocked reconcile has applied the spec, or has only adopted the object."""
+    proof = inputs.claim.ownership if inputs.claim else None
     if isinstance(state, Observation) and is_applied_but_unhealthy(inputs, state):
+        # Retries must not send the values that cannot be observed.
         await writer.record_applied(state)
+    elif proof and proof.origin == "adopted" and inputs.changed and writer.tracked is None:
+        await writer.write_fields(tracked_parameters=diff.PENDING_ADOPTION)
 
 
 def _watch_sources(ctx: ReconcileContext, identity: Identity, sources: Iterable[tuple[str, ...]]) -> None:

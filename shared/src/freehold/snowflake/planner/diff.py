@@ -41,6 +41,13 @@ from freehold.snowflake.planner.state import ReconcileInput
 MAX_OUTPUT_LENGTH = 32 * 1024
 """Maximum length of an output in the status, in characters. The longest real ones are certificates."""
 
+PENDING_ADOPTION: Mapping[str, str] = {"adoption:pending": ""}
+"""The tracked fields of an adopted object to which nothing could be sent yet.
+
+Without it, the next reconcile would take the differences for drift, which no confirmation applies to. The fields
+themselves are not tracked, because removing one from the spec would then reset a value that was never sent.
+"""
+
 ItemDiffs = dict[str, tuple[FieldDiff, ...]]
 """Cache of the differences between the lists of two specs, by field. Comparisons of the same specs can share it."""
 
@@ -387,6 +394,8 @@ def with_spec_changes(
 
     `tracked` is the `field_hashes` from the status, or None if unknown. `applied` is that of the current spec.
     """
+    if tracked == PENDING_ADOPTION:
+        return with_new_ownership(subject, "adopted", frozenset(applied))
     # A restore from backup loses the status. Every diff then counts as drift, so that detect-only is honored.
     changed = hashes.changed_fields(tracked, applied) if tracked is not None else frozenset[str]()
     # A takeover must not reset passwords or restart anything, so what cannot be observed counts as applied.

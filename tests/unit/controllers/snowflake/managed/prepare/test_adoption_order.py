@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from freehold.api.annotations import CONFIRM_CHANGE
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 PUBLIC = {"name": "PUBLIC", "databaseName": "D", "dataRetentionTimeInDays": 0}
@@ -52,3 +53,26 @@ async def test_adoption_waits_for_a_missing_parent(rig: ReconcilerRig, spec: dic
     key = rig.apply("Schema", "s", {"databaseName": "D", **spec})
     assert await rig.reconcile(key) == []
     assert rig.sync_error(key).startswith("DependencyNotReady")
+
+
+async def test_blocked_adoption_stays_blocked_and_tracks_no_field(rig: ReconcilerRig) -> None:
+    rig.sql("CREATE DATABASE D COMMENT = 'old'", role="R")
+    key = rig.apply("Database", "db", {"name": "D", "transient": True, "comment": "new", **ADOPT})
+    for _ in range(2):
+        assert await rig.reconcile(key) == []
+        assert rig.sync_error(key).startswith("ImmutableField")
+    rig.stored(key)["spec"] = {"name": "D", **ADOPT}
+    rig.stored(key)["metadata"]["generation"] += 1
+    assert await rig.reconcile(key) == []
+    assert (rig.sync_error(key), rig.stored(key)["status"].get("trackedParameters", {})) == ("", {})
+
+
+async def test_adoption_applies_a_change_that_is_confirmed_later(rig: ReconcilerRig) -> None:
+    rig.sql("CREATE COMPUTE POOL P MIN_NODES = 1 MAX_NODES = 1 INSTANCE_FAMILY = CPU_X64_XS", role="R")
+    spec = {"name": "P", "minNodes": 1, "maxNodes": 1, "instanceFamily": "CPU_X64_S", **ADOPT}
+    key = rig.apply("ComputePool", "p", spec)
+    assert await rig.reconcile(key) == []
+    confirmation = rig.sync_error(key).partition(f"{CONFIRM_CHANGE}=")[2].rstrip(".")
+    rig.stored(key)["metadata"]["annotations"] = {CONFIRM_CHANGE: confirmation}
+    sent = await rig.reconcile(key)
+    assert 'ALTER COMPUTE POOL "P" SET INSTANCE_FAMILY = CPU_X64_S' in sent, rig.sync_error(key)

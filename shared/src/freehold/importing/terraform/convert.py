@@ -9,6 +9,8 @@ from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any
 
+from pydantic import ValidationError
+
 from freehold.base.identifiers import split_exact
 from freehold.base.identity import Name
 from freehold.importing import specs
@@ -38,6 +40,9 @@ _FREE_TEXT = re.compile(
 """Attributes that may have a secret if they are marked as sensitive. The provider itself marks none of them."""
 _DEFINING_BLOCKS = frozenset({"column", "arguments"})
 """Blocks with free text, such as a default value. Without them, a spec would mean another object."""
+_URLS = ("url", "origin", "url_of_proxy_and_resource")
+_USER_INFORMATION = re.compile(r"[^/]*+//[^/:@]*+(:[^@]*+)?@")
+"""The start of a URL with a user. An AWS secret key may contain a slash."""
 _MALFORMED = (AttributeError, IndexError, KeyError, TypeError, ValueError, StopIteration, RecursionError)
 _ALL_OBJECTS = (
     "Terraform granted this once. Freehold also grants it on objects that were created since, and later ones."
@@ -142,6 +147,9 @@ def drafts(instance: Instance, databases: parameters.DatabaseLevels) -> Iterator
     first = Draft(resource_type.kind, deepcopy(dict(instance.values)), deepcopy(dict(resource_type.fields)))
     for key in sorted(filter(_FREE_TEXT.fullmatch, instance.sensitive)):
         first.omit(key, "is marked as sensitive, so it is not written")
+    for key in _URLS:
+        if "?" in (url := first.values.get(key) or "") or _USER_INFORMATION.match(url):
+            first.omit(key, "has a query or user information, which may be a secret; write the manifest by hand")
     replacements = resource_type.restructure(first) if resource_type.restructure else None
     for draft in [first] if replacements is None else replacements:
         kind, reported = KINDS[draft.kind], len(draft.omissions)
@@ -155,6 +163,8 @@ def drafts(instance: Instance, databases: parameters.DatabaseLevels) -> Iterator
 
 def _resource(instance: Instance, draft: Draft) -> tuple[_Resource, list[Omission]]:
     kind = KINDS[draft.kind]
+    if draft.is_partial:
+        _check_types(kind, draft)
     spec = None if draft.is_partial else _make_valid(kind, draft)
     notes = [f"Not converted: {each.attribute} ({each.reason})." for each in draft.omissions] + draft.notes
     if instance.alias:
@@ -177,6 +187,15 @@ def _has_unobservable_values(kind: Kind, spec: SnowflakeSpec) -> bool:
 def _selects_all(spec: Mapping[str, Any]) -> bool:
     keys = {*spec, *spec.get("onSchema", ()), *spec.get("onSchemaObject", ())}
     return not keys.isdisjoint({"all", "allSchemasInDatabase", "onAllTablesInSchema"})
+
+
+def _check_types(kind: Kind, draft: Draft) -> None:
+    """Raise ValueError for a value of the wrong type. The other rules apply once the parts of an object are merged."""
+    try:
+        kind.spec.model_validate(draft.spec)
+    except ValidationError as error:
+        if any(each["type"].endswith("_type") for each in error.errors()):
+            raise
 
 
 def _make_valid(kind: Kind, draft: Draft) -> SnowflakeSpec:

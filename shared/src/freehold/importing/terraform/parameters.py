@@ -49,7 +49,7 @@ def database_levels(instances: Iterable[Instance]) -> DatabaseLevels:
             try:
                 inherited = {key: level for key, level in recorded_levels(each.values).items() if level != "SCHEMA"}
                 levels.setdefault(unquote(each.values["database"]), {}).update(inherited)
-            except (KeyError, TypeError, ValueError):
+            except (AttributeError, KeyError, TypeError, ValueError):
                 continue  # it is reported when the schema is converted
     return levels
 

@@ -44,7 +44,7 @@ def stage(draft: Draft) -> None:
 
 def legacy_stage(draft: Draft) -> None:
     """Convert `snowflake_stage`, whose attributes are fragments of SQL."""
-    if draft.values.get("url"):
+    if draft.values.get("url") or any(each.attribute == "url" for each in draft.omissions):
         draft.kind = "ExternalStage"
     draft.omit("credentials", SECRET, is_failure=False)
     if "MASTER_KEY" in str(draft.values.get("encryption")).upper():

@@ -70,3 +70,28 @@ def test_sensitive_item_of_a_list_is_not_written(tmp_path: Path, name: str, valu
     result = run_import({f"snowflake_{name}.a": resource}, f"--out={tmp_path}")
     assert "Never-Printed" not in result.output + "".join(each.read_text() for each in tmp_path.rglob("*.yaml"))
     assert (result.exit_code, "marked as sensitive" in result.stderr) == (1, True)
+
+
+@pytest.mark.parametrize("name", ["stage", "stage_external_s3"])
+@pytest.mark.parametrize("url", ["b/?sig=Never-Printed", "Never-Printed@b/", "id:Never-Printed/x@b", "b/Never-Printed"])
+def test_stage_with_a_secret_in_its_url_is_not_written(tmp_path: Path, name: str, url: str) -> None:
+    values = {"database": "D", "schema": "S", "name": "N", "url": f"s3://{url}"}
+    resource = {"values": values, "sensitive_values": {"url": url == "b/Never-Printed"}}
+    result = run_import({f"snowflake_{name}.a": resource}, f"--out={tmp_path}")
+    assert "Stage" not in "".join(each.read_text() for each in tmp_path.rglob("*.yaml"))
+    assert (result.exit_code, "url" in result.stderr, "Never-Printed" in result.output) == (1, True, False)
+
+
+@pytest.mark.parametrize("value", [["x"], {"x": "y"}, 7])
+def test_attribute_of_another_type_is_a_listed_failure(tmp_path: Path, value: object) -> None:
+    malformed = {
+        "snowflake_user_public_keys.name": {"name": value},
+        "snowflake_user_public_keys.key": {"name": "U", "rsa_public_key": value},
+        "snowflake_session_parameter.a": {"user": value, "key": "TIMEZONE", "value": "UTC"},
+        "snowflake_schema.a": {"name": "S", "database": value},
+        "snowflake_schema.b": {"name": "S", "database": "D", "parameters": value},
+    }
+    resources = {**malformed, "snowflake_user.a": {"name": "U"}}
+    result = run_import({key: {"values": each} for key, each in resources.items()}, f"--out={tmp_path}")
+    assert (result.exit_code, [each for each in malformed if each not in result.stderr]) == (1, [])
+    assert "kind: User" in "".join(each.read_text() for each in tmp_path.rglob("*.yaml"))

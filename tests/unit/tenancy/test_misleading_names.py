@@ -1,4 +1,4 @@
-"""RoleAccess with names that look like a pattern or like another name, or that now mean another object."""
+"""Grants with names that look like a pattern or like another name, or that now mean another object."""
 
 from __future__ import annotations
 
@@ -43,18 +43,50 @@ async def test_claim_on_an_earlier_table_gives_no_consent_to_a_match(account: Sh
     assert granted(account) == (set() if is_replaced else {"SALES.PRIVATE.T"})
 
 
-@pytest.mark.parametrize("prefix", ["", "USER$"])
-@pytest.mark.parametrize("users", [["EVE"], ["USER$EVE"], ["EVE", "USER$EVE"]])
-async def test_user_named_like_a_prefixed_user_is_revoked(
-    account: SharedAccount, prefix: str, users: list[str]
-) -> None:
+@pytest.mark.parametrize("is_replaced", [False, True])
+async def test_each_overload_is_compared_with_its_own_claim(account: SharedAccount, is_replaced: bool) -> None:
+    account.allow(allowedSchemas=["SALES.*"], allowedOperations=["RunSQL"])
+    await create_in_schema_of_finance(account, "T")
+    for each in ("NUMBER", "VARCHAR"):
+        function = {"name": "F", "returns": "NUMBER", "body": "1", "arguments": [{"name": "N", "type": each}]}
+        await account.create(sales("FunctionSQL", each.lower()), {**IN_PRIVATE, **function})
+    if is_replaced:
+        account.sql("CREATE OR REPLACE FUNCTION SALES.PRIVATE.F(N NUMBER) RETURNS NUMBER AS '2'", "R")
+    objects = [{"type": "FUNCTION", "name": "SALES.PRIV*.F", "privileges": ["USAGE"]}]
+    await account.create(ACCESS, access(objects=objects))
+    assert len(granted(account)) == (0 if is_replaced else 2)
+
+
+def create_users(account: SharedAccount, prefix: str) -> None:
     for each in ("EVE", "USER$EVE"):
         account.sql(f"CREATE USER {each}")
     account.rewrite_rows = lambda _text, rows: tuple(
         {**row, "grantee_name": f"{prefix}{row['grantee_name']}"} if row.get("granted_to") == "USER" else row
         for row in rows
     )
+
+
+@pytest.mark.parametrize("prefix", ["", "USER$"])
+@pytest.mark.parametrize("users", [["EVE"], ["USER$EVE"], ["EVE", "USER$EVE"]])
+async def test_user_named_like_a_prefixed_user_is_revoked(
+    account: SharedAccount, prefix: str, users: list[str]
+) -> None:
+    create_users(account, prefix)
     await account.create(ACCESS, access(members={"users": users}))
     assert len(account.sql("SHOW GRANTS OF ROLE SALES_READER")) == len(users)
     await account.reconcile(account.delete(ACCESS))
     assert not account.sql("SHOW GRANTS OF ROLE SALES_READER")
+
+
+@pytest.mark.parametrize("prefix", ["", "USER$"])
+@pytest.mark.parametrize(("user", "other"), [("EVE", "USER$EVE"), ("USER$EVE", "EVE")])
+async def test_assignment_ignores_the_grant_to_a_similar_user(
+    account: SharedAccount, prefix: str, user: str, other: str
+) -> None:
+    create_users(account, prefix)
+    account.sql(f"GRANT ROLE SALES_READER TO USER {other}")
+    key = await account.create(sales("AccountRoleAssignment"), access(toUser=user))
+    assert len(account.sql("SHOW GRANTS OF ROLE SALES_READER")) == 2
+    await account.reconcile(account.delete(key))
+    assert [row["grantee_name"] for row in account.sql("SHOW GRANTS OF ROLE SALES_READER")] == [other]
+    assert account.claims == []

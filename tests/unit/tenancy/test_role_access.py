@@ -194,3 +194,24 @@ async def test_undeclared_revoke_with_another_role_spares_the_role_of_the_provid
         ACCESS, {"roleName": "SALES_NEW", "useRole": "SALES_WRITER", "members": {}, "undeclared": "Revoke"}
     )
     assert [row["grantee_name"] for row in account.sql("SHOW GRANTS OF ROLE SALES_NEW")] == ["R"]
+
+
+async def test_future_grant_in_a_later_schema_is_reported_and_ends_with_an_exception(account: SharedAccount) -> None:
+    account.allow(allowedSchemas=["SALES.*"])
+    await account.create(ACCESS, reads("SALES.*"))
+    await account.create(finance("Schema"), {"databaseName": "SALES", "name": "PRIVATE"})
+    account.sql("CREATE TABLE SALES.PRIVATE.T (N INT)", "R")
+    await account.reconcile(ACCESS)
+    assert "SALES.PRIVATE.T" in granted(account)
+    assert "future grants still apply" in str(account.stored(ACCESS)["status"])
+    await account.create(ACCESS, access(schemas=[{"name": "SALES.*", "except": ["SALES.PRIVATE"], "level": "Read"}]))
+    assert not [each for each in granted(account) if each.startswith(("SALES.PRIVATE", "SALES.<"))]
+
+
+async def test_grant_option_on_a_declared_grant_is_ignored(account: SharedAccount) -> None:
+    account.allow(allowedRoles=["SALES_*"])
+    await account.create(sales("AccountRole"), {"name": "SALES_NEW"})
+    await account.create(ACCESS, {**reads("SALES.RAW"), "roleName": "SALES_NEW", "undeclared": "Revoke"})
+    account.sql("GRANT USAGE ON SCHEMA SALES.RAW TO ROLE SALES_NEW WITH GRANT OPTION", "R")
+    assert not await account.reconcile(ACCESS)
+    assert "UndeclaredGrants" not in str(account.stored(ACCESS)["status"])

@@ -70,10 +70,11 @@ class AccessPermissions:
 
         async def is_current(claim: ClaimSpec) -> bool:
             identity, proof = claim.identity.identity, claim.ownership
+            key = identity.parts, identity.name.arguments if isinstance(identity.name, Name) else None
             listed = {
-                each.created[identity.parts]
+                each.created[key]
                 for (object_type, _), each in state.listings.items()
-                if namespace_class_of(object_type) == identity.namespace_class and identity.parts in each.created
+                if namespace_class_of(object_type) == identity.namespace_class and key in each.created
             }
             return not listed or (proof is not None and proof.created_on in listed)
 

@@ -156,7 +156,7 @@ def _without_future_results(plan: AccessPlan) -> AccessPlan:
 
     def follows(grant: Grant) -> bool:
         listing = state.listings.get((grant.type, grant.parts[:1]))
-        is_new = listing is not None and grant.parts not in listing.created and not grant.future
+        is_new = listing is not None and (grant.parts, grant.arguments) not in listing.created and not grant.future
         futures = (
             Grant(grant.privilege, grant.type, grant.parts[:depth], True) for depth in range(1, len(grant.parts))
         )

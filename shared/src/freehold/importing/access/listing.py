@@ -16,10 +16,10 @@ from freehold.importing.inventory import is_rejection
 from freehold.importing.reader import AccountReader
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.kinds.common.grant_rows import show_grants_on, show_grants_to
 from freehold.snowflake.kinds.grants.access_grants import Grant, parse_future_row
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.observer.user_grantees import with_exact_users
 
 
 class GrantReader:

@@ -39,6 +39,7 @@ from freehold.snowflake.client.login_guard import LoginGuard
 from freehold.snowflake.client.reads import show_cache
 from freehold.snowflake.client.reads.live_reads import LiveReads
 from freehold.snowflake.client.reads.show_cache import ShowCache
+from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.client.session import (
     SESSION_INFO_QUERY,
     Session,
@@ -256,7 +257,7 @@ class SnowflakeClient:
         """
         if max_age:
             not_before = self._clock() - max_age
-        cached = None if not_before is None else await self._cached_row(settings, kind, target, not_before)
+        cached = None if not_before is None else await self._cached_row(settings, kind, target, tag, not_before)
         # A cache miss does not prove absence, so query the object directly.
         row = cached or await self._show_row(settings, kind, target, tag, before_grant=before_grant)
         if row is None:
@@ -338,14 +339,14 @@ class SnowflakeClient:
             for count, (target, each) in enumerate(group, 1):
                 rows = [row for name in each.names for row in result.rows_named(name) if each.row_filter(row)]
                 with suppress(UnrecognizedRow), _unless_rejected():
-                    await finish(target, await self._find_row(settings, kind, target, rows))
+                    await finish(target, await self._find_row(settings, kind, target, tag, rows))
                 if count % _ROWS_PER_YIELD == 0:
                     await asyncio.sleep(0)
 
         await run_concurrently([partial(read_group, each) for each in groups.values()])
 
     async def _cached_row(
-        self, settings: ConnectionSettings, kind: Kind, target: Target, not_before: float
+        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, not_before: float
     ) -> Row | None:
         listing, scope, cached = kind.list_query(target), show_cache.enclosing_scope(kind, target), None
         if listing.complete and (other := listing.alternative):
@@ -364,7 +365,7 @@ class SnowflakeClient:
             return None
         rows = [row for name in listing.names for row in cached.rows_named(name) if listing.row_filter(row)]
         with suppress(UnrecognizedRow):
-            return await self._find_row(settings, kind, target, rows)
+            return await self._find_row(settings, kind, target, tag, rows)
         return None
 
     async def _show_row(
@@ -382,7 +383,7 @@ class SnowflakeClient:
             with suppress(UnrecognizedRow):
                 # Other rows of the same object may follow a result that is cut.
                 whole = len(rows) != show_cache.SHOW_ROW_LIMIT
-                if whole and (found := await self._find_row(settings, kind, target, list(named))):
+                if whole and (found := await self._find_row(settings, kind, target, tag, list(named))):
                     return found
             if before_grant and by_grantee and not _may_list(rows, by_grantee):
                 return None
@@ -394,7 +395,7 @@ class SnowflakeClient:
             rows = await self._executor.read(settings, other.query, tag)
             cut, rows = len(rows) == show_cache.SHOW_ROW_LIMIT, tuple(filter(other.row_filter, rows))
         try:
-            row = await self._find_row(settings, kind, target, rows)
+            row = await self._find_row(settings, kind, target, tag, rows)
         except UnrecognizedRow as error:
             raise unrecognized_row_error(kind.build_show(target), error) from error
         if row is None and cut:
@@ -405,9 +406,14 @@ class SnowflakeClient:
         return row
 
     async def _find_row(
-        self, settings: ConnectionSettings, kind: Kind, target: Target, rows: Iterable[Row]
+        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, rows: Sequence[Row]
     ) -> Row | None:
-        return kind.find_row(target, rows, await self.account_key(settings) if kind.show.row_filter else "")
+        row = kind.find_row(target, rows, await self.account_key(settings) if kind.show.row_filter else "")
+        if row is None or row.get("granted_to") != "USER":
+            return row
+        # A grantee such as USER$NAME matches two users.
+        matching = [each for each in rows if kind.find_row(target, (each,))]
+        return kind.find_row(target, await with_exact_users(matching, lambda query: self.query(settings, query, tag)))
 
     async def account_key(self, settings: ConnectionSettings) -> str:
         """Return the key of the account. This logs in unless the settings already have the verified key."""

@@ -92,9 +92,10 @@ class AccessPlan:
             return ""
         patterns = format_names(sorted({qualified(each.parts) for each in self.refused}))
         return (
-            f"nothing is granted on some matches of {patterns}, because their owner's spec.access does not allow "
-            "grantOn to this namespace, or because the registry is there. Narrow the pattern, or ask the owner to add "
-            "the namespace and the verb."
+            f"no GRANT is sent for some matches of {patterns}, because their owner's spec.access does not allow "
+            "grantOn to this namespace, or because the registry is there. Existing grants and future grants still "
+            "apply there, including future grants on the database. Narrow the pattern or use except, or ask the owner "
+            "to add the namespace and the verb."
         )
 
     @property

@@ -26,6 +26,7 @@ from freehold.snowflake.client.errors import (
     unrecognized_row_error,
 )
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.kinds.common.grant_rows import (
     is_granted_to,
     is_inherited,
@@ -46,7 +47,6 @@ from freehold.snowflake.model.bulk_grants import BulkGrant
 from freehold.snowflake.model.observation import Row, UnrecognizedRow, select_rows
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.observer.scope_grants import ObjectReads, PartialRead, list_objects
-from freehold.snowflake.observer.user_grantees import with_exact_users
 from freehold.snowflake.planner.role_access import AccessState, Listing, ListingKey, selectors_of
 from freehold.snowflake.planner.scope_grants import Overlap
 from freehold.snowflake.sql.securables import SECURABLES
@@ -162,7 +162,11 @@ def _listing(rows: Mapping[Name, Row], objects: frozenset[Name]) -> Listing:
         for name, row in rows.items()
         if str(row.get("type")).startswith("EXTERNAL") or "MANAGED ACCESS" in str(row.get("options"))
     )
-    created = {name.parts: at for name, row in rows.items() if isinstance(at := row.get("created_on"), datetime)}
+    created = {
+        (name.parts, name.arguments): at
+        for name, row in rows.items()
+        if isinstance(at := row.get("created_on"), datetime)
+    }
     return Listing(objects, frozenset(rows) - objects, frozenset(flagged), created)
 
 

@@ -42,13 +42,13 @@ class Listing:
     Attributes:
         objects, skipped: As in `Inventory`. Shared databases and applications are skipped.
         flagged: The external stages, or the managed access schemas.
-        created: The creation time by name parts.
+        created: The creation time by name parts and argument types.
     """
 
     objects: frozenset[Name] = frozenset()
     skipped: frozenset[Name] = frozenset()
     flagged: frozenset[Name] = frozenset()
-    created: Mapping[Parts, datetime] = field(default_factory=dict)
+    created: Mapping[tuple[Parts, tuple[str, ...] | None], datetime] = field(default_factory=dict)
 
     @cached_property
     def unique_times(self) -> Mapping[Parts, str]:
@@ -56,7 +56,9 @@ class Listing:
         counts = Counter(self.created.values())
         overloads = Counter(each.parts for each in self.objects | self.skipped)
         return {
-            parts: f"{at.timestamp():.3f}" for parts, at in self.created.items() if counts[at] == overloads[parts] == 1
+            parts: f"{at.timestamp():.3f}"
+            for (parts, _), at in self.created.items()
+            if counts[at] == overloads[parts] == 1
         }
 
 
@@ -143,7 +145,7 @@ class AccessState:
         """Return the creation time of a grant's object or container, or NO_TIMESTAMP if it is not listed."""
         object_type = ("SCHEMA" if grant.parts[1:] else "DATABASE") if grant.future else grant.type
         listing = self.listings.get((object_type, grant.parts[:1] if grant.parts[1:] else ()))
-        return listing.created.get(grant.parts, NO_TIMESTAMP) if listing else NO_TIMESTAMP
+        return listing.created.get((grant.parts, grant.arguments), NO_TIMESTAMP) if listing else NO_TIMESTAMP
 
     def keys_of(self, grant: Grant) -> Iterator[tuple[str, Parts]]:
         """Yield a key that survives a rename, and the name, for a grant's object and then for its containers."""

@@ -16,7 +16,7 @@ _PREFIX = "USER$"
 
 
 async def with_exact_users(rows: Sequence[Row], query: Callable[[Sql], Awaitable[Sequence[Row]]]) -> Sequence[Row]:
-    """Return the rows, with a quoted grantee where two users could be meant. The grants of both users decide."""
+    """Return the rows, with the quoted name of each prefixed user. If two users could be meant, their grants decide."""
     if not any(_user(row).startswith(_PREFIX) for row in rows):
         return rows
     listed = await query(sql.sql("SHOW USERS LIKE {pattern}", pattern=sql.literal(f"{_PREFIX}%")))
@@ -30,11 +30,13 @@ async def with_exact_users(rows: Sequence[Row], query: Callable[[Sql], Awaitable
                 raise
         return False
 
-    exact = [row for row in rows if _user(row) not in ambiguous]
+    exact = [row for row in rows if not _user(row).startswith(_PREFIX)]
     for row in rows:
         if (shown := _user(row)) in ambiguous:
             users = [each for each in (shown, shown.removeprefix(_PREFIX)) if each and await holds(each, row)]
             exact += ({**row, "grantee_name": quote(each)} for each in users or [shown])
+        elif shown.startswith(_PREFIX):
+            exact.append({**row, "grantee_name": quote(unquote(shown.removeprefix(_PREFIX) or shown))})
     return exact
 
 

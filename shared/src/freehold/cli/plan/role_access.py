@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
@@ -10,7 +10,7 @@ from functools import cached_property
 from freehold.admission.checks_access import AccessPermissions, role_owned
 from freehold.admission.subject import SnowflakeSubject
 from freehold.api.reasons import Blocked
-from freehold.base.identifiers import qualified
+from freehold.base.identifiers import join_exact, qualified
 from freehold.base.identity import Identity, Name
 from freehold.base.text import pluralize
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
@@ -104,7 +104,7 @@ class AccessPlans:
         plan = _without_future_results(await planner.plan({**held, **after}, state))
         after = {entry: planner.with_baseline(claim, plan.meant[entry], state) for entry, claim in after.items()}
         undeclared, state = await planner.undeclared(held, state)
-        notes = [plan.future_note(observer.role), plan.refusal_note]
+        notes = [plan.future_note(observer.role), plan.refusal_note, *sorted(_unmatched_notes(held, state))]
         renamed = await planner.renamed_revokes(after, state)
         changes = plan.changes() + rules.plan_changes(Action.REVOKE, state, renamed)
         undeclared -= renamed
@@ -163,6 +163,15 @@ def _without_future_results(plan: AccessPlan) -> AccessPlan:
         return is_new and not state.held.isdisjoint(futures)
 
     return replace(plan, needed=frozenset(each for each in plan.needed if not follows(each)))
+
+
+def _unmatched_notes(entries: Collection[Entry], state: AccessState) -> Iterator[str]:
+    """Yield a note for each pattern and exception without a match. It is no error: the object may be created later."""
+    for entry in entries:
+        if entry.type and entry.selectors[0].is_pattern:
+            for label, parts in (("name", entry.parts), *(("except", each) for each in entry.excluded)):
+                if next(state.inventory.find(entry.type, parts), None) is None:
+                    yield f"{label} {join_exact(parts)} matches no {entry.type.lower()}; check its spelling and case"
 
 
 def _revoke_note(count: int, config: Object | None, store: ClaimStore) -> str:

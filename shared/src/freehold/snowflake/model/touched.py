@@ -79,9 +79,16 @@ def name_warnings(spec: Model) -> tuple[str, ...]:
     warnings: dict[tuple[type[Model], str], str] = {}
     for field, path, text, parts in written_names(spec):
         is_implicit_stage = text.startswith(("@~", "@%"))
-        if not is_implicit_stage and any(_is_unusual(each) and quote(each) not in text for each in parts):
-            warnings.setdefault(field, f"{path}: {text!r} means {qualified(parts)}. {_case_advice(parts)}")
+        if not is_implicit_stage and (warning := name_warning(path, text, parts)):
+            warnings.setdefault(field, warning)
     return tuple(warnings.values())
+
+
+def name_warning(path: str, text: str, parts: tuple[str, ...]) -> str | None:
+    """Return the warning for one name, or None if `text` quotes each part that SQL must quote."""
+    if any(_is_unusual(each) and quote(each) not in text for each in parts):
+        return f"{path}: {text!r} means {qualified(parts)}. {_case_advice(parts)}"
+    return None
 
 
 def _is_unusual(part: str) -> bool:

@@ -9,7 +9,9 @@ from __future__ import annotations
 import json
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import lru_cache
+from itertools import islice
 from operator import attrgetter
 from typing import Annotated, Any, Literal
 
@@ -51,6 +53,7 @@ from freehold.snowflake.model.fields import identifying, qualified_name, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import name_warning
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.privileges import privilege_warnings, single_privilege_error
 from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords
@@ -332,9 +335,19 @@ def _validate(spec: RoleAccessSpec) -> Iterator[str]:
 
 def _warnings(spec: RoleAccessSpec) -> Iterator[str]:
     for object_type, field in (*LIST_BY_TYPE.items(), ("", "objects")):
+        yield from islice(_exception_warnings(field, getattr(spec, field) or ()), 1)
         for item in getattr(spec, field) or ():
             for privilege in item.privileges or ():
                 yield from (f"spec.{field}: {each}" for each in privilege_warnings(privilege, object_type or item.type))
+
+
+def _exception_warnings(field: str, items: Sequence[_Access]) -> Iterator[str]:
+    """Yield the warnings that `name_warnings` omits: an exception touches no object, so it is not declared a name."""
+    for index, item in enumerate(items):
+        for position, text in enumerate(item.excluded or ()):
+            with suppress(InvalidName):
+                if warning := name_warning(f"spec.{field}[{index}].except[{position}]", text, split_exact(text)):
+                    yield warning
 
 
 def _first_grant(binding: Binding) -> tuple[BindingStatements[Any], Binding]:

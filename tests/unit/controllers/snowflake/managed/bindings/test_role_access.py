@@ -578,6 +578,15 @@ async def test_plan_names_adoption_shut_out_schemas_and_undeclared_grants(rig: A
     assert (entry.action, "until an AccountRole" in entry.reason) == (PlanAction.DENY, True)
 
 
+async def test_plan_names_patterns_and_exceptions_that_match_nothing(rig: AccessRig) -> None:
+    schemas = [{"name": "D.*", "except": ["D.S", "D.TYPO"], "level": "Read"}, {"name": "D.X*", "level": "Read"}]
+    (entry,) = await rig.plan({Key("RoleAccess", "n", "reader"): {"roleName": "READER", "schemas": schemas}})
+    assert [each.partition(";")[0] for each in entry.notes] == [
+        "except D.TYPO matches no schema",
+        "name D.X* matches no schema",
+    ]
+
+
 async def test_plan_matches_patterns_against_the_schemas_that_it_creates(rig: AccessRig) -> None:
     specs: dict[Key, Any] = {
         Key("AccountRole", "n", "new"): {"name": "NEW"},

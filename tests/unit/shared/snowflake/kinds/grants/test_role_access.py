@@ -55,6 +55,13 @@ def test_invalid_entry_is_named(fields: dict[str, Any], error: str) -> None:
     assert error in message
 
 
+@pytest.mark.parametrize(("excluded", "count"), [("D.payroll", 1), ('D."payroll"', 0), ("D.PAY*", 0), ('D."x', 0)])
+def test_lowercase_exception_gets_a_warning(excluded: str, count: int) -> None:
+    warnings = list(ROLE_ACCESS.warnings(spec_of(**schema("D.*", excluded))))
+    assert [each.partition(":")[0] for each in warnings] == ["spec.schemas[0].except[0]"] * count
+    assert all(each.endswith("You probably mean D.PAYROLL") for each in warnings)
+
+
 INVENTORY = Inventory(
     {
         object_type: {Name(tuple(each.split("."))) for each in names.split()}

@@ -159,8 +159,14 @@ def sql(
     name: NameOption = None,
 ) -> None:
     """Run SQL in the demo's Snowflake account, outside of Freehold, and print the rows as JSON. An error stops it."""
+    script = _split_script(sys.stdin.read()) if statement == "-" else [statement]
+    if use := next((each for each in script if each.upper().split()[:1] == ["USE"]), None):
+        raise DevstackError(
+            f"`{use}` would have no effect, because each statement has its own session",
+            "remove it, and use --role and fully-qualified names",
+        )
     with _connect_emulator(name) as emulator:
-        for each in _split_script(sys.stdin.read()) if statement == "-" else [statement]:
+        for each in script:
             try:
                 rows = emulator.sql(each, role=role)
             except ControlApiError as error:

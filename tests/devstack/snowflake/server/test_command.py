@@ -193,3 +193,8 @@ async def test_sql_command_runs_statement_in_demo_account(tmp_path: Path, monkey
         assert json.loads(result.stdout.splitlines()[-1])["name"] == "PIPED"
         with pytest.raises(DevstackError, match="002003"):
             await asyncio.to_thread(cli.sql, "DROP DATABASE NONE")
+
+
+def test_sql_command_rejects_a_script_that_changes_its_session() -> None:
+    result = CliRunner().invoke(cli.app, ["sql", "-", "--name", "absent"], "-- owner\nuse role R; CREATE ROLE X;")
+    assert "`use role R` would have no effect" in str(result.exception)

@@ -134,6 +134,7 @@ def test_force_keeps_the_manifests_of_applied_resources(kube: MemoryKube) -> Non
     result = run(*arguments)
     assert (result.exit_code, files("manifests")) == (2, before)
     assert "Database sales" in result.stderr
+    assert "--kustomize" not in result.stderr
 
 
 @pytest.mark.parametrize(

@@ -155,6 +155,7 @@ async def test_ungranted_role_fails_login(role: str, snowflake: SnowflakeClient,
         await snowflake.verify(settings.with_role(role))
 
     assert failure.value.reason == "InvalidConfig"
+    assert str(failure.value).count("GRANT ROLE") == 1
 
 
 async def test_missing_warehouse_does_not_fail_login(snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:

@@ -100,6 +100,13 @@ def test_requirements_are_the_entries_that_a_closed_provider_config_lacks() -> N
     }
 
 
+def test_required_pattern_of_schemas_is_not_quoted() -> None:
+    schemas = [{"name": each, "level": "Read"} for each in ("D.*", "D.S", "E.RAW_*")]
+    access = ImportedResource("RoleAccess", ("R",), {"roleName": "R", "schemas": schemas})
+    needs = render_folder(ImportResult((access,)), RenderOptions()).requirements
+    assert needs.shared_provider["allowedSchemas"] == ("D.*", "E.RAW_*")
+
+
 def test_invalid_and_conflicting_resources_are_failures() -> None:
     invalid = ImportedResource("Warehouse", ("W",), {"name": "W", "minClusterCount": 2, "maxClusterCount": 1})
     other = ImportedResource("AccountRole", ("A",), {"name": "A", "comment": "x"}, source="first")

@@ -23,7 +23,7 @@ import typer
 from freehold.base.text import format_names, pluralize
 from freehold.cli import console
 from freehold.cli.importing.folder import FolderError, check_folder, displaced_files, write_folder
-from freehold.cli.manifest_files import ManifestError, read_path
+from freehold.cli.manifest_files import ManifestError, build_kustomization, read_path
 from freehold.importing.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
 from freehold.importing.result import ImportResult
 from freehold.kube.objects import Key
@@ -81,8 +81,9 @@ class Output:
         """Raise FolderError if writing `paths` would lose the manifest of an applied resource."""
         names, lost = {(each.kind, each.name) for each in applied}, set[str]()
         for file in displaced_files(self.out, paths) if names else ():
-            with suppress(ManifestError, LookupError, TypeError):  # not a manifest, such as the kustomization
-                found = ((each["kind"], each["metadata"]["name"]) for _, each in read_path(file))
+            with suppress(ManifestError, LookupError, TypeError):  # not a manifest
+                documents = build_kustomization(self.out) if file == self.out / KUSTOMIZATION else read_path(file)
+                found = ((each["kind"], each["metadata"]["name"]) for _, each in documents)
                 lost.update(" ".join(each) for each in found if each in names)
         if lost:
             raise FolderError(

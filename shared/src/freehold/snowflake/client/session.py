@@ -176,13 +176,16 @@ def _setup_error(error: SnowflakeError, settings: ConnectionSettings) -> LoginFa
     # If no role is configured, the session starts with the user's default role.
     role = f"role {settings.role}" if settings.role is not None else f"the default role of user {user}"
     remedy = f". Create the role or grant it: GRANT ROLE ... TO USER {user}" if role_denied else ""
-    return error_type(
+    failure = error_type(
         f"cannot set up the session for {role}: {error.message.removesuffix('.') if remedy else error.message}{remedy}",
         number=error.number,
         sqlstate=error.sqlstate,
         query_id=error.query_id,
         error_class=error.error_class,
     )
+    if remedy:
+        failure.remedy = ""  # the message has a more specific one
+    return failure
 
 
 SessionOpener = Callable[[ConnectionSettings], Awaitable[Session]]

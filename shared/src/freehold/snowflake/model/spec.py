@@ -41,6 +41,11 @@ class ManagementPolicies(Model):
     setting omitted from the spec would be lost. Defaults to false.
     """
 
+    @property
+    def expects_new_object(self) -> bool:
+        """True unless the resource is meant to adopt or observe an existing object."""
+        return self.adoption_policy != "adopt" and not self.observe_only
+
 
 class SnowflakeSpec(Model):
     """Spec fields shared by all Snowflake kinds."""

@@ -16,7 +16,7 @@ from pydantic.alias_generators import to_snake
 from freehold.api.access import WILDCARD, Operation, matches
 from freehold.api.common import ResourceRef
 from freehold.api.reasons import Reason
-from freehold.base.identifiers import InvalidName, qualified, qualified_as_needed, split_exact
+from freehold.base.identifiers import InvalidName, join_exact, qualified, split_exact
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.touched import TouchedObject
@@ -222,9 +222,9 @@ class Permissions:
         if touched.type == "DATABASE ROLE" or (touched.type == "DATABASE" and changes):
             if not self._schemas.allows(name[0], None):
                 description = f"{touched.type.lower()} {qualified(name)}, which reaches every schema of the database,"
-                yield self._deny("allowedSchemas", path, description, f"{qualified_as_needed(name[:1])}.*")
+                yield self._deny("allowedSchemas", path, description, f"{join_exact(name[:1])}.*")
         elif len(name) > 1 and not self._schemas.allows(name[0], name[1]):
-            yield self._deny("allowedSchemas", path, f"schema {qualified(name[:2])}", qualified_as_needed(name[:2]))
+            yield self._deny("allowedSchemas", path, f"schema {qualified(name[:2])}", join_exact(name[:2]))
 
     def _privileged_operations(
         self, request: AccessRequest, roles: Sequence[TouchedObject]

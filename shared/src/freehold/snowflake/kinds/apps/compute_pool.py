@@ -124,7 +124,7 @@ def _validate(spec: ComputePoolSpec) -> Iterator[str]:
 
 
 def _warnings(spec: ComputePoolSpec) -> Iterator[str]:
-    if not spec.initially_suspended:
+    if spec.management_policies.expects_new_object and not spec.initially_suspended:
         yield "the pool starts on creation and its nodes are billed; set initiallySuspended to true"
 
 

@@ -360,7 +360,7 @@ def _changes_type(diffs: Sequence[FieldDiff]) -> bool:
 
 
 def _warnings(spec: WarehouseSpec) -> Iterator[str]:
-    if not spec.initially_suspended and spec.warehouse_type != ADAPTIVE:
+    if spec.management_policies.expects_new_object and not spec.initially_suspended and spec.warehouse_type != ADAPTIVE:
         yield "the warehouse starts on creation and is billed for at least a minute; set initiallySuspended to true"
     size, constraint = spec.warehouse_size or "MEDIUM", spec.resource_constraint or DEFAULT_CONSTRAINT
     if spec.warehouse_type == SNOWPARK and rank(size) < rank(MIN_SIZE_BY_CONSTRAINT[constraint]):

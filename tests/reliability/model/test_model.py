@@ -19,7 +19,7 @@ def test_invariants_hold_through_real_driver(tmp_path: Path) -> None:
     emulator = EmulatorProcess(tmp_path, ACCOUNT)
 
     class RemoteMachine(ReconcilerMachine):
-        account = partial(RemoteAccount, emulator)
+        account = staticmethod(partial(RemoteAccount, emulator))
 
     try:
         run_machine(RemoteMachine, max(OBJECT_RUNS // 30, 1))

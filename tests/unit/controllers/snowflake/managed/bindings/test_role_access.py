@@ -187,7 +187,7 @@ async def test_adoption_writes_nothing_and_reads_three_listings_of_the_role(rig:
     assert (rig.sync_error(key), len(shown), sum('"READER"' in each for each in shown)) == ("", 6, 3)
 
 
-OTHER_KINDS = {
+OTHER_KINDS: dict[str, tuple[str, dict[str, Any], Any]] = {
     "single": (GRANT, {"accountRole": "READER", "privileges": ["SELECT"], **ON_A}, {"SELECT D.S.A"}),
     "all": (
         GRANT,

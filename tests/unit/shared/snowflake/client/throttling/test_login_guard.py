@@ -11,6 +11,7 @@ import pytest
 
 from freehold.base.locks import LocalLocks
 from freehold.snowflake.client import login_guard
+from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import CredentialsRefused, LoginNotAttempted, Unreachable
 from freehold.snowflake.client.login_guard import RETRY_INTERVAL, LoginGuard
@@ -177,7 +178,8 @@ async def test_annotation_does_not_contain_password(account: Account) -> None:
         await account.login(account.new_guard())
     ((name, annotation),) = account.locks._annotations.items()
     assert "wrong password" in annotation
-    assert SETTINGS.credential.password not in name + annotation  # type: ignore[union-attr]  # The credential is a Password.
+    assert isinstance(SETTINGS.credential, Password)
+    assert SETTINGS.credential.password not in name + annotation
 
 
 TENANT = replace(WRONG, provider="tenant/own")

@@ -114,7 +114,12 @@ class AccessReconciler:
         held = dict(zip(entries_in(each.spec.identity.identity.name for each in handles), handles, strict=True))
         if self.deps.read_only:
             return await self._dry_run(held)
+        new = [entry for entry, handle in held.items() if handle.spec.ownership is None]
         plan = await self._converge(held, await self._prepare_claims(held))
+        for handle in (held[each] for each in new if self._was_rejected(each, plan)):
+            # The object may appear with grants, as after a rename. The next reconcile records them as the baseline.
+            if not handle.spec.in_flight:
+                await handle.update(ownership=None, baseline=None, matches=None, skipped_matches=None)
         not_revoked: Blocked | None = None
         if await self.planner.renamed(_claims(held), plan.state):
             plan, not_revoked = await self._revoke_renamed(held, plan)
@@ -238,6 +243,11 @@ class AccessReconciler:
                     in_flight.begin(each.uid, attempt.attempt)
             raise
         await run_concurrently([partial(each.replace, _settled(each.spec)) for each in fresh])
+
+    def _was_rejected(self, entry: Entry, plan: AccessPlan) -> bool:
+        """Return True if Snowflake has rejected every GRANT of an entry, and the role has none of its grants."""
+        errors = [access_changes.error_of(self._work, Action.GRANT, each) for each in plan.meant[entry]]
+        return bool(errors) and all(errors) and not plan.state.held_by(entry)
 
     def _in_flight(self, handle: ClaimHandle) -> str | None:
         return self.deps.in_flight.find(handle.uid, handle.spec, self.managed.kind)

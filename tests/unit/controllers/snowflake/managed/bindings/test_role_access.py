@@ -82,6 +82,16 @@ async def test_membership_overlaps_only_claims_on_the_same_role(rig: AccessRig) 
     assert overlap.claim.spec.identity.fqn == 'ACCESS OF ROLE "SYSADMIN" AS MEMBER OF ROLE "READER"'
 
 
+@pytest.mark.parametrize("name", ["NEW.S.*", "NEW.S.A"])
+async def test_entry_that_precedes_the_rename_of_its_database_spares_earlier_grants(rig: AccessRig, name: str) -> None:
+    rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+    spec = {"objects": [{"type": "TABLE", "name": name, "privileges": ["SELECT", "INSERT"]}]}
+    await rig.reconcile(rig.access(spec))
+    rig.sql("ALTER DATABASE D RENAME TO NEW", "R")
+    await rig.reconcile(rig.delete(await rig.synced(spec)))
+    assert rig.grants() == {"SELECT NEW.S.A"}
+
+
 async def test_every_list_is_granted_and_revoked(rig: AccessRig) -> None:
     rig.create("DATABASE ROLE D.DR", "FUNCTION D.P.F(N NUMBER) RETURNS NUMBER AS 'N'", "STAGE D.P.FILES")
     spec = {

@@ -59,7 +59,7 @@ def _format_value(value: Any) -> str:
     return orjson.dumps(value).decode()
 
 
-_QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*+'?|"[^"]*+"?|\$\$(?:[^$]|\$(?!\$))*+\${0,2}""", re.DOTALL)
+_QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*+'?|"[^"]*+"?|\$\$(?:\$(?!\$)|[^$]|(?!))*+\${0,2}""", re.DOTALL)
 
 
 def _removes(statement: str) -> bool:

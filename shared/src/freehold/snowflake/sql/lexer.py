@@ -34,10 +34,11 @@ _LEXEMES = re.compile(
     """,
     re.VERBOSE | re.DOTALL,
 )
+# Before Python 3.11.5, a possessive group keeps the position of a failed lookahead. The last branch (?!) resets it.
 _LOCATION = re.compile(
     r"""
-    @ (?: (?<=[@.%]) (?:"[^"]*")++ | [\w.%] | \$(?!\$) )*+
-    (?: (?![(),;]) (?: [^\s'"$/-] | \$(?!\$) | /(?![/*]) | -(?!-) )*+ (?P<ambiguous>\S)? )?
+    @ (?: (?<=[@.%]) (?:"[^"]*")++ | [\w.%] | \$(?!\$) | (?!) )*+
+    (?: (?![(),;]) (?: [^\s'"$/-] | \$(?!\$) | /(?![/*]) | -(?!-) | (?!) )*+ (?P<ambiguous>\S)? )?
     """,
     re.VERBOSE,
 )

@@ -17,7 +17,7 @@ ExactNames = Callable[[str], Collection[str]]
 """Returns the names that a body refers to in their case-sensitive spelling."""
 
 _DDL_HEADER = re.compile(r'(?:"[^"]*+"|[^"(])*+\(')
-_DDL_ARGUMENT = re.compile(r'((?:"(?:[^"]|"")++"|[^" ]++) (?:(?! DEFAULT ).)++)(?: DEFAULT (.+))?', re.DOTALL)
+_DDL_ARGUMENT = re.compile(r'((?:"(?:[^"]|"")++"|[^" ]++) (?:(?! DEFAULT ).|(?!))++)(?: DEFAULT (.+))?', re.DOTALL)
 _TYPE_DELIMITER = re.compile(r'"[^"]*"|[(),]')
 
 

@@ -173,7 +173,7 @@ async def _list_if_allowed(kube: KubeClient, path: ResourceType) -> Sequence[Obj
 
 
 def _pruned_namespaces(keys: Iterable[Key], namespace: str | None, selector: str | None) -> Sequence[str | None]:
-    """Return the namespaces in which to look for resources without a manifest. None stands for all."""
+    """Return the namespaces in which to look for resources without a manifest, or [None] for all namespaces."""
     if selector and not namespace:
         return [None]
     names = (key.name if key.kind == NAMESPACES.kind else key.namespace for key in keys if key.kind != SECRETS.kind)

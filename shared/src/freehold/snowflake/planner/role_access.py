@@ -76,7 +76,7 @@ class GrantIndex:
                 self._by_prefix.setdefault(grant.parts[:depth], []).append(grant)
 
     def within(self, name: Parts) -> Sequence[Grant]:
-        """Return the grants on an object and its contents. An empty name stands for the account."""
+        """Return the grants on an object and its contents, or all grants if the name is empty."""
         return self._by_prefix.get(name, ())
 
     def meant_by(self, entries: Iterable[Entry], inventory: Inventory) -> set[Grant]:

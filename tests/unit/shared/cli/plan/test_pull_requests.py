@@ -264,7 +264,7 @@ def test_manifest_cannot_redirect_credentials(
 ) -> None:
     if source == "cluster":
         monkeypatch.delenv("SNOWFLAKE_USER")
-    # An encrypted manifest stands for the stored Secret.
+    # The plan reads the stored Secret if its manifest is encrypted.
     manifests = [provider(**fields), DATABASE, {**SECRET, "sops": {}}]
     allowed = f"--allowed-hosts={OTHER_HOST},o-a.snowflakecomputing.com"
     assert plan(manifests, allowed, namespace=namespace)[1] == 2

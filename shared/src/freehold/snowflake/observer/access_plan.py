@@ -213,9 +213,12 @@ class AccessPlanner:
     ) -> AccessPlan:
         """Decide about the missing grants. Nothing is read unless grants are missing, skipped or to be adopted.
 
-        `failed` has the future grants that Snowflake refused for lack of privileges.
+        `failed` has the future grants that Snowflake refused for lack of privileges. An entry whose claim has no proof
+        of ownership yet gets no grants.
         """
-        meant = {each: each.expand(state.inventory) for each in claims}
+        meant = {entry: frozenset[Grant]() for entry in claims}
+        claims = {entry: claim for entry, claim in claims.items() if claim is None or claim.ownership}
+        meant |= {each: each.expand(state.inventory) for each in claims}
         incomplete = [
             e
             for e, claim in claims.items()

@@ -137,6 +137,16 @@ class AccessState:
         """Return the role's grants that an entry means."""
         return self._index.meant_by([entry], self.inventory)
 
+    def missing_container(self, entry: Entry) -> Parts | None:
+        """Return the database or schema that an entry names without a wildcard, if the listings show it as missing."""
+        container = exact_prefix(entry.parts)[:2]
+        listing = self.listings.get(("SCHEMA", container[:1]))
+        if listing is None or not any(each.is_pattern and each.parts[1:] for each in entry.selectors):
+            return None
+        # Every database has an INFORMATION_SCHEMA.
+        listed = any(Name(container) in each if container[1:] else each for each in (listing.objects, listing.skipped))
+        return None if listed or self._index.within(container) else container
+
     @cached_property
     def _index(self) -> GrantIndex:
         return GrantIndex(self.held)

@@ -17,8 +17,9 @@ from freehold.admission.subject import SnowflakeSubject
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
 from freehold.base.concurrency import run_concurrently
+from freehold.base.identifiers import qualified
 from freehold.base.identity import Binding, Identity, Name
-from freehold.base.text import pluralize
+from freehold.base.text import format_names, pluralize
 from freehold.claims.model import ClaimSpec, CreateAttempt
 from freehold.kube.objects import Key
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -30,7 +31,7 @@ from freehold.snowflake.observer.access_plan import AccessPlan, AccessPlanner
 from freehold.snowflake.observer.role_access import AccessReader, Extent
 from freehold.snowflake.planner.decide_deletion import blocked_by_revoke_limit, grace_period
 from freehold.snowflake.planner.role_access import AccessState, format_grants, plan_changes, take_over, with_matches
-from freehold.snowflake.planner.scope_grants import Action
+from freehold.snowflake.planner.scope_grants import Action, Overlap
 from freehold.snowflake.planner.state import InSync
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_handle import ClaimHandle
@@ -115,9 +116,11 @@ class AccessReconciler:
         if self.deps.read_only:
             return await self._dry_run(held)
         new = [entry for entry, handle in held.items() if handle.spec.ownership is None]
-        plan = await self._converge(held, await self._prepare_claims(held))
+        state = await self._prepare_claims(held)
+        waiting = self._explain_waiting(state, [each for each in new if held[each].spec.ownership is None])
+        plan = await self._converge(held, state)
         for handle in (held[each] for each in new if self._was_rejected(each, plan)):
-            # The object may appear with grants, as after a rename. The next reconcile records them as the baseline.
+            # An exact name is not listed, so only its GRANT shows that the object is missing. See `_record_first`.
             if not handle.spec.in_flight:
                 await handle.update(ownership=None, baseline=None, matches=None, skipped_matches=None)
         not_revoked: Blocked | None = None
@@ -130,7 +133,7 @@ class AccessReconciler:
         if revokes:
             undeclared, blocked = await self._revoke_undeclared(held, undeclared)
         await self._report(plan, undeclared)
-        raise_if_blocked(not_revoked or self._explain_refusal(plan) or plan.drift or blocked)
+        raise_if_blocked(not_revoked or self._explain_refusal(plan) or waiting or plan.drift or blocked)
         return self._result(plan, undeclared, hashed if state.complete and not revokes else None)
 
     async def _observe(self, entries: Collection[Entry], not_before: float | None = None) -> AccessState:
@@ -162,21 +165,26 @@ class AccessReconciler:
             await self._record(handle, handle.spec.model_copy(update={"intent": None, "moved_from": None}))
         state = await self._observe(held)
         if not (existing := self.planner.existing_grants(_claims(held), state)):
-            await self._record_first(held, await self.planner.first_claims(_claims(held), state))
+            await self._record_first(held, state)
             return state
         role = Identity(self.planner.account, "", Entry(state.role).binding)
         async with changes.grantee_lock(self.deps, role):
             earlier = await self.planner.read_claims(state.role, existing)
             state = await self._observe(held)
-            await self._record_first(held, await self.planner.first_claims(_claims(held), state, earlier))
+            await self._record_first(held, state, earlier)
         return state
 
     async def _record_first(
-        self, held: Mapping[Entry, ClaimHandle], claims: Mapping[Entry, ClaimSpec] | Blocked
+        self, held: Mapping[Entry, ClaimHandle], state: AccessState, earlier: Sequence[Overlap] = ()
     ) -> None:
+        """Record the proof and the baseline of each new entry, unless its database or schema is missing.
+
+        That container may still appear with grants, as after a rename, and those belong in the baseline.
+        """
+        new = [each for each in held if held[each].spec.ownership is None and not state.missing_container(each)]
+        claims = await self.planner.first_claims({each: held[each].spec for each in new}, state, earlier)
         if isinstance(claims, Blocked):
             raise ReconcileError.of(claims)
-        new = [each for each in held if held[each].spec.ownership is None]
         for entry in (each for each in new if claims[each].baseline):
             # A renamed object keeps its grants, which would look as if no claim had made them.
             await rename.check_not_renaming(self.deps, self.managed, held[entry].spec)
@@ -351,6 +359,17 @@ class AccessReconciler:
             "undeclared": len(undeclared) if looked else None,
         }
         return ObjectResult(self.client.target, InSync(), Observation(row), hashed)
+
+    def _explain_waiting(self, state: AccessState, entries: Iterable[Entry]) -> Blocked | None:
+        """Return the reason that some entries have no proof of ownership yet, or None if there are none."""
+        if not (containers := sorted(set(filter(None, map(state.missing_container, entries))))):
+            return None
+        names = format_names([f"{'schema' if each[1:] else 'database'} {qualified(each)}" for each in containers])
+        message = (
+            f"{self.writer}: nothing is granted in {names}, which role {self.client.role} cannot find. Create the "
+            "object, correct its name, or grant the role a privilege on it."
+        )
+        return Blocked(Reason.DEPENDENCY_NOT_READY, message, caused_by_others=True)
 
     def _explain_refusal(self, plan: AccessPlan) -> Blocked | None:
         """Return the reason that grants are still missing after their statements were sent, or None."""

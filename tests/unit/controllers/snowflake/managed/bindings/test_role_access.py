@@ -26,6 +26,7 @@ S_READ = {
 }
 """The grants of `READS_S`."""
 ON_A = {"onSchemaObject": {"objectType": "TABLE", "objectName": "D.S.A"}}
+SELECT_ON_TABLE = {"type": "TABLE", "privileges": ["SELECT"]}
 TABLES = {"objectTypePlural": "TABLES", "inSchema": "D.S"}
 
 
@@ -90,6 +91,52 @@ async def test_entry_that_precedes_the_rename_of_its_database_spares_earlier_gra
     rig.sql("ALTER DATABASE D RENAME TO NEW", "R")
     await rig.reconcile(rig.delete(await rig.synced(spec)))
     assert rig.grants() == {"SELECT NEW.S.A"}
+
+
+@pytest.mark.parametrize(
+    ("entry", "rename", "table"),
+    [
+        ({"name": "NEW.S.A*"}, "DATABASE D RENAME TO NEW", "NEW.S.A"),
+        ({"name": "NEW.*.*"}, "DATABASE D RENAME TO NEW", "NEW.S.A"),
+        ({"name": "D.NEW", "level": "Read"}, "SCHEMA D.S RENAME TO D.NEW", "D.NEW.A"),
+    ],
+)
+async def test_entry_waits_for_its_container_and_then_spares_earlier_grants(
+    rig: AccessRig, entry: dict[str, str], rename: str, table: str
+) -> None:
+    rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+    listed = {"schemas": [entry]} if "level" in entry else {"objects": [{**entry, **SELECT_ON_TABLE}]}
+    spec = {**listed, "memberOf": ["OTHER"]}
+    await rig.reconcile(key := rig.access(spec))
+    assert rig.sync_error(key).startswith('DependencyNotReady: role access "READER": nothing is granted in ')
+    assert rig.grants() == {"SELECT D.S.A", "USAGE OTHER"}
+    rig.sql(f"ALTER {rename}", "R")
+    await rig.reconcile(rig.delete(await rig.synced(spec)))
+    assert rig.grants() == {f"SELECT {table}"}
+
+
+async def test_entry_that_precedes_a_rename_spares_earlier_grants_after_a_crash() -> None:
+    spec = {"objects": [{"name": "NEW.S.*", **SELECT_ON_TABLE}], "memberOf": ["OTHER"]}
+
+    async def prepare() -> AccessRig:
+        rig = AccessRig()
+        rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+        rig.access(spec)
+        return rig
+
+    async for rig, _ in crashed_estates(prepare):
+        rig.sql("ALTER DATABASE D RENAME TO NEW", "R")
+        await rig.settle()
+        rig.delete(rig.access(spec))
+        await rig.settle()
+        assert rig.grants() == {"SELECT NEW.S.A"}
+
+
+async def test_pattern_in_a_database_without_schemas_is_applied(rig: AccessRig) -> None:
+    rig.create("DATABASE E")
+    rig.sql("DROP SCHEMA E.PUBLIC", "R")
+    await rig.synced({"objects": [{"name": "E.*.*", **SELECT_ON_TABLE}]})
+    assert rig.grants() == {"SELECT E.<TABLE>"}
 
 
 async def test_every_list_is_granted_and_revoked(rig: AccessRig) -> None:

@@ -236,9 +236,11 @@ def _final_state(env: ModelEnvironment, invariants: Invariants, resource: Object
     claim = env.users.claim_of(ref) if ref else None
     spec = ClaimSpec.model_validate(claim.spec) if claim else None
     object_ = find_object(env.account, ref) if ref else None
-    commented = object_ is not None and {resource.key} == {
-        each.get(object_.created_on) for each in (invariants.creators, invariants.commented)
-    }
+    commented = (
+        object_ is not None
+        and object_.created_on not in invariants.overtaken
+        and {resource.key} == {each.get(object_.created_on) for each in (invariants.creators, invariants.commented)}
+    )
     return FinalState(env, resource, ref, object_, spec, commented)
 
 

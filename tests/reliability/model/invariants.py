@@ -70,12 +70,15 @@ class Invariants(ModelListener):
     Attributes:
         creators: The resource that created each object, by the object's created_on.
         commented: The resource that last set each object's comment, by the object's created_on.
+        overtaken: The created_on of each object whose comment was set by a statement that arrived after the field had
+            been reset. The field is unmanaged by then; see "Fencing" in docs/operations/scaling.md.
     """
 
     def __init__(self, env: ModelEnvironment) -> None:
         self._env = env
         self.creators: dict[datetime, Key] = {}
         self.commented: dict[datetime, Key] = {}
+        self.overtaken: set[datetime] = set()
         self._may_stay_unmanaged: set[WriteStatement] = set()
         self._intended: dict[WriteStatement, ObjectInstance | None] = {}
         self._current: Object | None = None
@@ -150,6 +153,7 @@ class Invariants(ModelListener):
         owned_created_on = claim.ownership.created_on if claim.ownership else None
         if object_ is not None and "COMMENT =" in write.text:
             self.commented[object_.created_on] = write.sender
+            self.overtaken.discard(object_.created_on)
         if write.verb == "CREATE":
             others = self._owned(write.sender) - {write.ref}
             assert not others, f"{write} was sent, but the resource owns {others}"
@@ -207,6 +211,8 @@ class Invariants(ModelListener):
         current, intended = find_object(account, write.ref), self._intended[write]
         if write.verb == "DROP" and current and current.created_on in self.creators:
             assert current.created_on == (intended and intended.created_on), f"late {write}: {current}"
+        if current and "COMMENT =" in write.text and self._has_reset_comment(write.sender):
+            self.overtaken.add(current.created_on)
         creates_object = current is None and all(find_object(account, each) for each in write.ref.containers)
         # A late CREATE leaves an empty, unmanaged object if its retry was dropped or its resource abandoned.
         if write.verb == "CREATE" and creates_object and write not in self._may_stay_unmanaged:
@@ -216,6 +222,11 @@ class Invariants(ModelListener):
             assert claim.create_attempt.pending_since or claim.ownership, (
                 f"the object of a late {write} would not be recognized as owned"
             )
+
+    def _has_reset_comment(self, key: Key) -> bool:
+        resource = self._env.users.get(key)
+        tracked = resource.status.get("trackedParameters") if resource else None
+        return tracked is not None and "comment" not in tracked
 
     # --- Claims ---
 

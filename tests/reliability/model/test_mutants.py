@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from operator import methodcaller as step
 
 import pytest
@@ -61,6 +62,17 @@ SCENARIOS: Mapping[str, Sequence[Step]] = {
     ],
     "sent fields are not tracked": [begin("Warehouse"), step("remove_field_after_crash", up=0, at=-1, comment="a")],
 }
+
+
+@pytest.mark.parametrize("kind", ["Warehouse", "Table"])
+@pytest.mark.parametrize("comment", ["b", None])
+def test_update_that_arrives_after_the_next_edit_is_corrected_unless_its_field_was_removed(
+    kind: str, comment: str | None
+) -> None:
+    edit = partial(step, "edit", up=0, resource_id="a", webhook=False)
+    late = edit(field=("comment", "a"), then=first_statement(FaultType.CRASH_THEN_LATE))
+    steps = [begin(kind), late, step("reconcile_all"), edit(field=("comment", comment), then=True)]
+    run_scenario(ReconcilerMachine(), steps)
 
 
 @pytest.mark.parametrize("mutant", MUTANTS)

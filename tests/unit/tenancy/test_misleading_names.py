@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from freehold.admission.result import Outcome
 from tests.harness.tenants.shared_account import SharedAccount, finance, sales
 from tests.unit.tenancy.test_role_access import ACCESS, CREATE_IN, IN_PRIVATE, access, granted, reads
 
@@ -26,6 +27,30 @@ async def test_schema_named_like_a_pattern_blocks_only_itself(account: SharedAcc
     await account.create(finance("RoleAccess"), reads("SALES.*"))
     assert {"SALES", "SALES.RAW", "SALES.RAW.<TABLE>"} <= granted(account)
     assert not [each for each in granted(account) if "*" in each]
+
+
+async def test_rename_from_a_name_with_a_wildcard_leaves_the_pattern_of_another_namespace(
+    account: SharedAccount,
+) -> None:
+    theirs = await account.create(finance("RoleAccess"), reads("SALES.*"))
+    key = await account.create(sales("Schema"), {"databaseName": "SALES", "name": "*"})
+    renamed = {"databaseName": "SALES", "name": "X", "previousName": "*"}
+    review = await account.review(key, renamed)
+    await account.reconcile(account.put(key, renamed), theirs)
+    await account.reconcile(account.delete(theirs))
+    assert not [each for each in granted(account) if "*" not in each]
+    assert review.outcome is Outcome.DENIED
+
+
+async def test_rename_to_a_name_with_a_wildcard_makes_no_pattern_of_an_entry(account: SharedAccount) -> None:
+    await account.create(finance("Schema"), {"databaseName": "SALES", "name": "PRIVATE"})
+    account.sql("GRANT USAGE ON SCHEMA SALES.PRIVATE TO ROLE SALES_READER")
+    key = await account.create(sales("Schema"), {"databaseName": "SALES", "name": "X"})
+    await account.create(ACCESS, reads("SALES.X"))
+    await account.reconcile(account.put(key, {"databaseName": "SALES", "name": "P*", "previousName": "X"}))
+    await account.reconcile(account.delete(ACCESS))
+    assert granted(account) == {"SALES.PRIVATE"}
+    assert account.sync_error(key).startswith("ValidationFailed")
 
 
 async def test_table_named_like_a_pattern_does_not_answer_for_its_schema(account: SharedAccount) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache
 from typing import Any
 
+from freehold.api.access import WILDCARD
 from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
 from freehold.api.model import Model, nested_model
 from freehold.snowflake.model.kind import Kind
@@ -17,7 +18,21 @@ from freehold.snowflake.sql import datatypes
 
 def validate_spec(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
     """Return the spec's validation errors, one message each."""
-    return (*_model_errors("spec", spec), *kind.validate(spec)) or tuple(_nul_errors("spec", spec))
+    errors = (*_model_errors("spec", spec), *kind.validate(spec), *_rename_errors(kind, spec))
+    return errors or tuple(_nul_errors("spec", spec))
+
+
+def _rename_errors(kind: Kind, spec: SnowflakeSpec) -> Iterator[str]:
+    """Yield an error for a rename from or to a name with a wildcard.
+
+    The claims of a RoleAccess follow a rename, so a pattern would become one name, or one name a pattern.
+    """
+    previous, name = kind.previous_name(spec), getattr(spec, "name", None)
+    if previous and WILDCARD in f"{previous}{name}":
+        yield (
+            f"spec.previousName: {previous!r} cannot be renamed to {name!r}, because a RoleAccess reads a name with "
+            f"{WILDCARD} as a pattern; use names without {WILDCARD}, or rename the object in Snowflake and adopt it"
+        )
 
 
 def _nul_errors(path: str, value: object) -> Iterator[str]:

@@ -166,6 +166,36 @@ async def test_owner_of_a_schema_decides_despite_an_exception_or_a_table_named_l
     assert not [each for each in granted(account) if "PRIVATE" in each]
 
 
+@pytest.mark.parametrize(
+    "spec", [reads("SALES.P*"), access(objects=[{"type": "TABLE", "name": "SALES.P*.*", "level": "Read"}])]
+)
+async def test_owner_decides_about_a_schema_that_is_newer_than_the_listing_of_schemas(
+    account: SharedAccount, spec: Spec
+) -> None:
+    account.allow(allowedSchemas=["SALES.*"])
+    await account.create(finance("Schema"), {"databaseName": "SALES", "name": "PRIVATE"})
+    account.sql("CREATE TABLE SALES.PRIVATE.SALARIES (N INT)", "R")
+    account.rewrite_rows = lambda text, rows: [
+        each for each in rows if not (text.startswith("SHOW SCHEMAS") and each["name"] == "PRIVATE")
+    ]
+    await account.create(ACCESS, spec)
+    assert not [each for each in granted(account) if "PRIVATE" in each]
+
+
+async def test_skipped_schema_keeps_its_manual_grants_after_a_rename_of_the_database(account: SharedAccount) -> None:
+    account.allow(allowedDatabases=["D", "E"], allowedSchemas=["*"])
+    consent = {"access": [{"namespaces": ["finance"], "verbs": ["createIn"]}]}
+    await account.create(sales("Database"), {"name": "D", **consent})
+    await account.create(finance("Schema"), {"databaseName": "D", "name": "PRIVATE"})
+    await account.create(ACCESS, reads("D.*"))
+    account.sql("GRANT USAGE ON SCHEMA D.PRIVATE TO ROLE SALES_READER")
+    await account.create(sales("Database"), {"name": "E", "previousName": "D", **consent})
+    await account.create(finance("Schema"), {"databaseName": "E", "name": "PRIVATE"})
+    await account.create(ACCESS, reads("E.*"))
+    await account.reconcile(account.delete(ACCESS))
+    assert granted(account) == {"E.PRIVATE"}
+
+
 async def test_owner_of_each_overload_decides(account: SharedAccount) -> None:
     function = {"databaseName": "SALES", "schemaName": "RAW", "name": "F", "returns": "NUMBER", "body": "1"}
     await account.create(finance("FunctionSQL"), {**function, "arguments": [{"name": "N", "type": "NUMBER"}]})
@@ -182,6 +212,16 @@ async def test_undeclared_grants_are_named_only_to_the_owner_of_the_role(account
         key = await account.create(sales("RoleAccess", role.lower().replace("_", "-")), {"roleName": role})
         status = str(account.stored(key)["status"])
         assert ("no resource declares" in status, "MERGER" in status) == (True, role == "SALES_NEW")
+
+
+async def test_undeclared_grants_of_a_replaced_role_are_not_named(account: SharedAccount) -> None:
+    account.allow(allowedRoles=["SALES_*"])
+    await account.create(sales("AccountRole"), {"name": "SALES_NEW"})
+    for each in ("CREATE OR REPLACE ROLE SALES_NEW", "CREATE DATABASE MERGER"):
+        account.sql(each, "R")
+    account.sql("GRANT USAGE ON DATABASE MERGER TO ROLE SALES_NEW")
+    await account.create(ACCESS, {"roleName": "SALES_NEW"})
+    assert "MERGER" not in str(account.stored(ACCESS)["status"])
 
 
 async def test_undeclared_revoke_with_another_role_spares_the_role_of_the_provider(account: SharedAccount) -> None:

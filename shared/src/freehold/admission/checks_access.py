@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Collection, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterator
 from dataclasses import dataclass, replace
 
 from freehold.admission.owners import OwnerLookup
@@ -15,7 +15,7 @@ from freehold.base.identifiers import qualified
 from freehold.base.identity import Identity, Name, namespace_class_of
 from freehold.catalog.resolve import Provider, Resolved
 from freehold.claims.model import CLAIM, ClaimSpec
-from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector, is_pattern, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import role_part
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.planner.role_access import AccessState
@@ -90,13 +90,17 @@ class AccessPermissions:
                     refused.setdefault(entry, []).append(touched.name)
         return refused
 
-    async def may_see_grants(self, role: Parts) -> bool:
+    async def role_claim(self, role: Parts) -> ClaimSpec | None:
+        """Return the claim on a role, or None unless it has a verified proof of ownership."""
+        return await _role_claim(self.subject, self.account, role)
+
+    async def may_see_grants(self, role: Parts, is_current: Callable[[ClaimSpec], Awaitable[bool]]) -> bool:
         """Return True if the namespace owns the ProviderConfig or the role."""
         namespace = self.subject.namespace
         if (self.subject.spec.provider_ref.namespace or namespace) == namespace:
             return True
-        claim = await _role_claim(self.subject, self.account, role)
-        return bool(claim and claim.held and claim.holder.namespace == namespace)
+        claim = await self.role_claim(role)
+        return bool(claim and claim.held and claim.holder.namespace == namespace and await is_current(claim))
 
     async def provider_role(self) -> str | None:
         """Return the role of the ProviderConfig, or None if it is not known."""
@@ -122,3 +126,7 @@ def _matches(entry: Entry, inventory: Inventory) -> Iterator[TouchedObject]:
             # A future grant is made on the database itself.
             databases = inventory.containers(selector.parts[:1])
             yield from (TouchedObject("DATABASE", each, "grantOn", "") for each in databases)
+    if is_pattern(entry.parts[:2]) and entry.parts[2:] in ((), (WILDCARD,)):
+        # The listing of the contents may be newer than that of the schemas.
+        reached = sorted({each.parts[:2] for each in entry.expand(inventory) if each.parts[2:]})
+        yield from (TouchedObject("SCHEMA", each, "grantOn", "") for each in reached)

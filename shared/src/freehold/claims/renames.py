@@ -60,7 +60,9 @@ class NameChange:
             "identity": claim.identity.model_copy(update={"fqn": self.apply(identity).fqn}),
             "ownership": claim.ownership and self._values(identity, claim.ownership),
             "create_attempt": claim.create_attempt and self._values(identity, claim.create_attempt),
-            "suspended": claim.suspended and tuple(map(self._suspended, claim.suspended)),
+            "suspended": claim.suspended and tuple(map(self._inside, claim.suspended)),
+            "skipped_matches": claim.skipped_matches
+            and {key: self._inside(name) for key, name in claim.skipped_matches.items()},
             "baseline": claim.baseline and self._baseline(identity, claim.baseline),
             "grant_option_baseline": claim.grant_option_baseline
             and self._baseline(identity, claim.grant_option_baseline),
@@ -81,8 +83,8 @@ class NameChange:
         names = (self._name(namespace_class, name) for namespace_class, name in binding.names)
         return Binding(tuple(next(names) if isinstance(each, Name) else each for each in binding.elements))
 
-    def _suspended(self, name: str) -> str:
-        # Tasks, alerts and pipes cannot be renamed themselves.
+    def _inside(self, name: str) -> str:
+        # Tasks, alerts and pipes cannot be renamed themselves, and a renamed match is found by its creation time.
         return qualified(self._name("", Name(split(name))).parts)
 
     def _baseline(self, identity: Identity, names: Iterable[str]) -> tuple[str, ...]:

@@ -122,6 +122,8 @@ class AccessPlans:
         if not planner.revokes_undeclared:
             notes.append(await planner.undeclared_note(role, undeclared))
         elif undeclared:
+            if not any(map(self._adopts, owners)) and (replaced := await planner.check_role(role)):
+                return replace(result, action=PlanAction.DENY, reason=replaced.message)
             changes += rules.plan_changes(Action.REVOKE, state, undeclared)
             notes.append(_revoke_note(len(undeclared), config, store))
         result = replace(result, notes=tuple(filter(None, notes)))
@@ -129,6 +131,9 @@ class AccessPlans:
             return replace(result, action=PlanAction.DENY, reason=blocked.message)
         statements = tuple(each.statement.for_review for each in changes)
         return replace(result, action=_action(before, after, statements), statements=statements)
+
+    def _adopts(self, key: Key) -> bool:
+        return self.manifests[key].parsed(KINDS[key.kind].spec).management_policies.adoption_policy == "adopt"
 
     async def _order_note(self, account: str, reader: AccessReader, plan: AccessPlan) -> str:
         """Return the message about future grants on schemas that conflict with other manifests, or an empty string."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
@@ -17,13 +17,16 @@ from freehold.claims.model import ClaimSpec, OwnershipProof
 from freehold.claims.store import ClaimStore
 from freehold.snowflake.kinds.grants.access_entries import Entry, Parts
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baseline_item, role_part
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import NO_TIMESTAMP
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.observer.role_access import DATABASES, AccessReader
 from freehold.snowflake.observer.scope_grants import read_for_removal, with_renamed_baselines
 from freehold.snowflake.planner import role_access as rules
 from freehold.snowflake.planner.role_access import AccessState, Change, Removal, format_grants
 from freehold.snowflake.planner.scope_grants import Action, Overlap, check_baseline, stops_restoring
+from freehold.snowflake.planner.state import matches_ownership
 
 
 class TenantRules(Protocol):
@@ -34,8 +37,14 @@ class TenantRules(Protocol):
     ) -> Mapping[Entry, Collection[Parts]]:
         """Return, for each entry, the objects that its pattern matches and that the resource may not grant on."""
 
-    async def may_see_grants(self, role: Parts) -> bool:
-        """Return True if a message may name all grants of a role, including those outside the allow-lists."""
+    async def role_claim(self, role: Parts) -> ClaimSpec | None:
+        """Return the claim that proves the ownership of a role, or None."""
+
+    async def may_see_grants(self, role: Parts, is_current: Callable[[ClaimSpec], Awaitable[bool]]) -> bool:
+        """Return True if a message may name all grants of a role, including those outside the allow-lists.
+
+        `is_current` returns False if the role of a claim was replaced.
+        """
 
     async def provider_role(self) -> str | None:
         """Return the role of the ProviderConfig, or None if it is not known."""
@@ -292,9 +301,27 @@ class AccessPlanner:
             f"{str(role_part(role)[0]).lower()} {qualified(role)} has {pluralize(len(grants), 'grant')} that no "
             "resource declares"
         )
-        if not await self.tenant.may_see_grants(role):
+        if not await self.tenant.may_see_grants(role, self._is_current):
             return f"{problem}. They are named only to the namespace that owns the role. Set spec.undeclared to Ignore."
         return f"{problem}: {format_grants(grants)}. Declare them, or set spec.undeclared to Revoke or Ignore."
+
+    async def check_role(self, role: Parts) -> Blocked | None:
+        """Block the revocation of undeclared grants if the role is not the claimed one. Observe the grants first."""
+        if (claim := await self.tenant.role_claim(role)) is None or await self._is_current(claim):
+            return None
+        message = (
+            f"spec.undeclared: {str(role_part(role)[0]).lower()} {qualified(role)} was replaced outside Freehold or is "
+            f"not visible, so its undeclared grants are not revoked. Adopt it with its {claim.holder.kind}, or use "
+            "Report."
+        )
+        return Blocked(Reason.REPLACED, message, retryable=True)
+
+    async def _is_current(self, claim: ClaimSpec) -> bool:
+        """Return True if a live read shows the object whose ownership a claim proves."""
+        own, kind = self.reader.observer, KINDS[claim.holder.kind]
+        target = kind.target_for(claim.identity.identity.name)
+        observed = await Observer(own.snowflake, own.settings, own.role, kind, target, own.tag).observe("shallow")
+        return observed is not None and matches_ownership(claim.ownership, kind, observed)
 
     @property
     def revokes_undeclared(self) -> bool:

@@ -144,6 +144,8 @@ class AccessReconciler:
         plan = await self.planner.plan(claims, state)
         undeclared, state = await self.planner.undeclared(held, state)
         await self._report(plan, undeclared)
+        if undeclared and self.planner.revokes_undeclared:
+            raise_if_blocked(await self.planner.check_role(state.role))
         renamed = await self.planner.renamed_revokes(claims, state)
         revoked = renamed.union(undeclared if self.planner.revokes_undeclared else ())
         revokes = plan_changes(Action.REVOKE, state, revoked)
@@ -313,6 +315,8 @@ class AccessReconciler:
         async with changes.grantee_lock(deps, Identity(account, "", Entry(role).binding)):
             # A claim precedes its GRANT, so the claims are read after the grants.
             undeclared, state = await self.planner.undeclared(entries, await self._observe(entries))
+            if replaced := await self.planner.check_role(role):
+                return undeclared, replaced
             pending = sorted(access_changes.untried(work, Action.REVOKE, undeclared), key=str)[:_UNDECLARED_BATCH]
             await self._check_claims_moved(role, pending)
             reserved_at, count = await drop.reserve_drops(deps, managed, len(pending))

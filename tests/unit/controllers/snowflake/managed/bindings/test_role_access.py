@@ -371,6 +371,22 @@ async def test_undeclared_revoke_needs_a_role_of_the_namespace(rig: AccessRig) -
     assert 'Revoke is not allowed for role "READER" until an AccountRole in namespace n owns it' in rig.sync_error(key)
 
 
+async def test_undeclared_revoke_spares_a_replaced_role_until_it_is_adopted(rig: AccessRig) -> None:
+    role, spec = rig.apply("AccountRole", "new", {"name": "NEW"}), {"roleName": "NEW", "undeclared": "Revoke"}
+    await rig.reconcile(role, key := rig.access(spec))
+    rig.sql("CREATE OR REPLACE ROLE NEW", "R")
+    rig.sql("GRANT USAGE ON WAREHOUSE W TO ROLE NEW")
+    assert await rig.reconcile(key, read_only=True) == []
+    assert rig.sync_error(key).startswith("Replaced")
+    assert await rig.reconcile(key) == []
+    assert rig.sync_error(key).startswith("Replaced")
+    (entry,) = await rig.plan({key: spec})
+    assert (entry.action, entry.statements) == (PlanAction.DENY, ())
+    revoke, adopting = 'REVOKE USAGE ON WAREHOUSE "W" FROM ROLE "NEW"', {"name": "NEW", **ADOPT}
+    assert [text for each in await rig.plan({role: adopting, key: spec}) for text in each.statements] == [revoke]
+    assert await rig.reconcile(rig.apply("AccountRole", "new", adopting), key) == [revoke]
+
+
 async def test_cut_listing_is_read_by_object_and_revokes_nothing_undeclared(
     rig: AccessRig, owned: dict[str, Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -1,4 +1,7 @@
-"""Tests that every regular expression in the product takes linear time. A new pattern is found in the source."""
+"""Tests that every regular expression in the product takes linear time and matches alike on every supported Python.
+
+A new pattern is found in the source.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from tests.harness.hostile.backtracking import Mode, superlinear_growth
+from tests.harness.hostile.backtracking import Mode, possessive_group_error, superlinear_growth
 from tests.harness.paths import ROOT
 
 SOURCES = [ROOT / each / "src" for each in ("shared", "webhook", "controllers")]
@@ -104,7 +107,10 @@ def _modules() -> Iterator[Any]:
                 yield pytest.param(module, path, id=module)
 
 
-@pytest.mark.parametrize(("module", "path"), list(_modules()))
+MODULES = list(_modules())
+
+
+@pytest.mark.parametrize(("module", "path"), MODULES)
 def test_patterns_take_linear_time(module: str, path: Path) -> None:
     uses = list(_uses(module, path.read_text()))
     assert uses, "the patterns of the module were not found"
@@ -137,3 +143,31 @@ def test_patterns_take_linear_time(module: str, path: Path) -> None:
 )
 def test_check_recognizes_known_patterns(pattern: str, mode: Mode, growth: str | None) -> None:
     assert superlinear_growth(re.compile(pattern), mode) == growth
+
+
+@pytest.mark.parametrize(("module", "path"), MODULES)
+def test_possessive_groups_match_alike_on_every_python(module: str, path: Path) -> None:
+    assert not [
+        f"{location}: {remedy} in {pattern.pattern}"
+        for location, pattern, _ in _uses(module, path.read_text())
+        if (remedy := possessive_group_error(pattern))
+    ]
+
+
+@pytest.mark.parametrize(
+    ("pattern", "is_safe"),
+    [
+        (r"[^a]*+", True),
+        (r'(?:[^"]|"")++', True),
+        (r'(?>(?:"[^"]*")+)', True),
+        (r'(?:"[^"]*"|(?!))++', True),
+        (r'(?:"[^"]*")++', False),
+        (r'(?:"[^"]*"|[^"])?+', False),
+        (r"(?:a(?!b)|c)*+", False),
+        (r"(?:ab|acd)*+", False),
+        (r"(?=(x|(?:(?:ab*c)++|(?!))*+))", False),
+        (r"(?:(a)|b|(?!))*+", False),
+    ],
+)
+def test_check_recognizes_known_possessive_groups(pattern: str, is_safe: bool) -> None:
+    assert (possessive_group_error(re.compile(pattern)) is None) == is_safe

@@ -1,4 +1,4 @@
-"""Decide from its structure whether a regular expression can take more than linear time in `re`.
+"""Decide from its structure whether a regular expression can take more than linear time in `re`, or match wrongly.
 
 A backtracking matcher follows every path through the pattern's automaton until one succeeds. Its time is linear if the
 number of failing paths for one text is bounded. That holds unless a state has two cycles for the same text, or one text
@@ -61,6 +61,13 @@ def _symbols(operator: Any, argument: Any, flags: int) -> Symbols:
     return frozenset(_COMPILER.compile(item, flags).findall("".join(_CHARACTERS)))
 
 
+def _always_fails(items: Any) -> bool:
+    """Return True for `(?!)`, whose parsed form depends on the version of Python."""
+    return len(items) == 1 and (
+        items[0][0].name == "FAILURE" or (items[0][0].name == "ASSERT_NOT" and not items[0][1][1])
+    )
+
+
 _WORD = frozenset(re.findall(r"\w", "".join(_CHARACTERS)))
 
 
@@ -96,6 +103,8 @@ class _Automaton:
     def _item(self, item: Any, end: int) -> int:
         if (symbols := self._single([item])) is not None:
             return self._node(_Edge(end, after=symbols, reads=True))
+        if _always_fails([item]):
+            return self._node()
         match item[0].name, item[1]:
             case ("SUBPATTERN", (_, 0, 0, items)) | ("ATOMIC_GROUP", items):
                 return self._sequence(items, end)
@@ -253,3 +262,33 @@ def superlinear_growth(pattern: re.Pattern[str], mode: Mode) -> str | None:
     """
     automaton = _Automaton(pattern, mode)
     return _Paths(automaton).growth() if automaton.has_repetition else None
+
+
+def _items(node: Any) -> Iterator[Any]:
+    """Yield the (operator, argument) pairs of a parsed pattern at any depth."""
+    if isinstance(node, _PARSER.SubPattern):
+        yield from node.data
+    for each in node if isinstance(node, _PARSER.SubPattern | tuple | list) else ():
+        yield from _items(each)
+
+
+def _keeps_position(group: Any) -> bool:
+    """Return True if a failed repetition of a group leaves the matcher at the start of that repetition."""
+    branches = group[0][1][1] if len(group) == 1 and group[0][0].name == "BRANCH" else [group]
+    return _always_fails(branches[-1]) or all(operator.name in _SINGLE for each in branches for operator, _ in each)
+
+
+def possessive_group_error(pattern: re.Pattern[str]) -> str | None:
+    """Return the remedy for a possessive group that a supported version of Python matches wrongly, or None.
+
+    Before 3.11.5, the match continues wherever a repetition or assertion inside the group failed (CPython gh-106052).
+    Each branch starts by resetting the position, so a last branch that fails at once restores it. Some later versions
+    keep the captures of a failed branch (gh-101955). Neither affects an atomic group.
+    """
+    for operator, argument in _items(_PARSER.parse(pattern.pattern, pattern.flags)):
+        if operator.name == "POSSESSIVE_REPEAT":
+            if any(each.name == "SUBPATTERN" for each, _ in _items(argument)):
+                return "move the capturing group out of the possessive group"
+            if not _keeps_position(argument[2]):
+                return "end the possessive group with |(?!)"
+    return None

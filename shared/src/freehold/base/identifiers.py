@@ -23,7 +23,7 @@ _MAX_PARTS = 8
 _UNQUOTED = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*")
 _SQL_PART = re.compile(r'"((?:[^"]|"")+)"|([A-Za-z_][A-Za-z0-9_$]*)')
 _EXACT_PART = re.compile(r'"((?:[^"]|"")+)"|([^."()]+)')
-_BEFORE_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(])*+)\(')
+_BEFORE_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(]|(?!))*+)\(')
 
 
 class InvalidName(ValueError):

@@ -104,7 +104,7 @@ def _format_age(age: timedelta) -> str:
     return next((f"{age // each}{unit}" for unit, each in _AGE_UNITS if age >= each), f"{int(age.total_seconds())}s")
 
 
-_NAME_AND_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(])++)(\(.*\))?')
+_NAME_AND_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(]|(?!))++)(\(.*\))?')
 
 AccountOption = Annotated[
     str | None, typer.Option(help="Filter by account, given as ORGANIZATION.ACCOUNT or REGION.LOCATOR.")

@@ -15,8 +15,8 @@ SECRET = "secret, which is left unmanaged"  # noqa: S105 - a reason
 REQUIRED_SECRET = "<required secret>"  # noqa: S105 - a marker
 """Replaces the value of a secret that a rule of the kind requires, although its field is optional."""
 
-_NAME_AND_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(])*+)(.*)', re.DOTALL)
-_NAME_PART = re.compile(r'(?:"[^"]*")++|[^.]+')
+_NAME_AND_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(]|(?!))*+)(.*)', re.DOTALL)
+_NAME_PART = re.compile(r'(?:"[^"]*"|(?!))++|[^.]+')
 
 
 class NotConvertible(Exception):

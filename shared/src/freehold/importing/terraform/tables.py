@@ -12,7 +12,7 @@ from freehold.importing.terraform.draft import NO_FIELD, Draft, NotConvertible, 
 from freehold.importing.terraform.objects import schedule
 
 _TEXT_TYPE = re.compile(r"\s*(N?(VAR)?CHAR|STRING|TEXT)", re.IGNORECASE)
-_LOCATION = re.compile(r'@((?:"[^"]*"|[^"/])++)(.*)', re.DOTALL)
+_LOCATION = re.compile(r'@((?:"[^"]*"|[^"/]|(?!))++)(.*)', re.DOTALL)
 _CONSTRAINT_TYPES = {"primary_key": "PrimaryKey", "unique": "Unique", "foreign_key": "ForeignKey", "check": "Check"}
 
 

@@ -20,13 +20,14 @@ from freehold.base.identifiers import needs_quotes, unquote
 from freehold.base.sql import Sql
 from freehold.base.text_cache import text_cache
 
+# Before Python 3.11.5, a possessive group keeps the position of a failed branch. The last branch (?!) resets it.
 _LEXEMES = re.compile(
     r"""
       (?P<space>[ \t\r\n]+)
     | (?P<block>/\*.*?\*/)
     | (?P<comment>(?:--|//)[^\n]*)
-    | (?P<string>'(?:[^'\\]++|\\.|'')*+' | (?>\$\$.*?\$\$)(?![\w$]))
-    | (?P<name>"(?:[^"]++|"")*+")
+    | (?P<string>'(?:[^'\\]++|\\.|''|(?!))*+' | (?>\$\$.*?\$\$)(?![\w$]))
+    | (?P<name>"(?:[^"]++|""|(?!))*+")
     | (?P<open>'|"|\$\$|/\*)
     | (?P<word>[\w$]+)
     | (?P<sign>\S)
@@ -34,10 +35,9 @@ _LEXEMES = re.compile(
     """,
     re.VERBOSE | re.DOTALL,
 )
-# Before Python 3.11.5, a possessive group keeps the position of a failed lookahead. The last branch (?!) resets it.
 _LOCATION = re.compile(
     r"""
-    @ (?: (?<=[@.%]) (?:"[^"]*")++ | [\w.%] | \$(?!\$) | (?!) )*+
+    @ (?: (?<=[@.%]) (?: "[^"]*" | (?!) )++ | [\w.%] | \$(?!\$) | (?!) )*+
     (?: (?![(),;]) (?: [^\s'"$/-] | \$(?!\$) | /(?![/*]) | -(?!-) | (?!) )*+ (?P<ambiguous>\S)? )?
     """,
     re.VERBOSE,

@@ -16,7 +16,7 @@ from freehold.snowflake.sql import datatypes, lexer
 ExactNames = Callable[[str], Collection[str]]
 """Returns the names that a body refers to in their case-sensitive spelling."""
 
-_DDL_HEADER = re.compile(r'(?:"[^"]*+"|[^"(])*+\(')
+_DDL_HEADER = re.compile(r'(?:"[^"]*+"|[^"(]|(?!))*+\(')
 _DDL_ARGUMENT = re.compile(r'((?:"(?:[^"]|"")++"|[^" ]++) (?:(?! DEFAULT ).|(?!))++)(?: DEFAULT (.+))?', re.DOTALL)
 _TYPE_DELIMITER = re.compile(r'"[^"]*"|[(),]')
 

@@ -23,7 +23,7 @@ SecurableResolver = Generator[ResourceRef, SnowflakeSpec, BindingPart]
 
 _ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
 _TABLE_ARGUMENT = re.compile(r"\s*TABLE\s*\((.+)\)\s*", re.IGNORECASE | re.DOTALL)
-_ROUTINE_SIGNATURE = re.compile(r'((?:"[^"]*"|[^"(])++)\((.*)\)', re.DOTALL)
+_ROUTINE_SIGNATURE = re.compile(r'((?:"[^"]*"|[^"(]|(?!))++)\((.*)\)', re.DOTALL)
 
 RULES = (
     at_most_one("objectName", "objectRef"),

@@ -13,7 +13,7 @@ from freehold.snowflake.kinds.routines import _common
 _TOKEN = re.compile(r"""//[^\n]*|\.\s*[\w$]+|(?P<name>[^\W\d][\w$]*|\$[\w$]*)|(?P<opener>/\*|['"`])""")
 _ENCLOSED = {
     "/*": re.compile(r".*?\*/", re.DOTALL),
-    **{quote: re.compile(rf"(?:[^{quote}\\]++|\\.)*+{quote}", re.DOTALL) for quote in "'\"`"},
+    **{quote: re.compile(rf"(?:[^{quote}\\]++|\\.|(?!))*+{quote}", re.DOTALL) for quote in "'\"`"},
 }
 """The rest of a comment or literal, by the text that opens it."""
 

@@ -292,7 +292,7 @@ class DataMetric(Model):
     """Suspends the function. A newly added function is started by default."""
 
 
-_CALL = re.compile(r'((?:"[^"]*"|\.)++) ON \((.*)\)', re.DOTALL)
+_CALL = re.compile(r'((?:"[^"]*"|\.|(?!))++) ON \((.*)\)', re.DOTALL)
 
 
 def _metric_call(function: Sequence[str], columns: Sequence[str]) -> Sql:

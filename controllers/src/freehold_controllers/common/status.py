@@ -46,13 +46,15 @@ FUTURE_GRANTS_SKIPPED = "FutureGrantsSkipped"
 """True on a RoleAccess that makes no future grant somewhere, so that new objects there wait for the next resync."""
 MATCHES_SKIPPED = "MatchesSkipped"
 """True on a RoleAccess with a pattern that matches objects on which it may not grant."""
+EXCEPTION_UNMATCHED = "ExceptionUnmatched"
+"""True on a RoleAccess with a name in `except` that matches no object, and so leaves nothing out."""
 CIRCUIT_OPEN = "CircuitOpen"
 """True on a ProviderConfig whose circuit breaker is open, at least in the controller that reconciles it."""
 
 MAX_PLAN_BYTES, _MAX_STATEMENT_BYTES = 128 * 1024, 16 * 1024
 """Size limits of `status.plan` and of each statement in it. The API server limits spec and status together."""
 
-ACCESS_NOTICES = (UNDECLARED_GRANTS, FUTURE_GRANTS_SKIPPED, MATCHES_SKIPPED)
+ACCESS_NOTICES = (UNDECLARED_GRANTS, FUTURE_GRANTS_SKIPPED, MATCHES_SKIPPED, EXCEPTION_UNMATCHED)
 _NOTICES = frozenset({OVERRIDDEN, PRIVILEGES_SKIPPED, ACCESS_IGNORED, *ACCESS_NOTICES})
 _ABNORMAL_TRUE = frozenset({RECONCILING, DRIFT_DETECTED, DELETE_BLOCKED, REVOKE_PENDING, STALLED, IN_USE, CIRCUIT_OPEN})
 """Condition types for which True indicates a problem."""

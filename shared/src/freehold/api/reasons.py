@@ -73,6 +73,9 @@ class Reason(StrEnum):
     GRANTED_AT_RESYNC = "GrantedAtResync"
     """A RoleAccess makes no future grant in a database or schema, so new objects there are granted at the next resync.
     Remedy: None, or grant MANAGE GRANTS to Freehold's role if the message says so."""
+    NO_MATCH = "NoMatch"
+    """A name in `except` of a RoleAccess matches no object. Remedy: Correct its spelling and case, unless the object is
+    created later."""
     NOT_DECLARED = "NotDeclared"
     """The role of a RoleAccess has grants that no resource declares. Remedy: Declare them, or set `spec.undeclared` to
     `Revoke` or `Ignore`."""

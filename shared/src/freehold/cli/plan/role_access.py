@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
@@ -10,7 +10,7 @@ from functools import cached_property
 from freehold.admission.checks_access import AccessPermissions, role_owned
 from freehold.admission.subject import SnowflakeSubject
 from freehold.api.reasons import Blocked
-from freehold.base.identifiers import join_exact, qualified
+from freehold.base.identifiers import qualified
 from freehold.base.identity import Identity, Name
 from freehold.base.text import format_names, pluralize
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
@@ -115,7 +115,7 @@ class AccessPlans:
         after = {entry: planner.with_baseline(claim, entry, plan) for entry, claim in after.items()}
         undeclared, state = await planner.undeclared(held, state)
         notes = [plan.future_note(observer.role), await self._order_note(account, reader, plan), plan.refusal_note]
-        notes += sorted(_unmatched_notes(held, state))
+        notes += rules.unmatched_notes(held, state, with_names=True)
         renamed = await planner.renamed_revokes(after, state)
         changes = plan.changes() + rules.plan_changes(Action.REVOKE, state, renamed)
         undeclared -= renamed
@@ -198,15 +198,6 @@ def _without_future_results(plan: AccessPlan) -> AccessPlan:
         return is_new and not state.held.isdisjoint(futures)
 
     return replace(plan, needed=frozenset(each for each in plan.needed if not follows(each)))
-
-
-def _unmatched_notes(entries: Collection[Entry], state: AccessState) -> Iterator[str]:
-    """Yield a note for each pattern and exception without a match. It is no error: the object may be created later."""
-    for entry in entries:
-        if entry.type and entry.selectors[0].is_pattern:
-            for label, parts in (("name", entry.parts), *(("except", each) for each in entry.excluded)):
-                if next(state.inventory.find(entry.type, parts), None) is None:
-                    yield f"{label} {join_exact(parts)} matches no {entry.type.lower()}; check its spelling and case"
 
 
 def _revoke_note(count: int, config: Object | None, store: ClaimStore) -> str:

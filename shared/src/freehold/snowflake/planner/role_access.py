@@ -18,12 +18,20 @@ from functools import cached_property
 from freehold.api.access import WILDCARD
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
-from freehold.base.identifiers import qualified, split
+from freehold.base.identifiers import join_exact, qualified, split
 from freehold.base.identity import Identity, Name, digest
 from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.claims.model import Claim, ClaimSpec
-from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, Selector, exact_prefix, is_within
+from freehold.snowflake.kinds.grants.access_entries import (
+    Entry,
+    Inventory,
+    Parts,
+    Selector,
+    exact_prefix,
+    is_within,
+    matches_parts,
+)
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, Grant, baseline_item, parse_binding, role_part
 from freehold.snowflake.model.observation import NO_TIMESTAMP
 from freehold.snowflake.planner.scope_grants import MAX_BASELINE_BYTES, MAX_SINGLE_STATEMENTS, Action, Overlap
@@ -191,6 +199,27 @@ def check_spelling(stale: Iterable[Claim], declared: Iterable[Identity]) -> Bloc
             "has the old name. Change the spec to the new name.",
         )
     return None
+
+
+def unmatched_notes(entries: Iterable[Entry], state: AccessState, *, with_names: bool = False) -> list[str]:
+    """Return a note for each exception without a match. It is no error, because the object may be created later.
+
+    `with_names` adds the patterns of the entries themselves.
+    """
+
+    def has_match(entry: Entry, parts: Parts) -> bool:
+        # Objects outside the entry's pattern do not count, so a tenant cannot probe beyond its allow-lists.
+        return any(matches_parts(entry.parts, each.parts) for each in state.inventory.find(entry.type, parts))
+
+    notes = {
+        f"{label} {join_exact(parts)} matches no {entry.type.lower()}; check its spelling and case"
+        for entry in entries
+        if entry.type and entry.selectors[0].is_pattern
+        for label, names in (("name", [entry.parts] if with_names else []), ("except", entry.excluded))
+        for parts in names
+        if not has_match(entry, parts)
+    }
+    return sorted(notes)
 
 
 # --- Renamed and skipped matches ---

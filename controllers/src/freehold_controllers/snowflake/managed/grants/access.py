@@ -30,13 +30,25 @@ from freehold.snowflake.observer import access_plan
 from freehold.snowflake.observer.access_plan import AccessPlan, AccessPlanner
 from freehold.snowflake.observer.role_access import AccessReader, Extent
 from freehold.snowflake.planner.decide_deletion import blocked_by_revoke_limit, grace_period
-from freehold.snowflake.planner.role_access import AccessState, format_grants, plan_changes, take_over, with_matches
+from freehold.snowflake.planner.role_access import (
+    AccessState,
+    format_grants,
+    plan_changes,
+    take_over,
+    unmatched_notes,
+    with_matches,
+)
 from freehold.snowflake.planner.scope_grants import Action, Overlap
 from freehold.snowflake.planner.state import InSync
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
-from freehold_controllers.common.status import FUTURE_GRANTS_SKIPPED, MATCHES_SKIPPED, UNDECLARED_GRANTS
+from freehold_controllers.common.status import (
+    EXCEPTION_UNMATCHED,
+    FUTURE_GRANTS_SKIPPED,
+    MATCHES_SKIPPED,
+    UNDECLARED_GRANTS,
+)
 from freehold_controllers.snowflake.managed import drop, rename
 from freehold_controllers.snowflake.managed.context import CachedRead, Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
@@ -61,7 +73,7 @@ def state_hash(deps: Dependencies, key: Key, account: str, entries: Collection[E
     """Return the hash by which a resync skips a resource. Other claims decide which grants are undeclared."""
     role = Identity(account, "", Entry(state.role).binding)
     others = sorted(each.fqn for each, holder in deps.claim_index.may_overlap(role) if holder != key)
-    return state.hash(expand(entries, state.inventory), *others)
+    return state.hash(expand(entries, state.inventory), *others, *unmatched_notes(entries, state))
 
 
 @dataclass(frozen=True, slots=True)
@@ -353,6 +365,7 @@ class AccessReconciler:
         writer.report_notice(UNDECLARED_GRANTS, Reason.LISTING_INCOMPLETE if is_cut else Reason.NOT_DECLARED, note)
         writer.report_notice(FUTURE_GRANTS_SKIPPED, Reason.GRANTED_AT_RESYNC, plan.future_note(self.client.role))
         writer.report_notice(MATCHES_SKIPPED, Reason.NOT_ALLOWED_BY_OWNER, plan.refusal_note)
+        writer.report_notice(EXCEPTION_UNMATCHED, Reason.NO_MATCH, format_names(unmatched_notes(plan.meant, state)))
 
     def _result(self, plan: AccessPlan, undeclared: Collection[Grant], hashed: str | None) -> ObjectResult:
         state, meant = plan.state, set[Grant]().union(*plan.meant.values())

@@ -46,7 +46,7 @@ def is_within(parts: Parts, names: Collection[Parts]) -> bool:
     return bool(names) and any(parts[:depth] in names for depth in range(len(parts) + 1))
 
 
-def _matches(pattern: Parts, parts: Parts) -> bool:
+def matches_parts(pattern: Parts, parts: Parts) -> bool:
     """Return True if the parts that both have match."""
     return all(map(matches, pattern, parts))
 
@@ -83,7 +83,7 @@ class Inventory:
     def find(self, object_type: str, pattern: Parts) -> Iterator[Name]:
         """Yield the objects of a type that match a pattern."""
         index, outer = self._by_container.get(object_type, {}), pattern[:-1]
-        for container in (each for each in index if _matches(outer, each)) if is_pattern(outer) else (outer,):
+        for container in (each for each in index if matches_parts(outer, each)) if is_pattern(outer) else (outer,):
             for name in index.get(container, ()):
                 if matches(pattern[-1], name.parts[-1]) and name.parts[1:2] != (_UNMATCHED_SCHEMA,):
                     yield name
@@ -147,7 +147,7 @@ class Selector:
         prefixes, containers, others = self._exclusions
         if parts in containers or is_within(parts, prefixes):
             return True
-        return any(_matches(each, parts) for each in others)
+        return any(matches_parts(each, parts) for each in others)
 
     @cached_property
     def _exclusions(self) -> tuple[set[Parts], set[Parts], list[Parts]]:
@@ -159,7 +159,7 @@ class Selector:
     def selects_all(self, object_type: str, schema: Parts) -> bool:
         """Return True if every object of a type in a schema is selected."""
         whole = self.type == object_type and self.parts[2:] == (WILDCARD,)
-        return whole and _matches(self.parts, schema) and not self.leaves_out(schema)
+        return whole and matches_parts(self.parts, schema) and not self.leaves_out(schema)
 
     def expand(self, inventory: Inventory) -> Iterator[Grant]:
         """Yield the grants."""
@@ -187,7 +187,7 @@ class Selector:
             return same_class and (grant.parts, grant.arguments) == (self.parts, self.arguments)
         else:
             applies = namespace_class_of(grant.type) == namespace_class_of(self.type)
-        return applies and _matches(self.parts, grant.parts) and not self.leaves_out(grant.parts)
+        return applies and matches_parts(self.parts, grant.parts) and not self.leaves_out(grant.parts)
 
     def includes(self, grant: Grant, inventory: Inventory) -> bool:
         """Return True if an existing grant is selected, even if its object is not in the inventory."""
@@ -199,7 +199,7 @@ class Selector:
     def may_select_in(self, database: Parts, inventory: Inventory) -> bool:
         """Return False if the inventory has schemas of a database, and this selector of schemas selects none."""
         schemas = [each.parts for each in inventory.find("SCHEMA", (*database, WILDCARD))]
-        return not schemas or any(_matches(self.parts, each) and not self.leaves_out(each) for each in schemas)
+        return not schemas or any(matches_parts(self.parts, each) and not self.leaves_out(each) for each in schemas)
 
 
 @dataclass(frozen=True)

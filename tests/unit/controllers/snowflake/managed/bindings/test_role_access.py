@@ -139,6 +139,19 @@ async def test_pattern_in_a_database_without_schemas_is_applied(rig: AccessRig) 
     assert rig.grants() == {"SELECT E.<TABLE>"}
 
 
+async def test_exception_is_reported_until_it_matches_an_object(rig: AccessRig) -> None:
+    key = await rig.synced({"schemas": [{"name": "D.*", "except": ["D.P", "D.LATER"], "level": "Read"}]})
+    assert rig.condition(key, "ExceptionUnmatched") == "except D.LATER matches no schema; check its spelling and case"
+    rig.create("SCHEMA D.LATER")
+    await rig.reconcile(key)
+    assert rig.condition(key, "ExceptionUnmatched") == ""
+
+
+async def test_exception_outside_its_pattern_does_not_show_that_an_object_exists(rig: AccessRig) -> None:
+    key = await rig.synced({"schemas": [{"name": "D.S*", "except": ["D.*P"], "level": "Read"}]})
+    assert rig.condition(key, "ExceptionUnmatched").startswith("except D.*P matches no schema")
+
+
 async def test_every_list_is_granted_and_revoked(rig: AccessRig) -> None:
     rig.create("DATABASE ROLE D.DR", "FUNCTION D.P.F(N NUMBER) RETURNS NUMBER AS 'N'", "STAGE D.P.FILES")
     spec = {

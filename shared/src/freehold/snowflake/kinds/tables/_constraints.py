@@ -273,11 +273,14 @@ def diff_constraints(
             yield _removal_diff(str(applied), _drop_key(key.name))
         else:
             foreign.append(key)
-    yield from _diff_checks(constraints, tracked, {each.name for each in observed})
+    yield from _diff_checks(constraints, tracked, {each.name for each in observed}, {each.name for each in foreign})
     names = {each.name for each in constraints}
     for desired, constraint in declared.items():
         current = matched.get(desired)
-        if conflict := next((each for each in foreign if _conflicts(desired, each)), None):
+        conflict = next((each for each in foreign if _conflicts(desired, each)), None)
+        if current and current.name != desired.name:
+            yield from _diff_name(desired, current.name, "" if conflict else desired.name, reused=current.name in names)
+        if conflict:
             message = f"conflicts with the key {conflict.name}, {conflict}, which this resource did not declare"
             remedy = "drop that key, or declare it as it is and change it afterwards"
             yield ItemDiff(f".{desired}", desired, conflict, Change.REPORT_ONLY, message=message, remedy=remedy)
@@ -286,9 +289,6 @@ def diff_constraints(
             yield ItemDiff(
                 f".{desired}", desired, None, actions=(_add(constraint),), message="is missing", restored=restored
             )
-        elif desired.name not in ("", current.name):
-            actions = _rename(current.name, desired.name, reused=current.name in names)
-            yield ItemDiff(f".{desired}", desired.name, current.name, actions=actions)
 
 
 def _conflicts(desired: CanonicalConstraint, other: CanonicalConstraint) -> bool:
@@ -296,9 +296,12 @@ def _conflicts(desired: CanonicalConstraint, other: CanonicalConstraint) -> bool
 
 
 def _diff_checks(
-    constraints: Sequence[Constraint], tracked: Collection[str], key_names: Collection[str]
+    constraints: Sequence[Constraint], tracked: Collection[str], key_names: Collection[str], taken: Collection[str]
 ) -> Iterator[ItemDiff]:
-    """Yield the differences in CHECK constraints. Their state is unknown, so each statement can be repeated."""
+    """Yield the differences in CHECK constraints. Their state is unknown, so each statement can be repeated.
+
+    `taken` has the names of the keys that are neither dropped nor renamed.
+    """
     dropped = set()
     for text in _undeclared(CHECK, constraints, tracked):
         name = text.removeprefix(f"{CHECK} ").rpartition("=")[0]
@@ -308,7 +311,9 @@ def _diff_checks(
             yield _removal_diff(text, action)
     for each in constraints:
         if each.type == CHECK:
-            path, actions = f".{canonical_constraint(each)}", (_add(each),)
+            # If a key has the name, "already exists" does not mean that the condition is enforced.
+            action = replace(_add(each), ignored_error=None) if each.name in taken else _add(each)
+            path, actions = f".{canonical_constraint(each)}", (action,)
             yield ItemDiff(
                 path, each.check, None, actions=actions, message="is missing", on_change=each.name not in dropped
             )
@@ -335,17 +340,22 @@ def _add(constraint: Constraint) -> AlterAction:
     return replace(action, phase=Phase.LAST) if constraint.type == FOREIGN else action
 
 
-def _rename(old: str, new: str, *, reused: bool) -> tuple[AlterAction, ...]:
-    """Return the actions that rename a key. If another constraint takes its name, the key gives that name up first."""
+def _diff_name(key: CanonicalConstraint, old: str, new: str, *, reused: bool) -> Iterator[ItemDiff]:
+    """Yield the renaming of a key, if it needs one. `new` is empty if the key may have any name.
+
+    If another constraint takes its name, the key gives that name up first.
+    """
 
     def action(source: str, target: str, phase: Phase) -> AlterAction:
         clause = sql.sql("{old} TO {new}", old=sql.identifier(source), new=sql.identifier(target))
         return AlterAction("RENAME CONSTRAINT", clause, separate_statement=True, phase=phase)
 
-    if not reused:
-        return (action(old, new, Phase.MAIN),)
-    temporary = f"RENAMED_{digest(old)}"
-    return action(old, temporary, Phase.FIRST), action(temporary, new, Phase.MAIN)
+    # A key without a new name keeps this one, so it must differ for each key.
+    free = f"RENAMED_{digest(f'{key} {old}')}" if reused else old
+    actions = [action(old, free, Phase.FIRST)] if reused else []
+    actions += [action(free, new, Phase.MAIN)] if new else []
+    if actions:
+        yield ItemDiff(f".{key}", new or free, old, actions=tuple(actions))
 
 
 def _apply_renames(

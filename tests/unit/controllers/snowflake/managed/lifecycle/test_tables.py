@@ -20,6 +20,7 @@ T = Key("Table", "n", "t")
 A, B = ({"name": name, "type": "VARCHAR"} for name in "AB")
 RENAMED = {**B, "name": "N", "previousName": "B"}
 MASKED = {"maskingPolicy": {"policy": "D.PUBLIC.MP"}}
+CHECK = {"name": "K", "type": "Check", "check": "A <> ''"}
 ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 
 
@@ -98,6 +99,49 @@ async def test_table_with_unnamed_keys_is_adopted_unchanged(rig: ReconcilerRig) 
     assert not await converge(rig, constraints=[key("PrimaryKey", "A"), key("Unique", "B")], **ADOPT)
 
 
+def constraint_names(rig: ReconcilerRig) -> dict[str, str]:
+    """Return the name of each key by its column."""
+    rows = (row for each in ("PRIMARY", "UNIQUE") for row in rig.sql(f"SHOW {each} KEYS IN TABLE D.PUBLIC.T", "R"))
+    return {row["column_name"]: row["constraint_name"] for row in rows}
+
+
+@pytest.mark.parametrize("is_adopted", [True, False], ids=["adopted", "edited"])
+@pytest.mark.parametrize("other", [key("Unique", "B", name="K"), CHECK], ids=["key", "check"])
+async def test_unnamed_key_gives_up_a_name_that_is_declared(rig: ReconcilerRig, other: Tree, is_adopted: bool) -> None:
+    if is_adopted:
+        rig.sql("CREATE TABLE D.PUBLIC.T (A VARCHAR, B VARCHAR, CONSTRAINT K UNIQUE (A))", "R")
+    else:
+        await converge(rig, constraints=[key("Unique", "A", name="K")])
+    written = await converge(rig, constraints=[other, key("Unique", "A")], **ADOPT)
+    assert [each.split(' "K" ')[0] for each in written] == ["RENAME CONSTRAINT", "ADD CONSTRAINT"]
+
+
+async def test_unnamed_keys_give_up_the_same_name_in_turn(rig: ReconcilerRig) -> None:
+    await converge(rig, constraints=[key("Unique", "A", name="K")])
+    await converge(rig, constraints=[key("Unique", "A"), key("Unique", "B", name="K")])
+    await converge(rig, constraints=[key("Unique", "A"), key("Unique", "B"), CHECK])
+    assert "K" not in constraint_names(rig).values()
+
+
+async def test_key_that_cannot_get_its_new_name_gives_up_the_old_one(rig: ReconcilerRig) -> None:
+    existing = "CONSTRAINT K UNIQUE (A), CONSTRAINT L UNIQUE (C)"
+    rig.sql(f"CREATE TABLE D.PUBLIC.T (A VARCHAR, B VARCHAR, C VARCHAR, {existing})", "R")
+    await converge(rig, constraints=[key("Unique", "A", name="L"), key("Unique", "B", name="K")], **ADOPT)
+    assert constraint_names(rig).items() > {("B", "K"), ("C", "L")}
+    assert "conflicts with the key L" in str(rig.stored(T)["status"]["conditions"])
+
+
+async def test_check_with_the_name_of_an_undeclared_key_fails_until_it_is_added(rig: ReconcilerRig) -> None:
+    rig.sql("CREATE TABLE D.PUBLIC.T (A VARCHAR, B VARCHAR, CONSTRAINT K UNIQUE (A))", "R")
+    await apply(rig, constraints=[CHECK], **ADOPT)
+    assert "constraint 'K' already exists" in rig.sync_error(T)
+    assert constraint_names(rig) == {"A": "K"}
+    rig.sql("ALTER TABLE D.PUBLIC.T DROP CONSTRAINT K", "R")
+    assert await converge(rig, constraints=[CHECK], **ADOPT) == [
+        "ADD CONSTRAINT \"K\" CHECK (A <> '') ENABLE NOVALIDATE"
+    ]
+
+
 async def test_undeclared_key_is_never_dropped(rig: ReconcilerRig) -> None:
     await converge(rig, constraints=[key("Unique", "A")])
     rig.sql("ALTER TABLE D.PUBLIC.T ADD CONSTRAINT K PRIMARY KEY (B)", "R")
@@ -118,14 +162,13 @@ async def test_foreign_key_of_another_table_blocks_the_drop(rig: ReconcilerRig, 
 
 
 async def test_check_is_added_changed_and_removed_in_place(rig: ReconcilerRig) -> None:
-    check = {"name": "K", "type": "Check", "check": "A <> ''"}
-    assert len(await converge(rig, constraints=[check])) == 1
-    assert await converge(rig, constraints=[{**check, "check": "B <> ''"}]) == [
+    assert len(await converge(rig, constraints=[CHECK])) == 1
+    assert await converge(rig, constraints=[{**CHECK, "check": "B <> ''"}]) == [
         'DROP CONSTRAINT "K"',
         "ADD CONSTRAINT \"K\" CHECK (B <> '') ENABLE NOVALIDATE",
     ]
     assert await converge(rig) == ['DROP CONSTRAINT "K"']
-    assert len(await converge(rig, constraints=[check])) == 1
+    assert len(await converge(rig, constraints=[CHECK])) == 1
 
 
 @pytest.mark.parametrize("by_reference", ["", "A", "AB", "ABC"])

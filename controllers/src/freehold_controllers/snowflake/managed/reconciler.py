@@ -63,6 +63,7 @@ from freehold.snowflake.planner.decide_deletion import check_option_revoked
 from freehold.snowflake.planner.diff import is_row_edit, with_spec_changes
 from freehold.snowflake.planner.overlap import overlap_state
 from freehold.snowflake.planner.role_access import check_spelling
+from freehold.snowflake.planner.simulate import simulate
 from freehold.snowflake.planner.state import (
     MAX_UPDATE_ATTEMPTS,
     Absence,
@@ -678,6 +679,7 @@ async def _converge(
                 )
             case RecordOwnership(origin=origin), Observation() as observed:
                 # Adopt the object, or finish a CREATE that a crash interrupted. An ALTER requires this proof.
+                await _record_pending_adoption(ctx, inputs, origin, observed)
                 await take_ownership(managed, client, handle, writer, origin, observed)
                 inputs = diff.with_new_ownership(inputs, origin, all_fields)
                 state = await client.observe_or_absence("deep", handle.spec.ownership)
@@ -710,7 +712,7 @@ async def _converge(
                 # Clear the intent before any ALTER, so that a crash does not leave a wait for a DROP that is over.
                 await handle.clear_intent()
             case Blocked() as blocked, _:
-                await _record_progress(writer, inputs, state)
+                await _record_if_applied(writer, inputs, state)
                 raise ReconcileError.of(blocked)
             case (InSync() | ReportDrift()) as result, Observation() as observed:
                 # A crash or lost response may have left two values of the binding recorded as ours.
@@ -744,14 +746,24 @@ async def _find_drift(inputs: ReconcileInput, state: ObservedState | None) -> tu
     return await without_blocking(partial(find_drift, inputs, state), inputs.spec, state)
 
 
-async def _record_progress(writer: ManagedStatusWriter, inputs: ReconcileInput, state: ObservedState | None) -> None:
-    """Record whether a blocked reconcile has applied the spec, or has only adopted the object."""
-    proof = inputs.claim.ownership if inputs.claim else None
+async def _record_if_applied(writer: ManagedStatusWriter, inputs: ReconcileInput, state: ObservedState | None) -> None:
+    """Record the spec of an unhealthy object, so that retries do not send the values that cannot be observed."""
     if isinstance(state, Observation) and is_applied_but_unhealthy(inputs, state):
-        # Retries must not send the values that cannot be observed.
         await writer.record_applied(state)
-    elif proof and proof.origin == "adopted" and inputs.changed and writer.tracked is None:
-        await writer.write_fields(tracked_parameters=diff.PENDING_ADOPTION)
+
+
+async def _record_pending_adoption(
+    ctx: ReconcileContext, inputs: ReconcileInput, origin: str, observed: Observation
+) -> None:
+    """Record that the spec has yet to be applied to an object, unless a deep observation shows that they match.
+
+    This precedes the proof of ownership, because a proof without a status is also what a restore from backup leaves.
+    """
+    if origin != "adopted" or ctx.writer.tracked is not None:
+        return
+    _, decision = await without_blocking(partial(simulate, inputs, observed), inputs.spec, observed)
+    if not (ctx.observed_deep and isinstance(decision, InSync)):
+        await ctx.writer.write_fields(tracked_parameters=diff.PENDING_ADOPTION)
 
 
 def _watch_sources(ctx: ReconcileContext, identity: Identity, sources: Iterable[tuple[str, ...]]) -> None:

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+from itertools import count
+
 import pytest
 
 from freehold.api.annotations import CONFIRM_CHANGE
+from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 PUBLIC = {"name": "PUBLIC", "databaseName": "D", "dataRetentionTimeInDays": 0}
@@ -76,3 +80,34 @@ async def test_adoption_applies_a_change_that_is_confirmed_later(rig: Reconciler
     rig.stored(key)["metadata"]["annotations"] = {CONFIRM_CHANGE: confirmation}
     sent = await rig.reconcile(key)
     assert 'ALTER COMPUTE POOL "P" SET INSTANCE_FAMILY = CPU_X64_S' in sent, rig.sync_error(key)
+
+
+@pytest.mark.parametrize(
+    ("fields", "error", "comment"),
+    [({"transient": True}, "ImmutableField", "old"), ({}, "", "new")],
+    ids=["blocked", "applied"],
+)
+async def test_crash_does_not_turn_an_adoption_into_drift(fields: dict[str, object], error: str, comment: str) -> None:
+    policies = {"adoptionPolicy": "adopt", "driftPolicy": "detect-only"}
+    for request in count(1):
+        rig = ReconcilerRig(["CREATE ROLE R", "GRANT CREATE DATABASE ON ACCOUNT TO ROLE R"])
+        rig.sql("CREATE DATABASE D COMMENT = 'old'", role="R")
+        key = rig.apply("Database", "db", {"name": "D", "comment": "new", "managementPolicies": policies, **fields})
+        rig.kube.crash_point = CrashPoint(request, done=False)
+        with suppress(ProcessCrashed):
+            await rig.reconcile(key)
+        if not rig.kube.crash_point.reached:
+            break
+        await rig.reconcile(key)
+        (row,) = rig.sql("SHOW DATABASES LIKE 'D'", role="R")
+        assert (rig.sync_error(key).partition(":")[0], row["comment"]) == (error, comment), request
+    assert request > 1
+
+
+async def test_adoption_without_differences_writes_the_status_once(rig: ReconcilerRig) -> None:
+    rig.sql("CREATE DATABASE D COMMENT = 'old'", role="R")
+    key = rig.apply("Database", "db", {"name": "D", "comment": "old", **ADOPT})
+    statuses = []
+    rig.kube.before_request = lambda *_: statuses.append(rig.stored(key).get("status"))
+    assert (await rig.reconcile(key), rig.sync_error(key)) == ([], "")
+    assert not any(statuses)

@@ -17,7 +17,8 @@ from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_
 from freehold.claims.store import ClaimStore
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.kinds.grants.access_entries import Entry, Selector, parse_entry
+from freehold.snowflake.kinds.databases.database import DatabaseSpec
+from freehold.snowflake.kinds.grants.access_entries import Entry, Parts, Selector, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import Grant, role_part
 from freehold.snowflake.kinds.grants.role_access import declared_entries
 from freehold.snowflake.kinds.registry import KINDS
@@ -116,6 +117,7 @@ class AccessPlans:
         undeclared, state = await planner.undeclared(held, state)
         notes = [plan.future_note(observer.role), await self._order_note(account, reader, plan), plan.refusal_note]
         notes += rules.unmatched_notes(held, state, with_names=True)
+        notes.append(self._waiting_note(account, observer, before, state))
         renamed = await planner.renamed_revokes(after, state)
         changes = plan.changes() + rules.plan_changes(Action.REVOKE, state, renamed)
         undeclared -= renamed
@@ -134,6 +136,35 @@ class AccessPlans:
 
     def _adopts(self, key: Key) -> bool:
         return self.manifests[key].parsed(KINDS[key.kind].spec).management_policies.adoption_policy == "adopt"
+
+    def _waiting_note(
+        self, account: str, observer: Observer, claims: Mapping[Entry, ClaimSpec], state: AccessState
+    ) -> str:
+        """Return the message about new entries whose database or schema is missing, or an empty string."""
+        missing = {state.missing_container(entry) for entry, claim in claims.items() if claim.ownership is None}
+        names = [
+            f"{'schema' if each[1:] else 'database'} {qualified(each)}"
+            for each in sorted(filter(None, missing))
+            if not self._comes_with_database(account, each, state)
+        ]
+        if not names:
+            return ""
+        return (
+            f"role {observer.settings.role or observer.role} cannot find {format_names(names)}. Until the object "
+            "exists, the resource reports DependencyNotReady, and no statement is sent for the entries that name it. "
+            "Create the object, correct its name, or grant the role a privilege on it."
+        )
+
+    def _comes_with_database(self, account: str, container: Parts, state: AccessState) -> bool:
+        """Return True if the plan creates a database that is the container, or that may start with that schema."""
+        keys = self.resources.get(Identity(account, "DATABASE", Name(container[:1])))
+        if not keys or state.listings["SCHEMA", container[:1]].created:
+            return False
+        spec = self.manifests[min(keys)].parsed(KINDS[min(keys).kind].spec)
+        if not (container[1:] and isinstance(spec, DatabaseSpec)):
+            # The schemas of a share or a replica are not known before its database exists.
+            return True
+        return container[1] == "PUBLIC" and not spec.drop_public_schema_on_creation
 
     async def _order_note(self, account: str, reader: AccessReader, plan: AccessPlan) -> str:
         """Return the message about future grants on schemas that conflict with other manifests, or an empty string."""

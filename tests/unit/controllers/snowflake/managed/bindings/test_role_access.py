@@ -687,6 +687,35 @@ async def test_plan_matches_patterns_against_the_schemas_that_it_creates(rig: Ac
     assert entry.statements == ('GRANT USAGE ON SCHEMA "D"."NEW" TO ROLE "NEW"',)
 
 
+NEW_DATABASE = ("Database", {"name": "NEW"})
+
+
+@pytest.mark.parametrize(
+    ("name", "declared", "missing"),
+    [
+        ("D.S", None, ""),
+        ("D.TYPO", None, 'schema "D"."TYPO"'),
+        ("NEW.*", None, 'database "NEW"'),
+        ("D.NEW", ("Schema", {"databaseName": "D", "name": "NEW"}), ""),
+        ("NEW.*", NEW_DATABASE, ""),
+        ("NEW.PUBLIC", NEW_DATABASE, ""),
+        ("NEW.TYPO", NEW_DATABASE, 'schema "NEW"."TYPO"'),
+        ("NEW.PUBLIC", ("Database", {"name": "NEW", "dropPublicSchemaOnCreation": True}), 'schema "NEW"."PUBLIC"'),
+        ("D.PUBLIC", ("Database", {"name": "D", **ADOPT}), 'schema "D"."PUBLIC"'),
+        ("NEW.S", ("Database", {"name": "NEW", "previousName": "D", **ADOPT}), ""),
+    ],
+)
+async def test_plan_names_the_container_that_an_entry_waits_for(
+    rig: AccessRig, name: str, declared: tuple[str, dict[str, Any]] | None, missing: str
+) -> None:
+    key = Key("RoleAccess", "n", "reader")
+    specs: dict[Key, Any] = {Key(declared[0], "n", "other"): declared[1]} if declared else {}
+    specs[key] = {"roleName": "READER", "schemas": [{"name": name, "level": "Read"}]}
+    (entry,) = (each for each in await rig.plan(specs) if each.resource == key)
+    notes = [each.partition(". Until")[0] for each in entry.notes if "DependencyNotReady" in each]
+    assert (entry.action, notes) == (PlanAction.CREATE, [f"role R cannot find {missing}"] if missing else [])
+
+
 async def test_resync_shares_listings_and_enqueues_only_what_changed(rig: AccessRig) -> None:
     roles = [f"R{index}" for index in range(6)]
     rig.create(*(f"ROLE {each}" for each in roles))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 from pydantic import ValidationError
@@ -128,6 +129,18 @@ def plan_spec_change(resource: Object, stored: Object | None) -> PlanEntry:
         if before.get(name) != after.get(name)
     )
     return PlanEntry(resource.key, "", PlanAction.ALTER if differences else PlanAction.NONE, differences)
+
+
+def with_access_change(entry: PlanEntry, resource: Object, stored: Object | None) -> PlanEntry:
+    """Add a change of spec.access to an entry. It needs no statement, but decides who else may use the object."""
+    before, after = stored.spec.get("access") if stored else None, resource.spec.get("access")
+    if before == after or entry.action is PlanAction.DENY:
+        return entry
+    return replace(
+        entry,
+        action=PlanAction.ALTER if entry.action is PlanAction.NONE and stored else entry.action,
+        differences=(*entry.differences, ObjectFieldDiff("spec.access", before, after)),
+    )
 
 
 async def check_admission(

@@ -34,7 +34,7 @@ class PlanAction(StrEnum):
 
     @property
     def is_change(self) -> bool:
-        """True if the action sends a statement or takes over an object."""
+        """True if the action sends a statement, takes over an object or changes who may use it."""
         return self not in (PlanAction.NONE, PlanAction.DENY)
 
 

@@ -37,7 +37,7 @@ from freehold.claims.succession import pass_on, takes_reservation
 from freehold.cli.explanation import ANY_INSTALLATION
 from freehold.cli.login.provider import LoginResolver, PlanLogin
 from freehold.cli.plan.grants import plan_scope
-from freehold.cli.plan.manifests import check_admission, overlay_manifests
+from freehold.cli.plan.manifests import check_admission, overlay_manifests, with_access_change
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.registry import PlanRegistries
 from freehold.cli.plan.renames import PlannedRenames, merge_with_rename, plan_rename
@@ -308,15 +308,18 @@ class SnowflakePlanner:
 
     async def _plan_resource(self, resource: Object) -> tuple[PlanEntry, ...]:
         notes: list[str] = []
+        stored = await live_getter(self.kube)(KINDS[resource.kind].resource.path, resource.namespace, resource.name)
         try:
-            return merge_with_rename([each async for each in self._iter_entries(resource, notes)])
+            entries = merge_with_rename([each async for each in self._iter_entries(resource, stored, notes)])
         except (ResourceDenied, PrepareError, ConfigurationError, InvalidName, SnowflakeError) as error:
             self.removed.pop(resource.key, None)
             return (PlanEntry(resource.key, "", PlanAction.DENY, reason=str(error), notes=tuple(notes)),)
+        return (*(with_access_change(each, resource, stored) for each in entries[:1]), *entries[1:])
 
-    async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
+    async def _iter_entries(
+        self, resource: Object, stored: Object | None, notes: list[str]
+    ) -> AsyncIterator[PlanEntry]:
         key, kind = resource.key, KINDS[resource.kind]
-        stored = await live_getter(self.kube)(kind.resource.path, key.namespace, key.name)
         self._check_dependencies(resource)
         if entry := await check_admission(
             claim_store(self.kube, self.get), resource, stored, notes, self.logins.configs

@@ -95,6 +95,34 @@ def test_missing_object_is_created(cluster: CliCluster, account: MemorySnowflake
     assert not account.sent
 
 
+OPEN = [{"namespaces": ["*"], "verbs": ["use"]}]
+OPEN_TEXT = '[{"namespaces":["*"],"verbs":["use"]}]'
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "changes"),
+    [
+        ({}, {"access": OPEN}, [f"spec.access is not set, should be {OPEN_TEXT}"]),
+        ({"access": OPEN}, {}, [f"spec.access is {OPEN_TEXT}, should be removed"]),
+        ({"access": []}, {}, ["spec.access is [], should be removed"]),
+        ({"access": OPEN}, {"access": OPEN}, []),
+    ],
+)
+def test_change_of_access_is_a_change_without_a_statement(
+    cluster: CliCluster, account: MemorySnowflake, tmp_path: Path, before: Any, after: Any, changes: list[str]
+) -> None:
+    create_owned(cluster, account, **before)
+    (entry,), code = plan(cluster, tmp_path, manifest(**after))
+    assert ([each["message"] for each in entry["fields"]], entry["statements"]) == (changes, [])
+    assert (entry["action"], code) == (("alter", 2) if changes else ("none", 0))
+
+
+@pytest.mark.usefixtures("account")
+def test_access_of_a_new_object_is_shown(cluster: CliCluster, tmp_path: Path) -> None:
+    (entry,), _ = plan(cluster, tmp_path, manifest(access=OPEN))
+    assert (entry["action"], [each["name"] for each in entry["fields"]]) == ("create", ["spec.access"])
+
+
 def test_object_in_sync_is_unchanged(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:
     create_owned(cluster, account)
     (entry,), code = plan(cluster, tmp_path, manifest())

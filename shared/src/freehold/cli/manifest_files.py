@@ -88,6 +88,8 @@ def build_kustomization(directory: Path) -> list[Document]:
     One that only lists local `resources` and sets `namespace` needs no other program. Any other is built by kustomize
     or kubectl.
     """
+    if not directory.exists():
+        raise ManifestError(f"{directory} does not exist; check the path")
     if _find_kustomization(directory) is None:
         raise ManifestError(f"{directory}: not a directory with a kustomization.yaml; use --filename for plain files")
     try:

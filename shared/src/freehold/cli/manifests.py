@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import reprlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from pathlib import Path
@@ -17,6 +18,10 @@ from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 
 _GROUPS = {each.kind: each.path.group for each in RESOURCES}
+_ERRORS_WITH_VALUE = frozenset(
+    {"literal_error", "enum", "greater_than", "greater_than_equal", "less_than", "less_than_equal"}
+)
+"""The errors of fields that take a keyword or a number. The value of any other field may be confidential."""
 
 
 class InvalidManifest(ValueError):
@@ -120,5 +125,8 @@ def error_messages(error: ValueError | LookupError) -> Iterator[str]:
         yield str(error)
         return
     for each in error.errors(include_url=False):
-        unknown = each["type"] == "extra_forbidden"
-        yield f"{'.'.join(map(str, ('spec', *each['loc'])))}: {'unknown field' if unknown else each['msg']}"
+        path = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in each["loc"])
+        message = "unknown field" if each["type"] == "extra_forbidden" else each["msg"]
+        if each["type"] in _ERRORS_WITH_VALUE and isinstance(each["input"], str | int | float):
+            message += f", not {reprlib.repr(each['input'])}"
+        yield f"spec{path}: {message}"

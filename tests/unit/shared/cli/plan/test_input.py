@@ -94,6 +94,11 @@ def test_unusable_kustomization_is_an_error(
     assert message in result.stderr
 
 
+def test_missing_kustomization_directory_is_reported_as_missing(tmp_path: Path) -> None:
+    result = plan("-k", str(tmp_path / "typo"))
+    assert (result.exit_code, result.stderr) == (1, f"error: {tmp_path / 'typo'} does not exist; check the path\n")
+
+
 def test_subdirectories_are_read_on_request_and_never_skipped_silently(tmp_path: Path) -> None:
     folder = write(tmp_path, {"inner/d.yaml": DATABASE})
     assert "inner is skipped; use --recursive" in plan("-f", folder).stderr
@@ -132,6 +137,20 @@ def test_manifest_that_kubectl_would_reject_is_an_error(text: str, message: str)
     result = plan("-f", "-", stdin=text)
     assert result.exit_code == 1
     assert message in result.stderr
+
+
+def test_invalid_keyword_is_named_with_the_index_of_its_item() -> None:
+    text = "{kind: RoleAccess, metadata: {name: r}, spec: {roleName: R, warehouses: [{name: W, level: Read}]}}"
+    message = "spec.warehouses[0].level: Input should be 'Use' or 'Operate', not 'Read'"
+    assert message in plan("-f", "-", stdin=text).stderr
+
+
+@pytest.mark.parametrize(
+    "field", ["password: hunter2", "passwordRef: hunter2", "comment: [hunter2]", "type: [hunter2]"]
+)
+def test_invalid_value_that_may_be_a_secret_is_not_shown(field: str) -> None:
+    result = plan("-f", "-", stdin=f"{{kind: User, metadata: {{name: u}}, spec: {{name: U, {field}}}}}")
+    assert (result.exit_code, "hunter2" in result.output) == (1, False)
 
 
 @pytest.mark.parametrize("value", ["2030-01-31", "12:30", "="])

@@ -106,6 +106,7 @@ def kube(monkeypatch: pytest.MonkeyPatch) -> MemoryKube:
 
 
 def claim_database(kube: MemoryKube) -> None:
+    kube.put(KINDS["Database"].resource.path, "sales", "team", metadata={"uid": "1"}, spec={"name": "SALES"})
     resource = Object({"metadata": {"name": "sales", "namespace": "team", "uid": "1"}})
     holder = Holder.of(KINDS["Database"].resource.path, resource)
     claim = new_claim(Identity(ACCOUNT_KEY, "DATABASE", Name(("SALES",))), "FREEHOLD.DEVSTACK", holder)

@@ -117,7 +117,7 @@ def render_folder(result: ImportResult, options: RenderOptions) -> Folder:
         documents[names.file_path(_group(entry))].append(_document(entry, node, linker, options))
         for each in () if options.observe else find_secret_references(entry.spec):
             secrets[each.name].add(each.key)
-    needs = requirements(each.request for each in entries)
+    needs = requirements([each.request for each in entries])
     paths = sorted(documents, key=lambda path: ("/" in path, path))
     files = {path: "---\n".join(documents[path]) for path in paths}
     return Folder(
@@ -237,6 +237,6 @@ def _kustomization(paths: Sequence[str], needs: Requirements, options: RenderOpt
     namespace = {"namespace": options.namespace} if options.namespace else {}
     document = {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization", **namespace}
     text = format_document(document | {"resources": paths}, expanded=["resources"])
-    for sentence, lists in needs.sections:
+    for sentence, lists in needs.sections():
         text += f"\n{format_comment(sentence)}{format_commented(lists)}"
     return text

@@ -52,13 +52,13 @@ async def account_reader(estate: Estate) -> AsyncIterator[AccountReader]:
         yield AccountReader(client, settings, replace(ACCOUNT_FACTS, role=estate.role))
 
 
-def run_cli(estate: Estate, *arguments: str, has_cluster: bool = True) -> Result:
-    """Run a command that logs in to the estate's account."""
+def run_cli(estate: Estate, *arguments: str, has_cluster: bool = True, **login: Any) -> Result:
+    """Run a command that logs in to the estate's account. `login` has further fields of `Login`."""
 
     @asynccontextmanager
     async def open_login(*_: object, **__: object) -> AsyncIterator[session.Login]:
         async with account_reader(estate) as reader:
-            yield session.Login(reader, None, estate.kube if has_cluster else None)
+            yield session.Login(reader, None, estate.kube if has_cluster else None, **login)
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(session, "open_login", open_login)

@@ -13,6 +13,8 @@ from hypothesis import strategies as st
 from freehold.importing.manifests import KUSTOMIZATION, RenderOptions, render, render_folder
 from freehold.importing.result import ImportedResource, ImportResult, role_group
 from freehold.importing.yaml_text import format_comment, format_document
+from freehold.snowflake.provider.config import ProviderConfigSpec
+from freehold.snowflake.tenancy.allowlists import Permissions
 
 IN_RAW = {"databaseName": "SALES", "schemaName": "RAW_DATA"}
 COLUMNS = [{"name": "ID", "type": "NUMBER"}]
@@ -98,6 +100,35 @@ def test_requirements_are_the_entries_that_a_closed_provider_config_lacks() -> N
         "allowedOperations": ("Adopt", "UsePrivilegedAccess"),
         "allowedSchemas": ("SALES.*",),
     }
+
+
+@pytest.mark.parametrize(
+    ("allowed", "role", "namespace", "missing"),
+    [
+        (["*"], "R", "n", {}),
+        (None, "OWNER", "n", {}),
+        (None, "R", "n", {"allowedRoles": ("ANALYST", "OWNER", "SECURITYADMIN")}),
+        (["ANALYST", "SEC*"], "R", "n", {"allowedRoles": ("OWNER",)}),
+        (
+            ["*"],
+            "R",
+            "tenant",
+            {
+                "allowedDatabases": ("SALES",),
+                "allowedOperations": ("Adopt", "UsePrivilegedAccess"),
+                "allowedSchemas": ("SALES.*",),
+            },
+        ),
+    ],
+)
+def test_known_provider_config_needs_only_the_entries_that_it_lacks(
+    allowed: list[str] | None, role: str, namespace: str, missing: dict[str, tuple[str, ...]]
+) -> None:
+    spec = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "allowedRoles": allowed})
+    needs = render_folder(ImportResult(ESTATE), RenderOptions()).requirements
+    chart, *provider = needs.sections(Permissions(spec, ("n", "default"), namespace, role))
+    assert chart[1] == needs.installation
+    assert provider == ([("Add these entries to ProviderConfig n/default:", missing)] if missing else [])
 
 
 def test_required_pattern_of_schemas_is_not_quoted() -> None:

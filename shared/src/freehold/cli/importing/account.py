@@ -7,23 +7,24 @@ from contextlib import asynccontextmanager
 
 from freehold.claims.model import Claim
 from freehold.cli import console
+from freehold.cli.importing.output import Installation
 from freehold.cli.login.claims import read_claims
 from freehold.cli.login.progress import show_progress
 from freehold.cli.login.session import Login
 from freehold.importing.account.claimed import read_claimed
+from freehold.importing.account.owners import find_missing_roles
 from freehold.importing.account.read import NothingSelected, read_account
 from freehold.importing.account.scope import ImportScope
 from freehold.importing.inventory import Inventory
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import Selection
 from freehold.kube.errors import Forbidden
-from freehold.kube.objects import Key
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, RegistrySpec
 from freehold.snowflake.registry.declaration import Declaration, find_registry
 
 
-async def import_account(login: Login, selection: Selection) -> tuple[ImportResult, set[Key]]:
-    """Return the selected part of the account, and the resources that hold its claims. Show progress meanwhile."""
+async def import_account(login: Login, selection: Selection) -> tuple[ImportResult, Installation]:
+    """Return the selected part of the account, and the state of the installation. Show progress meanwhile."""
     try:
         claims = await read_claims(login)
     except Forbidden:
@@ -32,7 +33,9 @@ async def import_account(login: Login, selection: Selection) -> tuple[ImportResu
         )
         claims = []
     async with open_scope(login, selection, claims) as scope:
-        return await read_account(scope), {each.spec.holder.resource_key for each in claims}
+        result, user = await read_account(scope), login.provider_user
+        missing_roles = await find_missing_roles(login.reader, scope.progress, user, result) if user else None
+    return result, Installation({each.spec.holder.resource_key for each in claims}, login.permissions, missing_roles)
 
 
 @asynccontextmanager

@@ -13,6 +13,7 @@ from freehold.cli import console
 from freehold.cli.importing.output import (
     DEFAULT_OUT,
     ForceOption,
+    Installation,
     NamespaceOption,
     ObserveOption,
     OutOption,
@@ -25,7 +26,6 @@ from freehold.cli.login.options import LoginOptions
 from freehold.cli.login.run import run_with_login
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import InvalidSelection, Selection
-from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 
 if TYPE_CHECKING:
@@ -122,7 +122,7 @@ def import_account(
     _reject_given(ctx, ("output_format",), "is the format of --unmanaged; use --out to choose the folder")
     output = Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
 
-    async def read(login: Login) -> tuple[ImportResult, set[Key]]:
+    async def read(login: Login) -> tuple[ImportResult, Installation]:
         from freehold.cli.importing import account  # noqa: PLC0415  # It needs the optional Snowflake driver.
 
         return await account.import_account(login, selection)

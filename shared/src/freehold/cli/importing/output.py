@@ -16,7 +16,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import KW_ONLY, dataclass
 from itertools import accumulate
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -27,6 +27,10 @@ from freehold.cli.manifest_files import ManifestError, build_kustomization, read
 from freehold.importing.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
 from freehold.importing.result import ImportResult
 from freehold.kube.objects import Key
+from freehold.snowflake.tenancy.allowlists import Permissions
+
+if TYPE_CHECKING:  # It needs the optional Snowflake driver.
+    from freehold.importing.account.owners import MissingRoles
 
 DEFAULT_OUT = Path("manifests")
 
@@ -47,6 +51,21 @@ ProviderConfigOption = Annotated[
 
 
 @dataclass(frozen=True)
+class Installation:
+    """The known state of the installation that will apply the manifests.
+
+    Attributes:
+        applied: The resources that hold claims. An import lacks them, so their manifests are never replaced.
+        permissions: Those that the ProviderConfig gives to the manifests. None if it is not known.
+        missing_roles: The values of useRole that its user cannot use. None if there are none, or it is not known.
+    """
+
+    applied: Collection[Key] = ()
+    permissions: Permissions | None = None
+    missing_roles: MissingRoles | None = None
+
+
+@dataclass(frozen=True)
 class Output:
     """The destination of an import. Creating it exits with 2 if an option is invalid or the folder is in use."""
 
@@ -62,19 +81,17 @@ class Output:
         with _reporting_errors(self.out):
             check_folder(self.out, force=self.force)
 
-    def finish(self, result: ImportResult, applied: Collection[Key] = ()) -> None:
-        """Write the folder and print the summary. Exits with 1 if anything could not be converted.
-
-        `applied` are the resources that hold claims. The result lacks them, so their manifests are never replaced.
-        """
+    def finish(self, result: ImportResult, installation: Installation | None = None) -> None:
+        """Write the folder and print the summary. Exits with 1 if anything could not be converted."""
+        installation = installation or Installation()
         folder = render_folder(result, RenderOptions(self.namespace, self.provider_config, self.observe))
         if folder.files:
             with _reporting_errors(self.out):
-                self._keep_manifests(applied, folder.files)
+                self._keep_manifests(installation.applied, folder.files)
                 edited = write_folder(self.out, folder.files, force=self.force)
             for path in edited:
                 console.warning(f"{self.out / path} was edited, so it is kept, but {KUSTOMIZATION} no longer lists it")
-        _print_summary(folder, self.out)
+        _print_summary(folder, self.out, installation)
         exit_on_failures(folder.result)
 
     def _keep_manifests(self, applied: Collection[Key], paths: Collection[str]) -> None:
@@ -120,7 +137,7 @@ def _reporting_errors(out: Path) -> Iterator[None]:
         raise console.fail(f"cannot write to {out}: {error.strerror}", console.EXIT_USAGE) from error
 
 
-def _print_summary(folder: Folder, out: Path) -> None:
+def _print_summary(folder: Folder, out: Path, installation: Installation) -> None:
     result = folder.result
     if folder.files:
         counts = f"{pluralize(len(result.resources), 'resource')} in {pluralize(len(folder.files), 'file')}"
@@ -143,13 +160,25 @@ def _print_summary(folder: Folder, out: Path) -> None:
     if folder.secrets:
         _print_heading("\nCreate these Secrets with the current values:")
         console.print_table(("SECRET", "KEYS"), [(name, ", ".join(keys)) for name, keys in folder.secrets.items()])
-    for sentence, lists in folder.requirements.sections:
+    sections = folder.requirements.sections(installation.permissions)
+    for sentence, lists in sections:
         _print_heading(f"\n{sentence}")
         console.print_fields([(rule, format_names(entries)) for rule, entries in lists.items()])
-    if folder.requirements.sections:
+    if sections:
         typer.echo(f"The complete lists are at the end of {KUSTOMIZATION}.")
+    if installation.missing_roles:
+        _print_missing_roles(installation.missing_roles)
     if folder.files:
         typer.echo(f"\nNext, run: freehold plan -k {console.escape_unprintable(shlex.quote(str(out)))}")
+
+
+def _print_missing_roles(missing: MissingRoles) -> None:
+    problem = "cannot use" if missing.is_certain else "has grants that are not visible, and may be unable to use"
+    _print_heading(
+        f"\nUser {missing.user.name} {problem} these roles in useRole. Grant them, or select others with --owner:"
+    )
+    for role in missing.roles:
+        typer.echo(console.escape_unprintable(f"GRANT {role} TO {missing.user};"))
 
 
 def _examples(sources: Sequence[str]) -> str:

@@ -6,7 +6,7 @@ import asyncio
 import base64
 import os
 from collections.abc import AsyncIterator, Mapping
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from pathlib import Path
@@ -34,6 +34,7 @@ from freehold.snowflake.client.rate_limiter import RateLimiter, RateLimits, stri
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, RateLimit, RateLimitSettings
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold.snowflake.tenancy.allowlists import Permissions
 
 LOGIN_ERRORS = (ConfigurationError, SnowflakeError, ApiError)
 """The errors of `open_login`, and of the reads that use it."""
@@ -56,6 +57,7 @@ class Login:
         cluster: The cluster of the kubeconfig. None if there is none, it is unreachable or it lacks Freehold.
         provider_role, provider_user: The role and the user of the ProviderConfig that the manifests will use. None if
             they are not known.
+        permissions: The permissions that this ProviderConfig gives to the manifests. None if it is not known.
     """
 
     reader: AccountReader
@@ -63,6 +65,7 @@ class Login:
     cluster: KubeClient | None
     provider_role: str | None = None
     provider_user: str | None = None
+    permissions: Permissions | None = None
 
 
 @asynccontextmanager
@@ -75,7 +78,8 @@ async def open_login(options: LoginOptions, provider_config: str | None, namespa
     if options.connection and options.provider_file:
         raise ConfigurationError("--connection and --provider-file are mutually exclusive; remove one")
     own_namespace, _, name = (provider_config or "").rpartition("/")
-    namespace = own_namespace or namespace or context_namespace(options.context)
+    resource_namespace = namespace or context_namespace(options.context)
+    namespace = own_namespace or resource_namespace
     async with AsyncExitStack() as stack:
         cluster, config, problem = await _open_cluster(stack, options.context, namespace, name or "default")
         if options.provider_file:
@@ -107,7 +111,19 @@ async def open_login(options: LoginOptions, provider_config: str | None, namespa
         user = session.user if provider and USER_VARIABLE not in os.environ else None
         is_default_role = user and not (options.login_role or os.environ.get(ROLE_VARIABLE))
         role = (provider and provider.role) or verified.get("role") or (session.role if is_default_role else None)
-        yield Login(reader, provider, cluster, role, user or verified.get("user"))
+        # Without a namespace in providerRef, the manifests are in that of the ProviderConfig.
+        shared_with = resource_namespace if own_namespace else None
+        permissions = _permissions(config, shared_with, role) if config and (provider or verified) else None
+        yield Login(reader, provider, cluster, role, user or verified.get("user"), permissions)
+
+
+def _permissions(config: Object, namespace: str | None, role: str | None) -> Permissions | None:
+    """Return the permissions of a namespace, by default the ProviderConfig's own, or None if its spec is invalid."""
+    with suppress(ValidationError):
+        provider = Provider.from_object(config)
+        key = (provider.namespace, provider.name)
+        return Permissions(provider.spec, key, namespace or provider.namespace, role, provider.privileged_roles)
+    return None
 
 
 async def _open_cluster(

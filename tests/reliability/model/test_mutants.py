@@ -71,8 +71,8 @@ def test_update_that_arrives_after_the_next_edit_is_corrected_unless_its_field_w
 ) -> None:
     edit = partial(step, "edit", up=0, resource_id="a", webhook=False)
     late = edit(field=("comment", "a"), then=first_statement(FaultType.CRASH_THEN_LATE))
-    steps = [begin(kind), late, step("reconcile_all"), edit(field=("comment", comment), then=True)]
-    run_scenario(ReconcilerMachine(), steps)
+    following = edit(field=("comment", comment), then=True)
+    run_scenario(ReconcilerMachine(), [begin(kind), late, step("reconcile_all"), following])
 
 
 @pytest.mark.parametrize("mutant", MUTANTS)

@@ -63,3 +63,15 @@ def test_single_grant_does_not_take_over_a_baseline_that_has_yet_to_follow_a_ren
         step("rename_and_remove", removed=19, renamed=[37], then=("settle", 538, None)),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_grant_that_is_copied_after_the_future_grant_was_revoked_stays_in_the_baseline() -> None:
+    first = [("all and future", ("SELECT", "INSERT"))]
+    options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
+    late = (-2, "timeout, late delivery", "revokes on its table")
+    steps = [
+        step("begin", topic="grants", deletion=(None, 15), **options, then=("concurrent", 106, late)),
+        step("remove_grants", files={"grant1"}, then=SETTLE),
+        step("neighbor", change="replaces its table and copies grants", then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -44,7 +44,7 @@ from freehold.snowflake.kinds.grants.access_grants import (
     role_part,
 )
 from freehold.snowflake.model.bulk_grants import BulkGrant
-from freehold.snowflake.model.observation import Row, UnrecognizedRow, select_rows
+from freehold.snowflake.model.observation import NO_TIMESTAMP, Row, UnrecognizedRow, select_rows
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.observer.scope_grants import ObjectReads, PartialRead, list_objects
 from freehold.snowflake.planner.role_access import AccessState, Listing, ListingKey, selectors_of
@@ -311,12 +311,13 @@ class AccessReader:
         if (done := sum(each in self.reads for each in objects)) < len(objects):
             return PartialRead(done, len(objects))
         held = {
-            key._replace(privilege=str(row["privilege"]))
+            key._replace(privilege=str(row["privilege"])): row
             for key in objects
             for row in self.reads[key]
             if not key.future or ((parsed := parse_future_row(row)) and parsed.type == key.type)
         }
-        return replace(state, held=frozenset(held).union(each for each in state.held if each.privilege == MEMBER))
+        members = (each for each in state.held if each.privilege == MEMBER)
+        return replace(state, held=frozenset(held).union(members), future_times=_future_times(held.items()))
 
     async def _read_if_visible(self, query: Sql, not_before: float | None = None) -> Sequence[Row]:
         try:
@@ -392,8 +393,21 @@ def _with_rows(
     is_cut = SHOW_ROW_LIMIT in (len(present), len(future))
     complete = not is_cut and not (unknown and _may_be_meant(unknown, expand(entries, state.inventory)))
     return replace(
-        state, held=frozenset(held).union(filter(None, futures)), built_in=frozenset(built_in), complete=complete
+        state,
+        held=frozenset(held).union(filter(None, futures)),
+        built_in=frozenset(built_in),
+        complete=complete,
+        future_times=_future_times(zip(futures, future, strict=True)),
     )
+
+
+def _future_times(rows: Iterable[tuple[Grant | None, Row]]) -> dict[Grant, datetime]:
+    """Return the time of each future grant. One without a time counts as older than every object."""
+    return {
+        grant: at if isinstance(at := row.get("created_on"), datetime) else NO_TIMESTAMP
+        for grant, row in rows
+        if grant and grant.future
+    }
 
 
 def _may_be_meant(rows: Iterable[Row], desired: Iterable[Grant]) -> bool:

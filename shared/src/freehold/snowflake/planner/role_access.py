@@ -19,7 +19,7 @@ from freehold.api.access import WILDCARD
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
 from freehold.base.identifiers import join_exact, qualified, split
-from freehold.base.identity import Identity, Name, digest
+from freehold.base.identity import Identity, Name, digest, namespace_class_of
 from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.claims.model import Claim, ClaimSpec
@@ -104,6 +104,7 @@ class AccessState:
     Attributes:
         built_in: Grants that Snowflake makes and that cannot be revoked.
         complete: False if the role's listing was cut or not recognized. `held` then has only grants that entries mean.
+        future_times: The time at which each future grant was made.
     """
 
     role: Parts
@@ -111,6 +112,7 @@ class AccessState:
     built_in: frozenset[Grant] = frozenset()
     listings: Mapping[ListingKey, Listing] = field(default_factory=dict)
     complete: bool = True
+    future_times: Mapping[Grant, datetime] = field(default_factory=dict)
 
     @cached_property
     def inventory(self) -> Inventory:
@@ -164,6 +166,20 @@ class AccessState:
         object_type = ("SCHEMA" if grant.parts[1:] else "DATABASE") if grant.future else grant.type
         listing = self.listings.get((object_type, grant.parts[:1] if grant.parts[1:] else ()))
         return listing.created.get((grant.parts, grant.arguments), NO_TIMESTAMP) if listing else NO_TIMESTAMP
+
+    def follows_future(self, grant: Grant) -> bool:
+        """Return True if a grant's object was created while a future grant gave the role that privilege on it."""
+        key, created_on = (grant.privilege, grant.canonical.type), self.created_on(grant)
+        containers = (grant.parts[:depth] for depth in range(1, len(grant.parts)))
+        return any(at <= created_on for each in containers for at in self._future_times.get((*key, each), ()))
+
+    @cached_property
+    def _future_times(self) -> Mapping[tuple[str, str, Parts], list[datetime]]:
+        """The `future_times` by privilege, namespace class and container."""
+        times: dict[tuple[str, str, Parts], list[datetime]] = {}
+        for each, at in self.future_times.items():
+            times.setdefault((each.privilege, namespace_class_of(each.type), each.parts), []).append(at)
+        return times
 
     def keys_of(self, grant: Grant) -> Iterator[tuple[str, Parts]]:
         """Yield a key that survives a rename, and the name, for a grant's object and then for its containers."""
@@ -353,12 +369,22 @@ def spared(claim: ClaimSpec, entry: Entry, grants: Iterable[Grant], state: Acces
     if not baseline or proof is None:
         return set()
     renewing = [each for each in entry.selectors if each.future_depths]
-    return {
-        grant
-        for grant in grants
-        if baseline_item(grant) in baseline
-        and (grant.future or state.created_on(grant) < proof.time or not any(e.may_include(grant) for e in renewing))
-    }
+
+    def is_renewed(grant: Grant) -> bool:
+        is_new = not grant.future and state.created_on(grant) >= proof.time
+        return is_new and state.follows_future(grant) and any(each.may_include(grant) for each in renewing)
+
+    return {each for each in grants if baseline_item(each) in baseline and not is_renewed(each)}
+
+
+def without_renewed(claim: ClaimSpec, entry: Entry, state: AccessState) -> ClaimSpec:
+    """Return a claim without the baseline items that `spared` leaves out.
+
+    It must be recorded before the future grants are revoked, because only they show which items those are.
+    """
+    held = state.held_by(entry) if claim.baseline and claim.ownership else set[Grant]()
+    renewed = set(map(baseline_item, held - spared(claim, entry, held, state)))
+    return claim.model_copy(update={"baseline": tuple(e for e in claim.baseline or () if e not in renewed) or None})
 
 
 def _given(other: Overlap, grants: Collection[Grant], state: AccessState) -> set[Grant]:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import datetime
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.text import pluralize
@@ -53,6 +54,7 @@ class EntryRemoval:
         # The grants decide what is revoked. A listing only shows the types of their objects.
         reader = AccessReader(self.client, deps.listings, time.monotonic() - SLICE_SECONDS)
         declared = () if resource.deleting else declared_entries(resource.spec, entry.role) or ()
+        future_times: dict[Grant, datetime] = {}
         for _ in range(MAX_ROUNDS):
             if not work.proceed():
                 break
@@ -65,6 +67,9 @@ class EntryRemoval:
                         return decision
                 raise
             state = await observe_removal(reader, self.handle.spec, entry, state, overlaps)
+            # A future grant also applied between the previous read and its REVOKE.
+            future_times = {**future_times, **state.future_times}
+            state = replace(state, future_times=future_times)
             removal = rules.plan_removal(self.handle.spec, entry, state, overlaps, declared)
             if not (pending := access_changes.untried(work, Action.REVOKE, removal.revoked)):
                 return await self._conclude(removal)
@@ -75,6 +80,8 @@ class EntryRemoval:
             changes = rules.plan_revokes(entry, pending, state, singly=singly, force=self.managed.force_destroy)
             if deps.read_only:
                 return read_only_result([each.statement for each in changes])
+            if (claim := rules.without_renewed(self.handle.spec, entry, state)) != self.handle.spec:
+                await self.handle.replace(claim)
             if self.handle.spec.intent is None:
                 await self.handle.record_intent("DROP", NO_TIMESTAMP)
             deps.in_flight.begin(self.handle.uid, "DROP")

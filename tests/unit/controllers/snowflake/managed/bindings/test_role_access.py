@@ -244,6 +244,34 @@ async def test_baseline_survives_an_edit_and_is_spared(rig: AccessRig, policies:
     assert rig.grants() == left
 
 
+@pytest.mark.parametrize("allowed_later", [False, True])
+async def test_copied_grant_stays_in_the_baseline_while_there_is_no_future_grant(allowed_later: bool) -> None:
+    rig = AccessRig(manages_grants=False)
+    rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER", "R")
+    key = await rig.synced(READS_S)
+    rig.create("OR REPLACE TABLE D.S.A (N INT) COPY GRANTS")
+    if allowed_later:
+        rig.sql("GRANT SELECT ON FUTURE TABLES IN SCHEMA D.S TO ROLE READER")
+        rig.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE R")
+    await rig.reconcile(rig.delete(key))
+    assert rig.grants() == {"SELECT D.S.A"}
+
+
+async def test_grant_from_a_future_grant_is_revoked_after_a_crash_at_any_point_of_the_removal() -> None:
+    async def prepare() -> AccessRig:
+        rig = AccessRig()
+        for each in ("A", "B"):
+            rig.sql(f"GRANT SELECT ON TABLE D.S.{each} TO ROLE READER")
+        key = await rig.synced(READS_S)
+        rig.create("OR REPLACE TABLE D.S.A (N INT)")
+        rig.delete(key)
+        return rig
+
+    async for rig, _ in crashed_estates(prepare):
+        await rig.settle()
+        assert (rig.grants(), rig.claims) == ({"SELECT D.S.B"}, [])
+
+
 async def test_adoption_writes_nothing_and_reads_three_listings_of_the_role(rig: AccessRig) -> None:
     spec = {"schemas": [{"name": "D.*", "level": "Write"}], "members": {"users": ["JANE"]}, "deletionPolicy": "Orphan"}
     await rig.reconcile(rig.delete(await rig.synced(spec)))

@@ -89,8 +89,12 @@ async def _apply_access(case: CrashCase, level: str = "Read") -> None:
 
 async def _prepare_access(case: CrashCase, level: str = "Read", *, overlapping: bool = False) -> None:
     await _create_unmanaged(case, baseline=True)
-    await asyncio.gather(_apply_access(case, level), *([_grant_in_schema(case)] if overlapping else []))
+    await _apply_access(case, level)
     await wait_until_available(case)
+    # The resource that comes first sends the GRANTs, and all runs of a scenario must send the same statements.
+    if overlapping:
+        await _grant_in_schema(case)
+        await wait_until_available(case)
 
 
 # --- A managed database ---

@@ -202,6 +202,7 @@ class Dependencies(CommonDependencies):
         create_or_alter_unsupported: Pairs of account key and object type for which this process found that CREATE OR
             ALTER is unsupported.
         graph_locks: Locks for task graphs. They are local, because one process reconciles all tasks.
+        content_locks: Local locks under which the contents of a database or schema are listed, by ProviderConfig.
         locks: Locks that all replicas share.
         work: Progress of the work that takes more than one reconcile.
         listings: The listings of objects that the patterns of all roles share.
@@ -228,6 +229,7 @@ class Dependencies(CommonDependencies):
     taken_names: NameTakenCache = field(default_factory=NameTakenCache)
     unready: UnreadyIndex = field(default_factory=UnreadyIndex)
     graph_locks: LocalLocks = field(default_factory=LocalLocks)
+    content_locks: LocalLocks = field(default_factory=LocalLocks)
     locks: Locks = field(default_factory=LocalLocks)
     work: WorkTracker = field(default_factory=WorkTracker)
     listings: Listings = field(default_factory=Listings)

@@ -17,14 +17,15 @@ from __future__ import annotations
 import logging
 from collections import Counter
 from collections.abc import AsyncIterator, Collection, Sequence
-from contextlib import asynccontextmanager, suppress
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext, suppress
 from dataclasses import replace
 from datetime import datetime
 from typing import Literal
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.api.resource import ResourceType
-from freehold.base.identity import Identity, Name
+from freehold.base.concurrency import MAX_CONCURRENT_REQUESTS
+from freehold.base.identity import Identity, Name, digest
 from freehold.base.sql import Sql
 from freehold.base.text import format_names, with_article
 from freehold.claims.model import CLAIM, Claim, ClaimSpec
@@ -86,10 +87,22 @@ async def find_drop_blocker(
             deps.tracker.track(managed.key, Key(CLAIM.kind, "", each.identity.identity.hash))
         if blocked := decide_deletion.check_foreign_claims(inputs, foreign):
             return blocked
-    blocked = await preflight.find_drop_blocker(client, inputs, _tracked_fields(managed), force=managed.force_destroy)
+    async with _content_lock(deps, managed):
+        tracked = _tracked_fields(managed)
+        blocked = await preflight.find_drop_blocker(client, inputs, tracked, force=managed.force_destroy)
     if blocked is None or inputs.claim is None:
         return blocked
     return decide_deletion.with_retained_contents(blocked, deps.claim_index.released_in(inputs.claim.identity.identity))
+
+
+def _content_lock(deps: Dependencies, managed: ManagedResource) -> AbstractAsyncContextManager[object]:
+    """Return the lock for a check whose listings alone use the whole rate limit. Other checks need none.
+
+    Concurrent checks would queue thousands of statements and all finish late, so an interruption would undo them all.
+    """
+    if len(decide_deletion.blockers_to_check(managed.kind, force=managed.force_destroy)) <= MAX_CONCURRENT_REQUESTS:
+        return nullcontext()
+    return deps.content_locks.lock(digest("/".join(managed.provider)), lambda _annotation: None)
 
 
 async def retain_if_needed(

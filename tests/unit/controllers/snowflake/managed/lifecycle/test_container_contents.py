@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from itertools import groupby
 
 import pytest
 
@@ -130,6 +131,18 @@ async def test_listings_run_concurrently() -> None:
     rig = FailingRig(SETUP)
     await rig.reconcile(rig.delete(await create_container(rig, "Schema")))
     assert rig.peak > 1
+
+
+async def test_containers_that_are_deleted_together_are_listed_one_after_the_other() -> None:
+    rig = ReconcilerRig(SETUP)
+    rig.sql("CREATE DATABASE D", "R")
+    spec = {"databaseName": "D", "deletionPolicy": "Delete"}
+    keys = [rig.apply("Schema", name.lower(), {"name": name, **spec}) for name in "ABC"]
+    await rig.reconcile(*keys, *keys)
+    rig.queries.clear()
+    assert len(await rig.reconcile(*map(rig.delete, keys), concurrently=True)) == len(keys)
+    listed = [each.partition(" IN SCHEMA ")[2][:7] for each in rig.queries if " IN SCHEMA " in each]
+    assert len(list(groupby(listed))) == len(keys)
 
 
 async def test_public_schema_is_dropped_in_an_edition_that_lacks_some_types() -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from itertools import groupby
+from collections.abc import Sequence
 
 import pytest
 
@@ -11,7 +11,10 @@ from freehold.base.sql import Sql
 from freehold.kube.objects import Key
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.securables import SECURABLES, SecurableScope
+from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.objects import load
 from tests.harness.fakes.emulated_account import SqlConnection
@@ -133,16 +136,27 @@ async def test_listings_run_concurrently() -> None:
     assert rig.peak > 1
 
 
-async def test_containers_that_are_deleted_together_are_listed_one_after_the_other() -> None:
+async def test_mass_deletion_queues_the_listings_of_one_container_at_a_time(monkeypatch: pytest.MonkeyPatch) -> None:
+    query, waiting, peak = ExternalClient.query, 0, 0
+
+    async def counted(client: ExternalClient, statement: Sql) -> Sequence[Row]:
+        nonlocal waiting, peak
+        waiting += 1
+        peak = max(peak, waiting)
+        try:
+            await asyncio.sleep(0)
+            return await query(client, statement)
+        finally:
+            waiting -= 1
+
     rig = ReconcilerRig(SETUP)
     rig.sql("CREATE DATABASE D", "R")
     spec = {"databaseName": "D", "deletionPolicy": "Delete"}
     keys = [rig.apply("Schema", name.lower(), {"name": name, **spec}) for name in "ABC"]
     await rig.reconcile(*keys, *keys)
-    rig.queries.clear()
+    monkeypatch.setattr(ExternalClient, "query", counted)
     assert len(await rig.reconcile(*map(rig.delete, keys), concurrently=True)) == len(keys)
-    listed = [each.partition(" IN SCHEMA ")[2][:7] for each in rig.queries if " IN SCHEMA " in each]
-    assert len(list(groupby(listed))) == len(keys)
+    assert 1 < peak < 2 * len(KINDS["Schema"].drop.blockers)
 
 
 async def test_public_schema_is_dropped_in_an_edition_that_lacks_some_types() -> None:

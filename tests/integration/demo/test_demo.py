@@ -134,7 +134,11 @@ def test_helm_and_freehold_work_in_demo_shell(demo: RunningDemo) -> None:
     assert {each["status"] for each in findings if each["check"] in ("tenants", "privileges")} == {"ok"}, findings
     assert 'CREATE DATABASE "LEGACY" -- failed: 002002\n' in demo.shell("devstack statements")
     assert "stores no data" in demo.attempt('devstack sql "SELECT * FROM LEGACY.PUBLIC.T"').stdout
-    assert "Plan: no changes" in demo.shell(f"freehold plan -f {demo.stage.folder}/team-a.yaml")
+    assert "Plan: no changes" in demo.shell(f"freehold plan -f {demo.stage.folder}/forecasts.yaml")
+    # The demo has added spec.access with kubectl patch, so the manifest lacks it.
+    plan = demo.attempt(f"freehold plan -f {demo.stage.folder}/team-a.yaml")
+    assert plan.returncode == 2, plan.stdout
+    assert re.fullmatch(r"~ alter Database team-a/sales.*\n +spec.access is .*\nPlan: 1 to alter.\n", plan.stdout)
 
 
 def test_logs_work_and_exec_points_to_cluster_demo(demo: RunningDemo) -> None:

@@ -10,7 +10,7 @@ import math
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import Context, ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +45,8 @@ class PriorityContext:
 
     rank: float = 0
     tenant: str = ""
+    observers: set[Callable[[], None]] = field(default_factory=set, repr=False)
+    """Functions that are called after the rank or tenant has changed."""
 
     def raise_to(self, other: PriorityContext) -> None:
         """Adopt the rank and tenant of `other` if it has a higher priority.
@@ -53,8 +55,12 @@ class PriorityContext:
         """
         if other.rank < self.rank:
             self.rank, self.tenant = other.rank, other.tenant
-        elif other.rank == self.rank and other.tenant != self.tenant:
+        elif other.rank == self.rank and self.tenant not in ("", other.tenant):
             self.tenant = ""
+        else:
+            return
+        for observer in self.observers:
+            observer()
 
 
 _DEFAULT_PRIORITY = PriorityContext()

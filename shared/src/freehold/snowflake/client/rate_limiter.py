@@ -11,11 +11,14 @@ Its `namespace_key` then takes the place of the account key.
 from __future__ import annotations
 
 import asyncio
+import itertools
 import math
 import time
-from collections.abc import Callable, Iterable
-from contextlib import suppress
-from dataclasses import dataclass
+from bisect import bisect_left, insort
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from operator import attrgetter
 
 from freehold.base import context
 from freehold.snowflake.client import metrics
@@ -115,12 +118,83 @@ class TokenBucket:
         return min(self._burst, self._tokens + (now - self._updated_at) * self._rate)
 
 
+@dataclass(slots=True, eq=False)
 class _Waiter:
-    """A task that waits for a token. Its priority can rise if other tasks start waiting for it."""
+    """A task that waits for a token. Its rank and tenant can change if other tasks start waiting for it."""
+
+    arrival: int
+    rank: float
+    tenant: str
+    wakeup: asyncio.Event = field(default_factory=asyncio.Event)
+
+
+_ARRIVAL = attrgetter("arrival")
+
+
+class _WaitQueue:
+    """The waiters of one account. Finding the next one takes time in the number of tenants, not of waiters."""
 
     def __init__(self) -> None:
-        self.priority = context.current_priority()
-        self.wakeup = asyncio.Event()
+        self._by_priority: dict[tuple[float, str], list[_Waiter]] = {}
+        self._arrivals = itertools.count()
+        self._length = 0
+        self._served = 0
+        self._last_served_by_tenant: dict[str, int] = {}
+        self._last_oldest_by_tenant: dict[str, int] = {}
+
+    def __len__(self) -> int:
+        return self._length
+
+    @contextmanager
+    def join(self, priority: context.PriorityContext) -> Iterator[_Waiter]:
+        """Add a waiter for the duration of the context. It follows the changes of `priority`."""
+        waiter = _Waiter(next(self._arrivals), priority.rank, priority.tenant)
+
+        def move() -> None:
+            self._remove(waiter)
+            waiter.rank, waiter.tenant = priority.rank, priority.tenant
+            self._add(waiter)
+
+        self._add(waiter)
+        priority.observers.add(move)
+        try:
+            yield waiter
+        finally:
+            priority.observers.remove(move)
+            self._remove(waiter)
+            if not self._length:
+                self._last_served_by_tenant.clear()
+                self._last_oldest_by_tenant.clear()
+
+    def first(self) -> _Waiter | None:
+        """Return the waiter that gets the next token."""
+        return min((each[0] for each in self._by_priority.values()), key=self._sort_key, default=None)
+
+    def record_served(self, waiter: _Waiter) -> None:
+        """End the turn of the waiter's tenant."""
+        if self._serves_oldest():
+            self._last_oldest_by_tenant[waiter.tenant] = self._served
+        self._served += 1
+        self._last_served_by_tenant[waiter.tenant] = self._served
+
+    def _serves_oldest(self) -> bool:
+        return self._served % _SERVE_OLDEST_EVERY == 0
+
+    def _sort_key(self, waiter: _Waiter) -> tuple[float, ...]:
+        if self._serves_oldest():
+            return self._last_oldest_by_tenant.get(waiter.tenant, -1), waiter.arrival
+        return waiter.rank, self._last_served_by_tenant.get(waiter.tenant, 0), waiter.arrival
+
+    def _add(self, waiter: _Waiter) -> None:
+        insort(self._by_priority.setdefault((waiter.rank, waiter.tenant), []), waiter, key=_ARRIVAL)
+        self._length += 1
+
+    def _remove(self, waiter: _Waiter) -> None:
+        peers = self._by_priority[waiter.rank, waiter.tenant]
+        del peers[bisect_left(peers, waiter.arrival, key=_ARRIVAL)]
+        self._length -= 1
+        if not peers:
+            del self._by_priority[waiter.rank, waiter.tenant]
 
 
 class _AccountLimiter:
@@ -137,17 +211,13 @@ class _AccountLimiter:
         self._on_shortage = on_shortage
         self._clock = clock
         self._limits = limits
-        # A dict is ordered like a list and removes any waiter in constant time.
-        self._waiting: dict[_Waiter, None] = {}
+        self._waiting = _WaitQueue()
         # The shared bucket starts empty, because a previous process may just have used its tokens.
         self._process_bucket, self._shared_bucket = (
             TokenBucket(limits.per_process.burst, clock()),
             TokenBucket(0, clock()),
         )
         self._measured_at = clock()
-        self._served = 0
-        self._last_served_by_tenant: dict[str, int] = {}
-        self._last_oldest_by_tenant: dict[str, int] = {}
         self._sent = 0
         self._smoothed_rate = 0.0
         self._delayed = 0
@@ -166,28 +236,20 @@ class _AccountLimiter:
         self._wake_next()
 
     async def take(self) -> None:
-        waiter = _Waiter()
-        self._waiting[waiter] = None
         try:
-            while delay := self._delay_for(waiter):
-                waiter.wakeup.clear()
-                with suppress(TimeoutError):
-                    async with asyncio.timeout(delay if math.isfinite(delay) else None):
-                        await waiter.wakeup.wait()
-            now = self._clock()
-            self._process_bucket.take(now)
-            self._shared_bucket.take(now)
-            self._sent += 1
-            self._delayed, self._starved = self._delayed + self._starved, False
-            if self._served % _SERVE_OLDEST_EVERY == 0:
-                self._last_oldest_by_tenant[waiter.priority.tenant] = self._served
-            self._served += 1
-            self._last_served_by_tenant[waiter.priority.tenant] = self._served
+            with self._waiting.join(context.current_priority()) as waiter:
+                while delay := self._delay_for(waiter):
+                    waiter.wakeup.clear()
+                    with suppress(TimeoutError):
+                        async with asyncio.timeout(delay if math.isfinite(delay) else None):
+                            await waiter.wakeup.wait()
+                now = self._clock()
+                self._process_bucket.take(now)
+                self._shared_bucket.take(now)
+                self._sent += 1
+                self._delayed, self._starved = self._delayed + self._starved, False
+                self._waiting.record_served(waiter)
         finally:
-            del self._waiting[waiter]
-            if not self._waiting:
-                self._last_served_by_tenant.clear()
-                self._last_oldest_by_tenant.clear()
             self._wake_next()
 
     def demand(self) -> int:
@@ -208,22 +270,13 @@ class _AccountLimiter:
         """Convert statements per second to a share of the account limit."""
         return min(FULL_SHARE, round(rate / self._limits.per_account.rate * FULL_SHARE))
 
-    def _next_waiter(self) -> _Waiter | None:
-        if self._served % _SERVE_OLDEST_EVERY == 0:
-            turns = self._last_oldest_by_tenant
-            return min(self._waiting, key=lambda each: turns.get(each.priority.tenant, -1), default=None)
-        return min(self._waiting, key=self._sort_key, default=None)
-
-    def _sort_key(self, waiter: _Waiter) -> tuple[float, int]:
-        return waiter.priority.rank, self._last_served_by_tenant.get(waiter.priority.tenant, 0)
-
     def _wake_next(self) -> None:
-        if first := self._next_waiter():
+        if first := self._waiting.first():
             first.wakeup.set()
 
     def _delay_for(self, waiter: _Waiter) -> float:
         """Return the seconds until the waiter can proceed, or infinity if it is not next."""
-        if self._next_waiter() is waiter:
+        if self._waiting.first() is waiter:
             return self._token_delay()
         # Wake the next waiter, which may have moved ahead because its priority rose.
         self._wake_next()

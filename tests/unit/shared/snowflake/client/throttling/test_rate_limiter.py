@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import cProfile
 from collections.abc import AsyncIterator
 from dataclasses import replace
 
@@ -164,6 +165,20 @@ async def test_shared_read_does_not_wait_in_the_queue_of_its_first_tenant(harnes
     for _ in range(3):
         await harness.advance(1.0)
     assert flight.done()
+
+
+async def test_work_for_each_statement_does_not_grow_with_the_queue(harness: LimiterHarness) -> None:
+    async def calls_per_statement(statements: int) -> float:
+        with cProfile.Profile() as profile:
+            tasks = [asyncio.create_task(harness.limiter.take(VERIFIED_SETTINGS)) for _ in range(statements)]
+            await asyncio.sleep(0)
+            for each in tasks:
+                each.cancel()
+            await asyncio.wait(tasks)
+        return sum(each.callcount for each in profile.getstats()) / statements
+
+    harness.share = 0
+    assert await calls_per_statement(2000) < 1.5 * await calls_per_statement(100)
 
 
 async def test_statement_waits_without_share_and_proceeds_once_granted() -> None:

@@ -211,8 +211,8 @@ class CreatedFields(Model):
 class Intent(Model):
     """A destructive statement that is about to be sent."""
 
-    statement: Literal["DROP", "RECREATE"]
-    """Type of the statement. RECREATE is a DROP followed by a CREATE."""
+    statement: Literal["DROP", "RECREATE", "DISABLE"]
+    """Type of the statement. RECREATE is a DROP followed by a CREATE. DISABLE is the ALTER that disables a user."""
     created_on: datetime
     """The created_on time of the object that the statement targets."""
 

@@ -28,7 +28,7 @@ from freehold.base.concurrency import MAX_CONCURRENT_REQUESTS
 from freehold.base.identity import Identity, Name, digest
 from freehold.base.sql import Sql
 from freehold.base.text import format_names, with_article
-from freehold.claims.model import CLAIM, Claim, ClaimSpec
+from freehold.claims.model import CLAIM, Claim, ClaimSpec, Intent
 from freehold.claims.store import ClaimLister
 from freehold.kube.errors import Conflict, Forbidden, NotFound
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
@@ -161,16 +161,21 @@ async def disable(
     statement = inputs.kind.drop.disable.statement(inputs.target)
     if deps.read_only:
         return statement
-    # Record it first. After a crash, the object would look as if it had been disabled before.
-    before = handle.spec.disabled
-    await handle.update(disabled=before or decision.was_enabled or None)
+    # Record it first. After a crash, the object would look as if it had been disabled before. The intent makes the next
+    # holder wait, because a late statement would disable the object again after that holder has enabled it.
+    before, intent = handle.spec.disabled, Intent(statement="DISABLE", created_on=observed.created_on)
+    await handle.update(disabled=before or decision.was_enabled or None, intent=intent)
+    deps.in_flight.begin(handle.uid, "DROP")
     try:
         with client.explain_owner_errors(observed):
             await client.run_steps((Step(statement),), observed)
     except SnowflakeError as error:
         if error.outcome_known:
-            await handle.update(disabled=before)
+            deps.in_flight.finish(handle.uid, "DROP")
+            await handle.update(disabled=before, intent=None)
         raise
+    deps.in_flight.finish(handle.uid, "DROP")
+    await handle.clear_intent()
     return decide_deletion.retain_by_default(inputs, "It was disabled until a resource manages it again.")
 
 

@@ -206,9 +206,9 @@ class Release:
 
 def blocked_in_flight(subject: ReconcileInput) -> Blocked:
     """Wait for an in-flight statement, which would affect whichever object has the name when it arrives."""
-    return Blocked(
-        Reason.DELETING, f"Waiting for an earlier {subject.in_flight} of {subject}, which may still be running."
-    )
+    intent = subject.claim.intent if subject.claim else None
+    statement = "ALTER" if intent and intent.statement == "DISABLE" else subject.in_flight
+    return Blocked(Reason.DELETING, f"Waiting for an earlier {statement} of {subject}, which may still be running.")
 
 
 def is_spec_change(subject: ReconcileInput, diff: FieldDiff) -> bool:

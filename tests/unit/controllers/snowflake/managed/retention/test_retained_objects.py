@@ -128,6 +128,10 @@ async def test_disabling_is_recorded_before_the_statement(rig: Rig) -> None:
     with pytest.raises(ProcessCrashed):
         await rig.reconcile(rig.delete(key))
     rig.before_write = lambda _text: None
+    # The statement may still be running, and would then disable the user of the next resource.
+    assert await rig.reconcile(key) == []
+    assert 'Waiting for an earlier ALTER of user "ANNA"' in rig.sync_error(key)
+    rig.seconds += 3600
     assert await rig.remove(key) == []
     await rig.create("User", USER)
     assert not rig.disabled
@@ -140,7 +144,7 @@ async def test_rejected_disabling_is_not_recorded_and_keeps_the_resource(rig: Ri
     key = await rig.create("User", USER)
     rig.before_write = reject
     assert await rig.blocked(key)
-    assert "disabled" not in rig.claims[0].spec
+    assert rig.claims[0].spec.keys().isdisjoint({"disabled", "intent"})
 
 
 async def test_disabling_waits_for_the_grace_period(rig: Rig) -> None:

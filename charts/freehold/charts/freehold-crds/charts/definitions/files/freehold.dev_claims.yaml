@@ -349,10 +349,12 @@ spec:
                 description: A destructive statement that is in progress.
                 properties:
                   statement:
-                    description: Type of the statement. RECREATE is a DROP followed by a CREATE.
+                    description: Type of the statement. RECREATE is a DROP followed by a CREATE. DISABLE is the ALTER that
+                      disables a user.
                     enum:
                     - DROP
                     - RECREATE
+                    - DISABLE
                     type: string
                   createdOn:
                     description: The created_on time of the object that the statement targets.

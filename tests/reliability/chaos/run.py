@@ -79,6 +79,9 @@ class CrashRun:
         await until(lambda: self.log.crashed or self.scenario.operation.done(self.case), "the operation to complete")
         if self.scenario.operation.uses_registry:
             await eventually(self._is_crashed_or_marked, TIMEOUT_SECONDS, "the markers to be written", every=0.3)
+        # Some writes follow the status, such as the release of a reservation. `verify` reports one that is missing.
+        with suppress(WaitTimeout):
+            await until(lambda: not self._awaits_crash(), "the crash point")
         if self.log.crashed and self.scenario.operation.both_controllers:
             # The other controller is still running, and must not misread the unfinished work.
             for each in self.case.existing():
@@ -271,14 +274,19 @@ class CrashRun:
         own_name = re.compile(f' {re.escape(container)}"{self.case.token}_[AB]"')
         yield from (f"statement for another object: {each}" for each in sent if not own_name.search(each.text))
 
-    def _baseline_differences(self, actual: Recording, baseline: Recording) -> Iterator[str]:
-        """Yield a violation for each difference from the baseline run."""
-        crash, variant, concurrent = self.log.crash, self.scenario.variant, self.scenario.operation.resources > 1
+    def _awaits_crash(self) -> bool:
+        """Return True if the crash point is a request that every run sends, and this run has not sent it yet."""
+        crash, concurrent = self.log.crash, self.scenario.operation.resources > 1
         # A short grace period may end before a reconcile reports it in the status.
         optional = crash and self.case.provider is Provider.DEFAULTS and crash.request.text.endswith("/status")
         # At the start of a process, a reconcile and the comparison of the markers may both do the same step.
         concurrent |= self.scenario.operation.registry in (RegistryUse.RESTARTED, RegistryUse.TURNED_ON)
-        if crash and crash.request.writes and not self.log.crashed and not concurrent and not optional:
+        return bool(crash and crash.request.writes and not self.log.crashed and not concurrent and not optional)
+
+    def _baseline_differences(self, actual: Recording, baseline: Recording) -> Iterator[str]:
+        """Yield a violation for each difference from the baseline run."""
+        crash, variant = self.log.crash, self.scenario.variant
+        if crash and self._awaits_crash():
             yield f"the baseline run sent the request {crash.request}, but this run did not"
         if variant is ScenarioVariant.REPLACED or variant.rebuilds:
             return

@@ -60,9 +60,14 @@ class FinalState:
 
     @property
     def foreign_reference_missing(self) -> bool:
-        """True if a referenced resource of another namespace does not exist. All that exist allow every namespace."""
-        foreign = (each for each in references(self.resource).values() if each.namespace != self.resource.namespace)
-        return any(self.env.users.get(each) is None for each in foreign)
+        """True if the references lead to a missing resource of another namespace. All others allow every namespace."""
+        keys = list(references(self.resource).values())
+        while keys:
+            if referenced := self.env.users.get(key := keys.pop()):
+                keys += references(referenced).values()
+            elif key.namespace != self.resource.namespace:
+                return True
+        return False
 
     @property
     def has_rival(self) -> bool:

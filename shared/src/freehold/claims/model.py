@@ -212,7 +212,7 @@ class Intent(Model):
     """A destructive statement that is about to be sent."""
 
     statement: Literal["DROP", "RECREATE", "DISABLE"]
-    """Type of the statement. RECREATE is a DROP followed by a CREATE. DISABLE is the ALTER that disables a user."""
+    """Type of the statement. RECREATE is a DROP followed by a CREATE. DISABLE disables an object that is kept."""
     created_on: datetime
     """The created_on time of the object that the statement targets."""
 
@@ -390,6 +390,11 @@ class ClaimSpec(Model):
         """True if a statement is in flight or has an unknown outcome."""
         unknown = self.create_attempt is not None and self.create_attempt.pending_since is not None
         return self.intent is not None or self.progress is not None or self.rename is not None or unknown
+
+    @property
+    def dropping(self) -> bool:
+        """True if Freehold has decided to drop the object, and may have done so."""
+        return self.intent is not None and self.intent.statement != "DISABLE"
 
     @property
     def settled(self) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from freehold.claims.model import ClaimSpec
 from freehold.kube.objects import Key, Object
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.access import AccessInvariant
@@ -63,7 +64,8 @@ class Observer(ModelListener):
 
     def begin_reconciles(self) -> None:
         self.data.racing.clear()
-        holders = (each.spec["holder"] for each in self._env.users.claims if "intent" in each.spec)
+        claims = self._env.users.claims
+        holders = (each.spec["holder"] for each in claims if ClaimSpec.model_validate(each.spec).dropping)
         self._resumed = {Key(each["kind"], each["namespace"], each["name"]) for each in holders}
 
     def end_reconciles(self, *, faulty: bool) -> None:

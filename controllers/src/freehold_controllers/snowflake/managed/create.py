@@ -111,7 +111,7 @@ async def create(
     if isinstance(state, NameTaken):
         deps.taken_names.add(handle.uid, _request_key(managed, client))
     if handle.spec.ownership != before.ownership:
-        if before.ownership and not before.intent:
+        if before.ownership and not before.dropping:
             writer.record_event(Reason.DRIFT_CORRECTED, f"{client.target} was missing and was recreated")
         elif before.ownership or not (client.target.binding or managed.kind.scope is Scope.SCHEMA):
             # Bindings and schema objects come in thousands, and their Ready condition says the same.

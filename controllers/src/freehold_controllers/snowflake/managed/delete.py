@@ -203,12 +203,12 @@ async def _remove_claimed(deps: Dependencies, managed: ManagedResource, claim: C
     if deps.read_only and isinstance(decision, Release | TransferClaim):
         raise_if_blocked(read_only_claim_result(inputs, decision))
     elif isinstance(decision, Release):
-        if claim.spec.ownership and handle.spec.intent is None:
+        if claim.spec.ownership and not handle.spec.dropping:
             keeps_key = decision.retained and managed.object.status.get("previousKeyExpiresAt")
             note = " The previous key stays in RSA_PUBLIC_KEY_2 until a resource manages the user." if keeps_key else ""
             reason = Reason.REVOKED if decision.revoked else Reason.RELEASED
             deps.record_event(managed.object, reason, decision.message + note)
-        if claim.spec.intent and managed.force_destroy and not decision.retained:
+        if claim.spec.dropping and managed.force_destroy and not decision.retained:
             # A crash has interrupted the DROP.
             await drop.delete_released_claims(deps, handle)
         # Release the claim before the finalizer. After a crash, the next reconcile finds no claim and continues.
@@ -229,7 +229,7 @@ async def _remove_claimed(deps: Dependencies, managed: ManagedResource, claim: C
 
 def _await_predecessors(deps: Dependencies, managed: ManagedResource, inputs: ReconcileInput) -> None:
     """Raise `ReconcileError` while another terminating resource of the namespace needs this one, for a limited time."""
-    resource, started = managed.object, inputs.claim is not None and inputs.claim.intent is not None
+    resource, started = managed.object, inputs.claim is not None and inputs.claim.dropping
     if resource.deleted is None or deps.read_only or started or only_disables(inputs):
         return
     config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
@@ -274,7 +274,7 @@ def _gives_up_object(inputs: ReconcileInput, decision: object) -> bool:
     """Return True if the decision leads to a statement or loses the proof of ownership, which a successor needs."""
     if isinstance(decision, Release):
         return decision.retained and not inputs.abandoned and not _keeps_claim(inputs, decision)
-    return isinstance(decision, Observe) and inputs.claim is not None and inputs.claim.intent is None
+    return isinstance(decision, Observe) and inputs.claim is not None and not inputs.claim.dropping
 
 
 async def _await_successor(
@@ -485,7 +485,7 @@ async def _drop_if_owned(
                     ):
                         return kept
                     raise
-                dropped = handle.spec.intent is not None
+                dropped = handle.spec.dropping
             case Disable() as decision, Observation() as observed:
                 outcome = await drop.disable(deps, handle, client, inputs, observed, decision)
                 return outcome if isinstance(outcome, Release) else read_only_result([outcome])

@@ -169,8 +169,9 @@ async def disable(
     try:
         with client.explain_owner_errors(observed):
             await client.run_steps((Step(statement),), observed)
-    except SnowflakeError as error:
-        if error.outcome_known:
+    except (ReconcileError, SnowflakeError) as error:
+        cause = error if isinstance(error, SnowflakeError) else error.__cause__
+        if not isinstance(cause, SnowflakeError) or cause.outcome_known:
             deps.in_flight.finish(handle.uid, "DROP")
             await handle.update(disabled=before, intent=None)
         raise

@@ -446,7 +446,7 @@ def _block_name_taken(subject: ReconcileInput) -> Blocked:
 
 def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Blocked:
     policies = subject.spec.management_policies
-    if subject.claim and subject.claim.intent:
+    if subject.claim and subject.claim.dropping:
         # The object disappeared while we intended to drop it. Either a recreation was interrupted, or the resource was
         # deleted and created again.
         return Create()

@@ -118,13 +118,16 @@ async def test_single_sign_on_still_works_after_its_resources_are_deleted(rig: R
     assert [str(each["enabled"]).lower() for each in rig.sql("SHOW SECURITY INTEGRATIONS", role="R")] == ["true"]
 
 
-async def test_disabling_is_recorded_before_the_statement(rig: Rig) -> None:
-    def crash_afterward(text: str) -> None:
-        rig.sql(text, role="R")
+async def crash_while_disabling(rig: Rig, *, executed: bool) -> Key:
+    """Delete a User, crash at its ALTER, and wait until that statement can no longer be running."""
+
+    def crash(text: str) -> None:
+        if executed:
+            rig.sql(text, role="R")
         raise ProcessCrashed
 
     key = await rig.create("User", USER)
-    rig.before_write = crash_afterward
+    rig.before_write = crash
     with pytest.raises(ProcessCrashed):
         await rig.reconcile(rig.delete(key))
     rig.before_write = lambda _text: None
@@ -132,9 +135,36 @@ async def test_disabling_is_recorded_before_the_statement(rig: Rig) -> None:
     assert await rig.reconcile(key) == []
     assert 'Waiting for an earlier ALTER of user "ANNA"' in rig.sync_error(key)
     rig.seconds += 3600
-    assert await rig.remove(key) == []
+    return key
+
+
+async def test_disabling_is_recorded_before_the_statement(rig: Rig) -> None:
+    assert await rig.remove(await crash_while_disabling(rig, executed=True)) == []
+    assert rig.events[-1][0] == "Released"
     await rig.create("User", USER)
     assert not rig.disabled
+
+
+@pytest.mark.parametrize("policy", [{}, DELETE])
+async def test_successor_gets_the_user_after_an_interrupted_disabling(rig: Rig, policy: dict[str, str]) -> None:
+    key = await crash_while_disabling(rig, executed=False)
+    rig.stored(key)["spec"] |= policy
+    rig.stored(key)["metadata"]["generation"] += 1
+    successor = rig.apply("User", "next", USER)
+    assert await rig.reconcile(successor) == []
+    assert await rig.reconcile(key) == []
+    assert rig.claims[0].spec["holder"]["name"] == "next"
+    assert not rig.disabled
+
+
+async def test_user_that_was_dropped_after_an_interrupted_disabling_is_not_recreated(rig: Rig) -> None:
+    key = await crash_while_disabling(rig, executed=False)
+    successor = rig.apply("User", "next", USER)
+    await rig.reconcile(successor)
+    await rig.reconcile(key)
+    rig.sql("DROP USER ANNA", role="R")
+    assert await rig.reconcile(successor) == []
+    assert "missingPolicy" in rig.sync_error(successor)
 
 
 async def test_rejected_disabling_is_not_recorded_and_keeps_the_resource(rig: Rig) -> None:

@@ -349,8 +349,8 @@ spec:
                 description: A destructive statement that is in progress.
                 properties:
                   statement:
-                    description: Type of the statement. RECREATE is a DROP followed by a CREATE. DISABLE is the ALTER that
-                      disables a user.
+                    description: Type of the statement. RECREATE is a DROP followed by a CREATE. DISABLE disables an object
+                      that is kept.
                     enum:
                     - DROP
                     - RECREATE

@@ -154,3 +154,17 @@ async def test_each_step_of_a_change_waits_for_at_most_one_resync() -> None:
         queue.add(Key("Thing", "n", str(number)), Priority.RESYNC)
     await asyncio.wait_for(run_workers(queue, reconcile, timedelta(seconds=300)), 10)
     assert steps.index(KEY.name) <= 5
+
+
+async def test_new_resources_that_release_their_workers_let_others_start() -> None:
+    queue, all_started = WorkQueue(RETRY_BACKOFF, FairQueue(WorkerLimits.from_max(2))), asyncio.Barrier(10)
+
+    async def reconcile(_key: Key, _not_before: float) -> Result:
+        context.release_worker()
+        await all_started.wait()
+        queue.close()
+        return Result()
+
+    for number in range(all_started.parties):
+        queue.add(Key("Thing", "n", str(number)), Priority.CREATION)
+    await asyncio.wait_for(run_workers(queue, reconcile, timedelta(seconds=300)), 10)

@@ -10,6 +10,7 @@ from typing import cast
 
 import pytest
 
+from freehold.base import context
 from freehold.base.sql import keywords
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.executor import Executor, Statement
@@ -59,6 +60,18 @@ async def test_callers_send_their_own_queries_if_the_listing_is_rejected() -> No
     account = Account()
     await asyncio.gather(*(account.reads.read(SETTINGS, each, TAG, SCOPE) for each in (A, B)))
     assert account.sent == [(ALL, None), (A, TAG), (B, TAG)]
+
+
+async def test_caller_that_joins_a_read_releases_its_worker() -> None:
+    account, released = Account(), list[str]()
+
+    async def read(caller: str) -> None:
+        with context.use_worker(lambda: released.append(caller)):
+            await account.reads.read(SETTINGS, A, TAG)
+
+    account.resume.set()
+    await asyncio.gather(read("first"), read("second"))
+    assert released == ["second"]
 
 
 async def test_finished_read_is_freed_without_the_garbage_collector() -> None:

@@ -20,7 +20,7 @@ from tests.harness.sample_manifests import sample_secrets
 
 DEADLINE = 30.0
 RETRY_DEADLINE = 4 * DEADLINE
-"""Deadline for a resource whose SQL names an object that may not exist yet, and is retried with backoff."""
+"""Deadline for work that is retried with backoff, such as a resource whose SQL names an object that is missing."""
 HIGH_RATE_LIMIT = {each: {"rate": 10_000, "burst": 10_000} for each in ("perController", "perAccount")}
 """A rate limit that is too high to delay any test."""
 API = "snowflake.freehold.dev/v1alpha1"
@@ -157,7 +157,8 @@ class Tenant:
         for name in names:
             wait_until(
                 lambda name=name: self.get(kind, name) is None,  # type: ignore[misc]
-                DEADLINE,
+                # Kubernetes checks a terminating namespace again with backoff, and not when it becomes empty.
+                RETRY_DEADLINE if kind == "namespace" else DEADLINE,
                 f"{kind} {name} to be deleted",
                 self.describe,
             )

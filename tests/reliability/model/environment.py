@@ -138,6 +138,7 @@ class ModelEnvironment:
         self.listener.on_statement(statement.text)
         if write is None:
             injector.before_statement(writes=False)
+            self.listener.on_read(statement.text)
             result = await connection.execute(statement, query_tag)
         else:
             send = partial(self._send_write, connection, statement, query_tag, write)

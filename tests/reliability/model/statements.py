@@ -71,6 +71,9 @@ class ModelListener:
     def on_statement(self, text: str) -> None:
         """Called before any statement is sent."""
 
+    def on_read(self, text: str) -> None:
+        """Called when a read is executed, after any external change that precedes it."""
+
     def on_executed(self, write: WriteStatement) -> None:
         """Called after a write statement succeeds."""
 

@@ -56,6 +56,8 @@ class DataInvariant:
         transferred: True once a namespace has transferred its objects to the other one.
         adopters: UIDs of the resources that have had the adoption policy adopt.
         racing: Objects that were created during the current reconciles. A DROP of their container cannot spare them.
+        unobserved: Those that a neighbor has created since tables were last listed. No DROP of their name can spare
+            them, which is a limit that docs/security/threat-model.md describes.
     """
 
     def __init__(self, env: ModelEnvironment) -> None:
@@ -65,6 +67,7 @@ class DataInvariant:
         self.transferred = False
         self.adopters: set[str] = set()
         self.racing: set[Instance] = set()
+        self.unobserved: set[Instance] = set()
         self._retried: set[WriteStatement] = set()
 
     def on_send(self, request: Request) -> None:
@@ -127,7 +130,7 @@ class DataInvariant:
         assert self._may_manage(sender, instance), f"{write} drops {instance} of another namespace"
         if instance.type == file_of(sender.key):
             ours = instance in self.namespaces or sender.uid in self.adopters
-            assert ours, f"{write} drops {instance}, which Freehold neither created nor adopted"
+            assert ours or instance in self.unobserved, f"{write} drops {instance}, which Freehold does not own"
         elif instance not in self.racing:
             assert get_annotation(sender, "force-destroy"), f"{write} drops {instance} without force-destroy"
         for other in request.others:

@@ -64,6 +64,7 @@ class Observer(ModelListener):
 
     def begin_reconciles(self) -> None:
         self.data.racing.clear()
+        self.data.unobserved.clear()
         claims = self._env.users.claims
         holders = (each.spec["holder"] for each in claims if ClaimSpec.model_validate(each.spec).dropping)
         self._resumed = {Key(each["kind"], each["namespace"], each["name"]) for each in holders}
@@ -79,8 +80,14 @@ class Observer(ModelListener):
         apply_neighbor_change(self._env.account, self.snapshot, change)
         before, after = self._refresh()
         self.access.on_neighbor_change(change, before, after)
-        self.data.racing.update(set(after.objects.values()) - set(before.objects.values()))
+        created = set(after.objects.values()) - set(before.objects.values())
+        self.data.racing |= created
+        self.data.unobserved |= created
         self._reach("grants copied", change.endswith("copies grants") and after.access - before.access)
+
+    def on_read(self, text: str) -> None:
+        if text.startswith("SHOW TABLES"):
+            self.data.unobserved.clear()
 
     def on_write(self, write: WriteStatement) -> None:
         self._requests[write], self._late = self._check_request(write), False

@@ -75,3 +75,17 @@ def test_grant_that_is_copied_after_the_future_grant_was_revoked_stays_in_the_ba
         step("neighbor", change="replaces its table and copies grants", then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_table_that_is_replaced_after_the_last_check_is_a_known_limit() -> None:
+    first = [("all in schema", ("INSERT",)), ("all in database", ("SELECT",))]
+    options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
+    steps = [
+        step("begin", topic="masking", deletion=("Delete", 0), **options, then=SETTLE),
+        step("remove", files=[15, 8], forced=True, then=("idle", 449, None)),
+        step(
+            "remove", files=[34, 59], forced=True, then=("changed", 831, (22, "login failure", "grants on our table"))
+        ),
+        step("remove", files=[2], forced=True, then=("concurrent", 684, (18, "external change", "replaces our table"))),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -10,9 +10,6 @@ from freehold_devstack.base.processes import wait_until
 from tests.harness.tenants.seed import PASSWORD, PLATFORM_NAMESPACE
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 
-SHORT_TIMEOUT_SECONDS = 5.0
-"""Much shorter than a resync interval or the backoff after repeated failures."""
-
 
 def count_drops(tenant: Tenant, name: str) -> int:
     return len([each for each in tenant.emulator.statements(f'DROP .*"{name}') if each.outcome == "ok"])
@@ -48,18 +45,13 @@ def test_drops_beyond_hourly_limit_wait_for_confirmation(tenant: Tenant, name: s
     for each in remaining:
         wait_until(
             lambda each=each: "'soon' is invalid" in tenant.conditions("database", each)["DeleteBlocked"]["message"],  # type: ignore[misc]
-            SHORT_TIMEOUT_SECONDS,
+            DEADLINE,
             "the error to be reported",
             tenant.describe,
         )
     later = datetime.now(UTC) + timedelta(minutes=10)
     tenant.annotate("providerconfig", "default", confirm_deletions_until=later.isoformat(timespec="seconds"))
-    wait_until(
-        lambda: count_drops(tenant, name) == 5,
-        SHORT_TIMEOUT_SECONDS,
-        "the other databases to be dropped",
-        tenant.describe,
-    )
+    wait_until(lambda: count_drops(tenant, name) == 5, DEADLINE, "the other databases to be dropped", tenant.describe)
     tenant.wait_deleted("database", *names)
 
 
@@ -99,7 +91,7 @@ def test_abandon_dependents_releases_all_resources_while_login_fails(tenant: Ten
     tenant.annotate("providerconfig", "default", abandon_dependents="true")
     wait_until(
         lambda: not any(tenant.get("database", each) for each in names),
-        SHORT_TIMEOUT_SECONDS,
+        DEADLINE,
         "the resources to be deleted",
         tenant.describe,
     )

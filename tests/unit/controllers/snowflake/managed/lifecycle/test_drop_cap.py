@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from copy import deepcopy
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -11,6 +12,7 @@ import pytest
 from freehold.kube.objects import Object
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.planner.decide_deletion import check_drop_limit
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.runtime.worker import RetryableError
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv, crash_at_each_request
 
@@ -101,6 +103,31 @@ async def test_drop_beyond_cap_sends_nothing_and_records_no_intent() -> None:
     assert env.reason == "DeleteBlocked"
     assert not env.results("DROP")
     assert "intent" not in env.claims[0]
+
+
+@pytest.mark.parametrize(
+    ("annotation", "value", "enqueued"),
+    [
+        (CONFIRM, "2100-01-01T00:00:00Z", True),
+        (CONFIRM, "soon", True),
+        ("freehold.dev/abandon-dependents", "true", True),
+        ("example.com/team", "data", False),
+    ],
+)
+async def test_deletion_annotation_of_provider_enqueues_blocked_resource(
+    annotation: str, value: str, enqueued: bool
+) -> None:
+    env = await create_and_delete(env_with_cap(0))
+    reconciler = env.new_reconciler()
+    with pytest.raises(RetryableError):
+        await reconciler(env.key)
+    stored = env.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
+    before = Object(deepcopy(stored))
+    env.update_provider({annotation: value})
+
+    requests = reconciler._deps.tracker.keys_to_enqueue(before, Object(stored))
+
+    assert [key for key, _ in requests] == ([env.key] if enqueued else [])
 
 
 async def test_cap_uses_live_status_when_cache_is_stale() -> None:

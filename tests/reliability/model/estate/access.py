@@ -20,6 +20,7 @@ from tests.reliability.model.estate.resources import (
     is_ready,
     listed_privileges,
     privileges_of,
+    references,
 )
 
 Rule = tuple[str, str]
@@ -95,6 +96,8 @@ class AccessInvariant:
             applied = access in self._applied.get(other.uid, ()) and is_ready(other)
             assert not applied, f"{write} revokes what {other.key} gives"
             moved = (other.namespace, target_of(other.key)) == (sender.namespace, target_of(sender.key))
+            # A resource that refers to a terminating one cannot be applied, so it must not keep the access.
+            moved &= set(references(other).values()) <= {each.key for each in request.others}
             assert request.resumed or not moved, f"{write} revokes a grant that has moved to {other.key}"
 
     def on_neighbor_change(self, change: str, before: Snapshot, after: Snapshot) -> None:

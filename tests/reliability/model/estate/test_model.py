@@ -89,3 +89,13 @@ def test_table_that_is_replaced_after_the_last_check_is_a_known_limit() -> None:
         step("remove", files=[2], forced=True, then=("concurrent", 684, (18, "external change", "replaces our table"))),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_grant_is_revoked_although_a_resource_with_a_terminating_role_declares_it() -> None:
+    first = [("all and future", ("SELECT", "INSERT")), *[("all and future", ("SELECT",))] * 2]
+    options = {"by_name": False, "webhook": False, "baseline": None, "first": first}
+    steps = [
+        step("begin", topic="grants", deletion=("Delete", 0), **options, then=SETTLE),
+        step("remove", files=[3, 4, 5], forced=False, then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

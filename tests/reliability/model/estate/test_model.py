@@ -7,6 +7,7 @@ import sys
 from operator import methodcaller as step
 
 from tests.reliability.model.estate.machine import SETTLE, EstateMachine
+from tests.reliability.model.estate.manifests import TOPICS
 from tests.reliability.model.estate.observer import SITUATIONS
 from tests.reliability.model.machine import COMMIT_RUNS, run_machine, run_scenario
 
@@ -96,6 +97,6 @@ def test_grant_is_revoked_although_a_resource_with_a_terminating_role_declares_i
     options = {"by_name": False, "webhook": False, "baseline": None, "first": first}
     steps = [
         step("begin", topic="grants", deletion=("Delete", 0), **options, then=SETTLE),
-        step("remove", files=[3, 4, 5], forced=False, then=SETTLE),
+        step("remove", files=[*map(TOPICS["grants"].index, ("role", "grant1", "grant2"))], forced=False, then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)

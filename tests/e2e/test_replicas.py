@@ -78,7 +78,7 @@ def installed(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     demo.run("kubectl uncordon node2")
     yield demo
     sequences = demo.cluster.api.path(SEQUENCES.api_version, SEQUENCES.kind, SYSTEM_NAMESPACE)
-    demo.cluster.api.delete(sequences)
+    demo.cluster.api.delete_each(sequences)
     demo.wait_for(
         lambda: not demo.cluster.api.items(sequences, limit="1"), TIMEOUT_SECONDS, "the sequences to be deleted"
     )

@@ -50,7 +50,7 @@ def strict_demo(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     demo.wait_for(lambda: not denial_message(dry_run), TIMEOUT_SECONDS, "the webhook to cache the account")
     yield demo
     databases = api.path(API_VERSION, "Database", TEAM)
-    api.delete(databases)
+    api.delete_each(databases)
     demo.wait_for(lambda: not api.items(databases, limit="1"), TIMEOUT_SECONDS, "the databases to be deleted")
     demo.run(f"kubectl delete -f providerconfig.yaml {WAIT}")
     demo.run(UNINSTALL)

@@ -111,6 +111,14 @@ class ApiClient:
         """Request the deletion of an object, without waiting for its finalizers."""
         self.request("DELETE", path, **query)
 
+    def delete_each(self, path: str) -> None:
+        """Request the deletion of each object of the list at a path, like `kubectl delete --all --wait=false`.
+
+        The API server deletes a collection one object at a time, and gives the whole request only 60 s.
+        """
+        for each in self.items(path):
+            self.delete(f"{path}/{each['metadata']['name']}")
+
     def path(self, api_version: str, kind: str, namespace: str = "default", name: str = "") -> str:
         """Return the path of an object, or without `name` of its list. Cluster-scoped kinds ignore `namespace`."""
         group = f"/apis/{api_version}" if "/" in api_version else f"/api/{api_version}"

@@ -26,7 +26,7 @@ SHORT_TMP_DIR = Path("/") / "tmp"
 _AS_JSON = "SELECT coalesce(json_agg(row_to_json(found)), '[]') FROM ({query}) AS found"
 UNPRIVILEGED_USER = "nobody"
 """User that runs the server if the tests run as root, which PostgreSQL does not allow."""
-
+OLDEST, NEWEST = MAJOR_VERSIONS = tuple(conda.POSTGRESQL)
 
 SUCCESS, NO_SESSION = "00000", "no session"
 
@@ -50,6 +50,7 @@ class PostgresServer:
     programs: Path
     folder: Path
     port: int
+    major: int
 
     def execute(self, *statements: Sql | str, database: str = "postgres", role: str = "postgres") -> None:
         """Run statements in one transaction.
@@ -94,17 +95,18 @@ class PostgresServer:
 
 
 @contextmanager
-def run_postgres(tls: tuple[int, CertificatePair] | None = None) -> Iterator[PostgresServer]:
+def run_postgres(tls: tuple[int, CertificatePair] | None = None, major: int = NEWEST) -> Iterator[PostgresServer]:
     """Run a server for the duration of the context.
 
     Args:
         tls: A loopback port on which to also accept password logins, and the certificate to serve there.
+        major: One of `MAJOR_VERSIONS`.
     """
     with tempfile.TemporaryDirectory(prefix="postgres-", dir=SHORT_TMP_DIR) as name:
         folder, user = Path(name), _server_uid()
         if user is not None:
             os.chown(folder, user, -1)
-        programs, data = _programs(user), folder / "data"
+        programs, data = _programs(user, major), folder / "data"
         _run_as(user, programs / "initdb", "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync", "-N")
         options = f"-k {folder} -c listen_addresses= -c fsync=off -c shared_buffers=16MB"
         if tls:
@@ -116,20 +118,20 @@ def run_postgres(tls: tuple[int, CertificatePair] | None = None) -> Iterator[Pos
             options += f" -p {port} -c listen_addresses=127.0.0.1 -c ssl=on"
         _run_as(user, programs / "pg_ctl", "-D", data, "-o", options, "-l", folder / "log", "-w", "-s", "start")
         try:
-            yield PostgresServer(programs, folder, tls[0] if tls else POSTGRES_PORT)
+            yield PostgresServer(programs, folder, tls[0] if tls else POSTGRES_PORT, major)
         finally:
             _run_as(user, programs / "pg_ctl", "-D", data, "-m", "immediate", "-s", "stop")
 
 
 @functools.cache
-def _programs(user: int | None) -> Path:
+def _programs(user: int | None, major: int) -> Path:
     """Return the folder of PostgreSQL's programs. Another user cannot read the cache, and gets a temporary copy."""
     if user is None:
-        return conda.POSTGRESQL.ensure() / "bin"
+        return conda.POSTGRESQL[major].ensure() / "bin"
     folder = Path(tempfile.mkdtemp(prefix="postgres-", dir=SHORT_TMP_DIR))
     atexit.register(shutil.rmtree, folder)
     os.chown(folder, user, -1)
-    conda.POSTGRESQL.install(folder / "programs")
+    conda.POSTGRESQL[major].install(folder / "programs")
     return folder / "programs/bin"
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Iterator
 from dataclasses import replace
 
 import psycopg
@@ -16,13 +15,6 @@ from freehold.postgres.sql.statements import LoginRole, drop_database_statements
 from tests.harness.processes.postgres import NO_SESSION, SUCCESS, PostgresServer, PsqlError, quoted, run_postgres
 
 NAMES = {"plain": "{}", "quotes": "x\"{}'; --", "unicode": "Ünïcode 😀 {}", "longest": "{:x<63}"}
-
-
-@pytest.fixture(scope="module")
-def postgres() -> Iterator[PostgresServer]:
-    """Start a server for this module. Each test uses its own database and roles."""
-    with run_postgres() as started:
-        yield started
 
 
 def create_database(postgres: PostgresServer, pattern: str = "{}") -> DatabaseAccess:
@@ -93,23 +85,23 @@ CREATE_TABLE = "CREATE TABLE {schema}.t (id serial, name text)"
 
 
 @pytest.mark.parametrize("pattern", NAMES.values(), ids=NAMES)
-def test_each_role_has_declared_privileges_regardless_of_name(postgres: PostgresServer, pattern: str) -> None:
-    access = create_database(postgres, pattern)
-    reconcile(postgres, access)
+def test_each_role_has_declared_privileges_regardless_of_name(each_postgres: PostgresServer, pattern: str) -> None:
+    access = create_database(each_postgres, pattern)
+    reconcile(each_postgres, access)
     for schema in ("public", *quoted(access.schemas)):
-        assert is_permitted(postgres, access, access.admin, CREATE_TABLE.format(schema=schema))
+        assert is_permitted(each_postgres, access, access.admin, CREATE_TABLE.format(schema=schema))
         for role, allowed in ((access.rw, READ_STATEMENTS + WRITE_STATEMENTS), (access.ro, READ_STATEMENTS)):
             tried = [each.format(schema=schema) for each in READ_STATEMENTS + WRITE_STATEMENTS + OWNER_STATEMENTS]
-            assert permitted(postgres, access, role, *tried) == {each.format(schema=schema) for each in allowed}
+            assert permitted(each_postgres, access, role, *tried) == {each.format(schema=schema) for each in allowed}
 
 
-def test_other_roles_cannot_connect(postgres: PostgresServer) -> None:
-    access, other = create_database(postgres), create_database(postgres)
-    assert is_permitted(postgres, access, other.rw, "SELECT 1")
-    reconcile(postgres, access)
-    assert not is_permitted(postgres, access, other.rw, "SELECT 1")
-    assert not is_permitted(postgres, access, other.admin, "SELECT 1")
-    assert is_permitted(postgres, access, access.admin, "SELECT 1")
+def test_other_roles_cannot_connect(each_postgres: PostgresServer) -> None:
+    access, other = create_database(each_postgres), create_database(each_postgres)
+    assert is_permitted(each_postgres, access, other.rw, "SELECT 1")
+    reconcile(each_postgres, access)
+    assert not is_permitted(each_postgres, access, other.rw, "SELECT 1")
+    assert not is_permitted(each_postgres, access, other.admin, "SELECT 1")
+    assert is_permitted(each_postgres, access, access.admin, "SELECT 1")
 
 
 def test_existing_tables_and_views_are_granted(postgres: PostgresServer) -> None:
@@ -209,17 +201,17 @@ def test_privilege_from_other_grantor_is_not_revoked(postgres: PostgresServer) -
 
 
 @pytest.mark.parametrize("pattern", NAMES.values(), ids=NAMES)
-def test_role_can_be_dropped_while_database_remains(postgres: PostgresServer, pattern: str) -> None:
-    access = create_database(postgres, pattern)
-    reconcile(postgres, access)
+def test_role_can_be_dropped_while_database_remains(each_postgres: PostgresServer, pattern: str) -> None:
+    access = create_database(each_postgres, pattern)
+    reconcile(each_postgres, access)
     (role,) = quoted([access.rw])
-    postgres.execute(f"CREATE SCHEMA kept AUTHORIZATION {role}", database=access.database)
-    postgres.execute("CREATE TABLE kept.t (id int)", database=access.database, role=access.rw)
+    each_postgres.execute(f"CREATE SCHEMA kept AUTHORIZATION {role}", database=access.database)
+    each_postgres.execute("CREATE TABLE kept.t (id int)", database=access.database, role=access.rw)
     with pytest.raises(PsqlError, match="2BP01"):
-        postgres.execute(f"DROP ROLE {role}")
-    postgres.execute(*role_cleanup_statements(access.rw, access.admin), database=access.database)
-    postgres.execute(drop_role_statement(access.rw))
-    assert is_permitted(postgres, access, access.admin, "TABLE kept.t")
+        each_postgres.execute(f"DROP ROLE {role}")
+    each_postgres.execute(*role_cleanup_statements(access.rw, access.admin), database=access.database)
+    each_postgres.execute(drop_role_statement(access.rw))
+    assert is_permitted(each_postgres, access, access.admin, "TABLE kept.t")
 
 
 @pytest.mark.parametrize("pattern", [*NAMES.values(), "back\\{}"], ids=[*NAMES, "backslash"])
@@ -250,14 +242,16 @@ def test_restored_roles_lose_login_and_password() -> None:
         restored.execute("SELECT 1", role="streaming_replica")
 
 
-def test_retired_role_cannot_escalate_through_temporary_function(postgres: PostgresServer) -> None:
-    access = create_database(postgres)
-    reconcile(postgres, access)
-    postgres.execute("CREATE TABLE t (id int)", database=access.database, role=access.admin)
-    with psycopg.connect(host=str(postgres.folder), dbname=access.database, user=access.ro, autocommit=True) as reader:
+def test_retired_role_cannot_escalate_through_temporary_function(each_postgres: PostgresServer) -> None:
+    access = create_database(each_postgres)
+    reconcile(each_postgres, access)
+    each_postgres.execute("CREATE TABLE t (id int)", database=access.database, role=access.admin)
+    with psycopg.connect(
+        host=str(each_postgres.folder), dbname=access.database, user=access.ro, autocommit=True
+    ) as reader:
         reader.execute("CREATE FUNCTION pg_temp.f() RETURNS void SECURITY DEFINER LANGUAGE sql AS 'DROP TABLE t'")
-        postgres.execute(revoke_connect_statement(reader.info.user, access.database))
-        postgres.execute(*role_cleanup_statements(reader.info.user, access.admin), database=access.database)
+        each_postgres.execute(revoke_connect_statement(reader.info.user, access.database))
+        each_postgres.execute(*role_cleanup_statements(reader.info.user, access.admin), database=access.database)
         with pytest.raises(psycopg.OperationalError):
             reader.execute("SELECT pg_temp.f()")
-    assert is_permitted(postgres, access, access.admin, "TABLE t")
+    assert is_permitted(each_postgres, access, access.admin, "TABLE t")

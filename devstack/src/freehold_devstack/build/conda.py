@@ -148,13 +148,20 @@ KUBERNETES = CondaEnvironment(
     unused=("kubernetes-node",),
 )
 
-POSTGRESQL = CondaEnvironment(
-    "postgresql", "PostgreSQL", ("postgresql 17.*",), ("initdb", "pg_ctl", "postgres", "psql", "openssl")
-)
+POSTGRESQL = {
+    major: CondaEnvironment(
+        f"postgresql-{major}",
+        f"PostgreSQL {major}",
+        (f"postgresql {major}.*",),
+        ("initdb", "pg_ctl", "postgres", "psql", "openssl"),
+    )
+    for major in (14, 18)
+}
+"""The oldest and the newest supported PostgreSQL, by major version."""
 
 FLUX = CondaEnvironment("flux", "Flux", ("flux 2.8.*",), ("flux",))
 
-ENVIRONMENTS = (KUBERNETES, POSTGRESQL, FLUX)
+ENVIRONMENTS = (KUBERNETES, *POSTGRESQL.values(), FLUX)
 
 
 class _Progress(rattler.InstallerReporter):

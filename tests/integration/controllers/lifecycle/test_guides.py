@@ -45,7 +45,8 @@ EXISTING_OBJECTS = {
 def shell(tenant: Tenant, folder: Path, script: str) -> str:
     """Run a script with kubectl and freehold on PATH and return its output."""
     environment = tenant.control_plane.process_environment
-    environment["PATH"] += f":{conda.POSTGRESQL.ensure()}/bin"  # provides openssl if the host has none
+    # PostgreSQL's environment provides openssl if the host has none.
+    environment["PATH"] += f":{conda.POSTGRESQL[max(conda.POSTGRESQL)].ensure()}/bin"
     result = subprocess.run(
         ["/bin/sh", "-ec", script], cwd=folder, env=environment, check=False, capture_output=True, text=True
     )

@@ -19,7 +19,7 @@ def test_cluster_scales_out_switches_over_and_scales_in(team: PostgresTenant) ->
     team.patch_spec(CLUSTER, instances=2)
     team.wait_ready(CLUSTER)
     assert query_primary(team, "SELECT application_name FROM pg_stat_replication") == "main-2"
-    team.wait_for_field("configmap/shop-shop-config", ".data.CLUSTER_RO_ENDPOINT", "main-ro.team.svc.cluster.local")
+    team.wait_for_field("configmap/shop-shop-config", ".data.CLUSTER_RO_ENDPOINT", "main-ro.team.svc")
     standby = team.demo.login(team.namespace, "shop-shop", "rw", "CLUSTER_RO_ENDPOINT")
     assert team.query(standby, "SELECT pg_is_in_recovery(), count(*) FROM items") == "t|1"
 

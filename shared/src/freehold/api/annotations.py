@@ -82,6 +82,12 @@ EXTENSIONS_ANNOTATION = "freehold.dev/extensions"
 """Annotation on a CloudNativePG Database with the extensions that Freehold manages. Other items are preserved."""
 SCHEMAS_ANNOTATION = "freehold.dev/schemas"
 """The same for schemas. Both are written together with their lists."""
+DATABASE_LABEL = "freehold.dev/database"
+"""Label on the Secrets of a PostgreSQL database. Its value is a hash of the resource and the database."""
+ROLE_ANNOTATION = "freehold.dev/role"
+"""Annotation on such a Secret that identifies its role within the database, such as `rw`."""
+LABELS_ANNOTATION = "freehold.dev/labels"
+"""Annotation on such a Secret with the keys of the labels that are declared in the spec."""
 ROTATED_ANNOTATION = "freehold.dev/rotated"
 """Secret annotation with the rotation token for which the current password was generated."""
 
@@ -133,6 +139,8 @@ KNOWN_ANNOTATIONS = frozenset(
         RETAINED_FROM_ANNOTATION,
         EXTENSIONS_ANNOTATION,
         SCHEMAS_ANNOTATION,
+        ROLE_ANNOTATION,
+        LABELS_ANNOTATION,
         ROTATED_ANNOTATION,
         ASSIGNMENT_ANNOTATION,
         ASSIGNMENT_UID_ANNOTATION,

@@ -30,7 +30,7 @@ UNMAPPED_FIELDS = {
             *("allowedExtensions", "allowedAdoptions"),
         )
     ),
-    *(("PostgresDatabase", field) for field in ("paused", "databases[].adoptionPolicy")),
+    *(("PostgresDatabase", field) for field in ("paused", "databases[].adoptionPolicy", "databases[].secrets")),
     ("PostgresDatabase", "databases[].deletionPolicy"),
 }
 """Fields that only control Freehold's behavior."""

@@ -16,6 +16,7 @@ from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.cluster import PostgresClusterStatus
 from freehold.postgres.api.common import CLUSTERS, ClusterNames
 from freehold.postgres.cnpg import ownership
+from freehold.postgres.cnpg.secrets import Hosts
 from freehold.postgres.sql import catalog, statements
 from freehold.postgres.sql.catalog import CatalogObject, CatalogObjects
 from freehold.postgres.sql.sqlstates import SqlRemedy, classify_sqlstate
@@ -160,6 +161,14 @@ class ClusterContext:
     def paused(self) -> bool:
         """True if the PostgresCluster is paused."""
         return self.resource is not None and bool(self.resource.spec.get("paused"))
+
+    @property
+    def hosts(self) -> Hosts:
+        """DNS names for applications. They are known while the server is unreachable, so Secrets keep their keys."""
+        names = ClusterNames(self.key.namespace, self.key.name)
+        poolers = (self.resource.status.get("connectionPoolerStatus") if self.resource else None) or {}
+        pooler = names.host(names.pooler("rw")) if poolers.get("readWriteEnabled") else None
+        return Hosts(names.host(names.service("rw")), pooler)
 
     def server(self) -> ReachableServer:
         """Return the server, or raise `ReconcileError` if it is unreachable."""

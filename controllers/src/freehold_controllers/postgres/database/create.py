@@ -164,11 +164,12 @@ def _require_unlisted(
     """Reject roles that another user has listed in the CloudNativePG Cluster. They are never adopted."""
     server = database.cluster.server()
     roles_status = server.status.before.managed_roles_status
-    for role_type, role in secrets.roles_by_type(entry).items():
+    for declared in entry.role_secrets:
+        role = declared.role
         ours = states[ROLE_CLASS, role] is OwnershipState.OWNED or (
             roles_status and role in (roles_status.role_owners or ())
         )
-        secret = secrets.cnpg_secret_name(entry, database.names, role_type)
+        secret = secrets.cnpg_secret_name(declared, database.names)
         if not ours and server.cnpg.listed_secret(role) not in (None, secret):
             remedy = "choose another name, or remove that entry"
             raise ReconcileError(

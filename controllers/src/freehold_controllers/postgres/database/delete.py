@@ -67,10 +67,9 @@ async def retire_roles(database: DatabaseContext, entry: DatabaseDefinition) -> 
 
 
 async def delete_unused_secret(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    """Delete the unused read-only Secret once the retired roles are gone. Runs after the role sync."""
+    """Delete the unused Secrets once the retired roles are gone. Runs after the role sync."""
     await _release_dropped_roles(database, _undeclared_roles(database))
-    if entry.ro_role is None:
-        await secrets.remove_secrets(database, ["ro"])
+    await secrets.remove_unused_secrets(database, entry)
 
 
 def _is_retained(database: DatabaseContext) -> bool:

@@ -26,6 +26,7 @@ class ClusterInputs:
             obj and (obj.uid, obj.generation, obj.deleting, obj.annotations),
             cluster.data_gone,
             cluster.endpoints,
+            cluster.hosts,
         ]
         self._by_key: defaultdict[tuple[str, str], list[object]] = defaultdict(list)
         for each in cluster.cnpg_databases.live.values():

@@ -24,7 +24,14 @@ from freehold.kube.errors import ApiError, Forbidden, Invalid
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.postgres.api.cluster import PostgresClusterSpec
 from freehold.postgres.api.common import CLUSTERS, DATABASES
-from freehold.postgres.api.database import DATABASE, ROLE_CLASS, DatabaseStatus, PostgresDatabaseSpec, RoleStatus
+from freehold.postgres.api.database import (
+    DATABASE,
+    ROLE_CLASS,
+    DatabaseStatus,
+    PostgresDatabaseSpec,
+    RoleStatus,
+    SecretBinding,
+)
 from freehold.postgres.cnpg.phases import Phase
 from freehold.postgres.cnpg.roles import RoleIntent, RoleRequester, RoleState
 from freehold.postgres.sql.catalog import OwnershipState
@@ -363,7 +370,7 @@ def _summarize_status(resource: DatabaseResource) -> None:
         for database in resource.databases:
             first = resource.blocked or next(iter(database.errors.values()), unreachable)
             database.update_status(ready=first is None and not database.removed, message=str(first) if first else None)
-    status.update(databases=[each.status for each in resource.databases] or None)
+    status.update(databases=[each.status for each in resource.databases] or None, binding=_binding(resource))
     # Report errors that need user action before those that only need time.
     error = resource.blocked or min(errors, key=lambda each: each.waiting, default=unreachable)
     if error:
@@ -381,6 +388,15 @@ def _summarize_status(resource: DatabaseResource) -> None:
     status.update(phase="Deleting" if obj.deleting else waiting_phase if error.waiting else Phase.FAILED)
     if status.before.phase in (None, Phase.READY):
         status.update(last_transition_time=resource.cluster.deps.now.replace(microsecond=0))
+
+
+def _binding(resource: DatabaseResource) -> SecretBinding | None:
+    """Return the read-write Secret of the first database in the spec, once that database is usable."""
+    names = [each.get("name") for each in resource.resource.spec.get("databases") or ()]
+    first = next((each.status for each in resource.databases if each.status.name in names[:1]), None)
+    if first is None or first.config_map_ref is None or first.rw_user_secret_ref is None:
+        return None
+    return SecretBinding(name=first.rw_user_secret_ref.name)
 
 
 def _set_step_condition(resource: DatabaseResource, type_: str) -> ReconcileError | None:

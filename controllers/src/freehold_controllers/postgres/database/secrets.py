@@ -1,33 +1,40 @@
-"""Reconcile the role Secrets of a database, their cross-namespace copies and its ConfigMap."""
+"""Reconcile the password Secrets of a database, the Secrets that applications read, and its ConfigMap."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Mapping
+from typing import Any, get_args
 
-from freehold.api.annotations import ROTATE_ANNOTATION
+from freehold.api.annotations import DATABASE_LABEL, ROTATE_ANNOTATION
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
 from freehold.postgres.api.common import KeySelector, LocalReference, RoleType
-from freehold.postgres.api.database import DatabaseDefinition
+from freehold.postgres.api.database import DatabaseDefinition, RoleSecret
 from freehold.postgres.cnpg import ownership, secrets
 from freehold.postgres.cnpg.diff import Struct
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import child_ownership
 from freehold_controllers.postgres.database.context import DatabaseContext
 
+_STATUS_FIELDS = {key: f"{key}_user_secret_ref" for key in get_args(RoleType)}
+
 
 async def reconcile_secrets(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     """Reconcile the Secrets of a database's roles. Raise `ReconcileError` if one is unusable or its name is taken."""
-    for role_type, role in secrets.roles_by_type(entry).items():
-        external_name = secrets.external_secret_name(entry, role_type)
-        database.secrets[role] = await (
-            _use_external_secret(database, role_type, role, external_name)
-            if external_name
-            else _ensure_generated_secret(database, role_type, role)
-        )
-        selector = KeySelector(name=external_name or database.names.application_secret(role_type), key="password")
-        database.update_status(**{f"{role_type}_user_secret_ref": selector})
+    errors = []
+    for declared in entry.role_secrets:
+        # A later role may give up the name that this one waits for.
+        try:
+            database.secrets[declared.role] = source = await (
+                _use_external_secret(database, declared, declared.external.name)
+                if declared.external
+                else _ensure_generated_secret(database, declared)
+            )
+            await _ensure_application_secret(database, declared, source)
+        except ReconcileError as error:
+            errors.append(error)
+    if errors:
+        raise errors[0]
 
 
 async def reconcile_config_map(database: DatabaseContext, entry: DatabaseDefinition) -> None:
@@ -43,48 +50,74 @@ async def reconcile_config_map(database: DatabaseContext, entry: DatabaseDefinit
 
 async def remove_connection_objects(database: DatabaseContext, *, retained: bool) -> None:
     """Delete our Secrets and ConfigMap, or orphan them if `retained` is set."""
-    await remove_secrets(database, ("admin", "rw", "ro"), retained=retained)
-    await _remove_child(database, CONFIG_MAPS, database.names.config_map, database.names.namespace, retained=retained)
-
-
-async def remove_secrets(database: DatabaseContext, role_types: Iterable[RoleType], *, retained: bool = False) -> None:
-    """Delete our Secrets for the given roles, or orphan them if `retained` is set."""
+    for each in await _list_secrets(database):
+        await _remove_child(database, SECRETS, each, retained=retained)
+    database.update_status(**dict.fromkeys(_STATUS_FIELDS.values()))
     names = database.names
-    for role_type in role_types:
-        await _remove_child(database, SECRETS, names.role_secret(role_type), names.cluster_namespace, retained=retained)
-        if names.cross_namespace:
-            await _remove_child(
-                database, SECRETS, names.application_secret(role_type), names.namespace, retained=retained
+    if config_map := await database.cluster.children.get(CONFIG_MAPS, names.config_map, names.namespace):
+        await _remove_child(database, CONFIG_MAPS, config_map, retained=retained)
+
+
+async def remove_unused_secrets(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Delete our Secrets of undeclared roles, and those that exist under a new name."""
+    for each in secrets.unused_secrets(await _list_secrets(database), entry, database.names):
+        await _remove_child(database, SECRETS, each, retained=False)
+    if entry.ro_role is None:
+        database.update_status(ro_user_secret_ref=None)
+
+
+async def _list_secrets(database: DatabaseContext) -> list[Object]:
+    """Return our Secrets for the database. The label finds them under any name, even if the status was not written."""
+    names, cluster = database.names, database.cluster
+    listed: list[Object] = []
+    for namespace in sorted({names.namespace, names.cluster_namespace}):
+        async with cluster.children.ignore_deleted_namespace(namespace):
+            listed += await cluster.deps.kube.list_all(
+                SECRETS, namespace, label_selector=f"{DATABASE_LABEL}={names.label}"
             )
-        database.update_status(**{f"{role_type}_user_secret_ref": None})
+    return [each for each in listed if ownership.is_owned_by(each, database.owner)]
 
 
-async def _use_external_secret(database: DatabaseContext, role_type: RoleType, role: str, name: str) -> Object:
+async def _use_external_secret(database: DatabaseContext, declared: RoleSecret, name: str) -> Object:
     names, cluster = database.names, database.cluster
     await cluster.deps.watch_secret(database.parent.resource.key, names.namespace, name)
     live = await cluster.children.get(SECRETS, name, names.namespace)
-    unusable = secrets.check_secret(name, live, role)
+    unusable = secrets.check_secret(name, live, declared.role)
     if unusable or live is None:
         raise ReconcileError(unusable.problem if unusable else secrets.SecretProblem.MISSING, str(unusable))
     if not names.cross_namespace:
         return live
-    return await _ensure_child(database, SECRETS, secrets.build_cnpg_copy(live, names, role_type, database.owner))
+    return await _ensure_child(database, SECRETS, secrets.build_cnpg_copy(live, names, declared, database.owner))
 
 
-async def _ensure_generated_secret(database: DatabaseContext, role_type: RoleType, role: str) -> Object:
-    names, owner = database.names, database.owner
+async def _ensure_generated_secret(database: DatabaseContext, declared: RoleSecret) -> Object:
     rotation_token = database.parent.resource.annotations.get(ROTATE_ANNOTATION)
     password = secrets.generate_password(database.cluster.deps.random)
-    desired = secrets.build_role_secret(names, role_type, role, password, owner, rotation_token=rotation_token)
+    desired = secrets.build_role_secret(
+        database.names, declared, password, database.owner, rotation_token=rotation_token
+    )
     live = await _ensure_child(database, SECRETS, desired, secrets.ROLE_SECRET_FIELDS)
-    if secrets.is_rotation_due(live, rotation_token) or secrets.check_secret(live.name, live, role):
+    if secrets.is_rotation_due(live, rotation_token) or secrets.check_secret(live.name, live, declared.role):
         live = await database.cluster.children.patch(
             SECRETS, live, secrets.rotation_patch(live, password, rotation_token)
         )
-        database.record_event("PasswordRotated", f"rotated the password of role {role}")
-    if names.cross_namespace:
-        await _ensure_child(database, SECRETS, secrets.build_application_copy(live, names, role_type, owner))
+        database.record_event("PasswordRotated", f"rotated the password of role {declared.role}")
     return live
+
+
+async def _ensure_application_secret(database: DatabaseContext, declared: RoleSecret, source: Object) -> None:
+    names, owner, cluster = database.names, database.owner, database.cluster
+    name = secrets.application_secret_name(declared, names)
+    live = await database.get_and_watch(SECRETS, name, names.namespace)
+    if live is not None and secrets.is_for_other_role(live, names, declared):
+        message = f"Secret {name} belongs to another role; set {declared.field}.name to another name"
+        raise ReconcileError("OwnershipConflict", message, retryable=True)
+    desired = secrets.build_application_secret(source, names, declared, cluster.hosts, owner)
+    await cluster.children.ensure(
+        SECRETS, desired, secrets.application_secret_fields(live), child_ownership(owner), live
+    )
+    if field := _STATUS_FIELDS.get(declared.key):
+        database.update_status(**{field: KeySelector(name=name, key="password")})
 
 
 async def _ensure_child(
@@ -100,9 +133,8 @@ async def _ensure_child(
 
 
 async def _remove_child(
-    database: DatabaseContext, resource_type: ResourceType, name: str, namespace: str, *, retained: bool
+    database: DatabaseContext, resource_type: ResourceType, live: Object, *, retained: bool
 ) -> None:
     children = database.cluster.children
-    live = await children.get(resource_type, name, namespace)
-    if live is not None and (patch := ownership.retain_patch(live, database.owner)):
+    if patch := ownership.retain_patch(live, database.owner):
         await (children.patch(resource_type, live, patch) if retained else children.delete(resource_type, live))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from typing import Annotated, Literal
 
@@ -12,6 +13,7 @@ from freehold.api.common import ObjectName, Status
 from freehold.api.model import Model
 from freehold.api.resource import AGE, VERSION, PrinterColumn, ResourceType, Rule
 from freehold.api.text import Content, Text
+from freehold.base.identifiers import quote
 from freehold.base.identity import digest
 
 POSTGRES_GROUP = "postgres.freehold.dev"
@@ -130,8 +132,26 @@ _RESERVED_DATABASES = frozenset({"postgres", "template0", "template1"})
 _RESERVED_SCHEMAS = frozenset({"public", "information_schema"})
 
 
+MAX_IDENTIFIER_BYTES = 63
+"""PostgreSQL truncates longer names without an error, so that two names could refer to one object."""
+
+Identifier = Annotated[str, StringConstraints(pattern=r"^[^\x00-\x1f\x7f]+$", max_length=MAX_IDENTIFIER_BYTES)]
+"""The exact name of a database, role or schema. It is always quoted in SQL."""
+
+
+def _length_error(label: str, name: str) -> str | None:
+    size = len(name.encode())
+    problem = f"has {size} bytes, but PostgreSQL allows {MAX_IDENTIFIER_BYTES}"
+    return f"{label} name {name} {problem}; set a shorter name" if size > MAX_IDENTIFIER_BYTES else None
+
+
 def role_name_error(name: str) -> str | None:
-    """Return an error if the role name is reserved, or None. One such name makes CloudNativePG reject all roles."""
+    """Return an error if the role name is reserved or too long, or None.
+
+    One reserved name makes CloudNativePG reject all roles.
+    """
+    if error := _length_error("role", name):
+        return error
     if name in _RESERVED_ROLES:
         return f"role name {name} is reserved by PostgreSQL or CloudNativePG; choose another name"
     prefix = next((each for each in _RESERVED_PREFIXES if name.startswith(each)), None)
@@ -139,20 +159,27 @@ def role_name_error(name: str) -> str | None:
 
 
 def database_name_error(name: str) -> str | None:
-    """Return an error if the database name is reserved, otherwise None."""
-    return (
-        f"database name {name} is reserved by PostgreSQL; choose another name" if name in _RESERVED_DATABASES else None
-    )
+    """Return an error if the database name is reserved, too long or unsafe, otherwise None.
+
+    CloudNativePG 1.30 appends the name to the superuser's connection string without quoting (`ConnectionPool.GetDsn`).
+    A name such as `a dbname=b` would make it work in another database.
+    """
+    if name in _RESERVED_DATABASES:
+        return f"database name {name} is reserved by PostgreSQL; choose another name"
+    if re.search(r"^'|[\s\\]", name):
+        return (
+            f"CloudNativePG cannot connect to database {quote(name)}, because the name has a space or a backslash, or "
+            "starts with an apostrophe; choose another name, or rename an existing database with ALTER DATABASE"
+        )
+    return _length_error("database", name)
 
 
 def schema_name_error(name: str) -> str | None:
-    """Return an error if the schema name is reserved, otherwise None."""
+    """Return an error if the schema name is reserved or too long, otherwise None."""
     if name in _RESERVED_SCHEMAS or name.startswith("pg_"):
         return f"{name} is a built-in schema of PostgreSQL; remove it"
-    return None
+    return _length_error("schema", name)
 
-
-SERVICE_DOMAIN = "svc.cluster.local"
 
 AccessMode = Literal["rw", "ro"]
 """Target of an endpoint: the primary (`rw`) or only the standbys (`ro`)."""
@@ -177,8 +204,8 @@ class ClusterNames:
         return f"{self.cluster}-{access}"
 
     def host(self, service: str) -> str:
-        """Return the DNS name of a Service."""
-        return f"{service}.{self.namespace}.{SERVICE_DOMAIN}"
+        """Return the DNS name of a Service. It resolves in any cluster domain, and the server certificate has it."""
+        return f"{service}.{self.namespace}.svc"
 
     @property
     def snapshot_backup(self) -> str:
@@ -213,12 +240,37 @@ class ClusterNames:
         return f"{self.cluster}-configmap"
 
 
+_MAX_PART_LENGTH, _HASH_LENGTH = 48, 12
+_ORDINARY_NAME = re.compile(r"[a-z0-9]+(_[a-z0-9]+)*")
+_HASH_WORD = re.compile(rf"0[a-z2-7]{{{_HASH_LENGTH}}}")
+
+
+def name_part(name: str) -> str:
+    """Return the form of a PostgreSQL name that is used in Kubernetes names. Different names have different forms.
+
+    The result has at most 48 characters and no hyphens. In an ordinary name, underscores become dots:
+    `app_production` is `app.production`. Any other name ends with a hash, which no ordinary name does.
+    """
+    words = re.findall("[a-z0-9]+", name.lower())
+    if len(name) <= _MAX_PART_LENGTH and _ORDINARY_NAME.fullmatch(name) and not _HASH_WORD.fullmatch(words[-1]):
+        return ".".join(words)
+    start = ".".join(words)[: _MAX_PART_LENGTH - _HASH_LENGTH - len(".0")].rstrip(".")
+    return f"{start}.0{digest(name)[:_HASH_LENGTH]}".lstrip(".")
+
+
+PASSWORD_PREFIX = "password."  # noqa: S105
+"""Start of the last part of the name of a Secret that CloudNativePG reads."""
+
+
 @dataclass(frozen=True, slots=True)
 class DatabaseNames:
     """Names of the child objects of one database of the PostgresDatabase `namespace`/`resource`.
 
+    A name is `<resource>-<database>-<suffix>`. Only the resource can have hyphens, so names never collide. The `key`
+    of a role is its suffix, such as `rw`.
+
     CloudNativePG requires the Database and its role Secrets to be in the Cluster's namespace. For a PostgresDatabase in
-    another namespace, their names include a hash of that namespace to avoid collisions.
+    another namespace, their names start with that namespace and a dot, which no resource name has.
     """
 
     namespace: str
@@ -232,26 +284,31 @@ class DatabaseNames:
         return self.namespace != self.cluster_namespace
 
     @property
+    def _base(self) -> str:
+        return f"{self.resource}-{name_part(self.database)}"
+
+    @property
     def cnpg_database(self) -> str:
         """Name of the CloudNativePG Database, in the cluster's namespace."""
-        base = f"{self.resource}-{self.database}"
-        return f"{base}-{digest(self.namespace)[:8]}" if self.cross_namespace else base
+        return f"{self.namespace}.{self._base}" if self.cross_namespace else self._base
 
-    def role_secret(self, role_type: RoleType) -> str:
+    def role_secret(self, key: str) -> str:
         """Return the name of the password Secret that CloudNativePG reads, in the cluster's namespace."""
-        return f"{self.cnpg_database}-{role_type}"
+        return f"{self.cnpg_database}-{PASSWORD_PREFIX}{key}"
 
-    def application_secret(self, role_type: RoleType) -> str:
-        """Return the name of the Secret that applications read, in the PostgresDatabase's namespace.
-
-        This is the role Secret itself, or a synchronized copy if the namespaces differ.
-        """
-        return f"{self.resource}-{self.database}-{role_type}"
+    def application_secret(self, key: str) -> str:
+        """Return the default name of the Secret that applications read, in the PostgresDatabase's namespace."""
+        return f"{self._base}-{key}"
 
     @property
     def config_map(self) -> str:
         """Name of the ConfigMap that applications read, in the PostgresDatabase's namespace."""
-        return f"{self.resource}-{self.database}-config"
+        return f"{self._base}-config"
+
+    @property
+    def label(self) -> str:
+        """Value of `DATABASE_LABEL` on the Secrets of the database."""
+        return digest(f"{self.namespace}/{self._base}")
 
 
 SUPERUSER = "postgres"

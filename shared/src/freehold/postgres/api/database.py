@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated, Literal
 
@@ -27,6 +28,7 @@ from freehold.postgres.api.common import (
     NAME_RULES,
     PHASE,
     AtomicStatus,
+    Identifier,
     KeySelector,
     LocalReference,
     ObjectReference,
@@ -35,6 +37,7 @@ from freehold.postgres.api.common import (
     ShortText,
     list_map_keys,
 )
+from freehold.postgres.api.secrets import DatabaseSecrets, SecretSettings, secret_errors
 
 
 class RoleStatus(AtomicStatus):
@@ -75,6 +78,13 @@ class DatabaseStatus(AtomicStatus):
     """Roles requested from the cluster."""
 
 
+class SecretBinding(AtomicStatus):
+    """Reference to the Secret that a ServiceBinding projects into a workload."""
+
+    name: str
+    """Name of the Secret."""
+
+
 class PostgresDatabaseStatus(PhasedStatus):
     """Observed state of the databases."""
 
@@ -82,13 +92,14 @@ class PostgresDatabaseStatus(PhasedStatus):
     """Time at which the resource last started provisioning or left the Ready phase."""
     databases: list[DatabaseStatus] | None = Field(default=None, json_schema_extra=list_map_keys("name"))
     """Status of each database."""
+    binding: SecretBinding | None = None
+    """Secret of the read-write role of the first database, for ServiceBindings (servicebinding.io)."""
 
 
 DATABASE_CLASS, ROLE_CLASS = "DATABASE", "ROLE"
 """Namespace classes within a cluster. Databases and roles have separate name spaces."""
 
-RoleName = Annotated[str, StringConstraints(pattern=r"^[A-Za-z_][A-Za-z0-9_$]{0,62}$", max_length=63)]
-SchemaName = Annotated[str, StringConstraints(pattern=r"^[a-z_][a-z0-9_]{0,62}$", max_length=63)]
+RoleName = Identifier
 Extension = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_][A-Za-z0-9_.@-]*$", max_length=63)]
 
 
@@ -126,6 +137,24 @@ def _locale_provider_rule(field: str, provider: str) -> Rule:
     )
 
 
+@dataclass(frozen=True, slots=True)
+class RoleSecret:
+    """The declaration of a role's Secrets.
+
+    Attributes:
+        key: Last part of their names, unique in the database and without hyphens. See `DatabaseNames`.
+        external: The user-provided Secret with the password, or None if the password is generated.
+        settings: Settings of the Secret that applications read.
+        field: Path of `settings` in the database's spec entry.
+    """
+
+    key: str
+    role: str
+    external: LocalReference | None
+    settings: SecretSettings
+    field: str
+
+
 class DatabaseDefinition(Model):
     """A database and its roles."""
 
@@ -154,9 +183,9 @@ class DatabaseDefinition(Model):
         )
     )
 
-    name: Annotated[str, StringConstraints(pattern="^[a-z][a-z0-9]*$", min_length=1, max_length=30), Content.OWN_NAME]
-    """Name of the database, up to 30 characters. It is also used in Kubernetes object names, so it must start with a
-    lowercase letter and contain only lowercase letters and digits.
+    name: Annotated[Identifier, Content.OWN_NAME]
+    """Name of the database, up to 63 bytes. Case-sensitive. It must not contain spaces or backslashes, or start with an
+    apostrophe.
     """
     deletion_policy: Literal["Delete", "Retain"] | None = None
     """Whether the database and its roles are dropped or retained when the resource is deleted or no longer lists the
@@ -174,7 +203,7 @@ class DatabaseDefinition(Model):
     """Creates a read-only role. Defaults to false."""
     ro_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
     """Name of the read-only role. Defaults to the database name followed by _ro."""
-    schemas: Annotated[list[Annotated[SchemaName, Content.OWN_NAME]], Field(max_length=50)] | None = None
+    schemas: Annotated[list[Annotated[Identifier, Content.OWN_NAME]], Field(max_length=50)] | None = None
     """Schemas that the roles may use in addition to public. Removing a schema from the list does not drop it."""
     extensions: Annotated[list[Annotated[Extension, Names("EXTENSION", "use")]], Field(max_length=100)] | None = None
     """Extensions to install. Allowed are PostgreSQL's trusted extensions, pg_stat_statements and the cluster's
@@ -212,6 +241,8 @@ class DatabaseDefinition(Model):
     """Default tablespace of the database."""
     password_config: DatabasePasswordConfig | None = immutable()
     """User-provided passwords for the roles. By default passwords are generated."""
+    secrets: DatabaseSecrets | None = None
+    """Names, labels and additional keys of the Secrets that applications read."""
 
     @property
     def admin_role(self) -> str:
@@ -233,6 +264,21 @@ class DatabaseDefinition(Model):
         """Names of all roles, keyed by manifest field."""
         roles = {"adminRoleName": self.admin_role, "rwRoleName": self.rw_role, "roRoleName": self.ro_role}
         return {field: role for field, role in roles.items() if role}
+
+    @property
+    def role_secrets(self) -> tuple[RoleSecret, ...]:
+        """The Secrets of all roles."""
+        config, settings = self.password_config, self.secrets or DatabaseSecrets()
+        roles = (
+            ("admin", self.admin_role, config.external_admin_secret_ref if config else None, settings.admin),
+            ("rw", self.rw_role, config.external_rw_secret_ref if config else None, settings.rw),
+            ("ro", self.ro_role, config.external_ro_secret_ref if config else None, settings.ro),
+        )
+        return tuple(
+            RoleSecret(key, role, external, each or SecretSettings(), f"secrets.{key}")
+            for key, role, external, each in roles
+            if role
+        )
 
 
 class PostgresDatabaseSpec(Model):
@@ -272,7 +318,7 @@ def _describe_identity(claimed: ClaimedIdentity) -> str:
 
 
 def _validate(spec: PostgresDatabaseSpec) -> tuple[str, ...]:
-    return (*_reserved_name_errors(spec), *_duplicate_role_errors(spec))
+    return (*_reserved_name_errors(spec), *_duplicate_role_errors(spec), *_secret_errors(spec))
 
 
 def _reserved_name_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
@@ -297,6 +343,18 @@ def _duplicate_role_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
             if role in seen:
                 yield f"{field_path}: {role} is already used as {seen[role]}; choose another name"
             seen.setdefault(role, field_path)
+
+
+def _secret_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
+    declared = [(index, each) for index, entry in enumerate(spec.databases) for each in entry.role_secrets]
+    taken = {each.external.name for _, each in declared if each.external}
+    for index, each in declared:
+        field_path, name = f"spec.databases[{index}].{each.field}", each.settings.name
+        yield from secret_errors(each.settings, field_path)
+        if name in taken:
+            yield f"{field_path}.name: {name} is already used for another Secret of this resource; choose another name"
+        elif name:
+            taken.add(name)
 
 
 DATABASE = CustomKind(

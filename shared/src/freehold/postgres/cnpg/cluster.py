@@ -320,7 +320,7 @@ def _pooler_hosts(effective: EffectiveSpec, names: ClusterNames) -> Iterator[str
     """Yield the DNS names of the poolers. Poolers present the server certificate, so it must include them."""
     for access in effective.poolers:
         pooler = names.pooler(access)
-        yield from (pooler, f"{pooler}.{names.namespace}", f"{pooler}.{names.namespace}.svc", names.host(pooler))
+        yield from (pooler, f"{pooler}.{names.namespace}", names.host(pooler))
 
 
 def _build_monitoring(effective: EffectiveSpec) -> dict[str, Any] | None:

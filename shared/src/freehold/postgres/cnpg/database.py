@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
+from urllib.parse import quote, unquote
 
 from freehold.api.annotations import EXTENSIONS_ANNOTATION, SCHEMAS_ANNOTATION
 from freehold.kube.objects import Object
@@ -101,7 +102,7 @@ def build_database(
     }
     annotations = {
         EXTENSIONS_ANNOTATION: ",".join(sorted(extensions | tracked)),
-        SCHEMAS_ANNOTATION: ",".join(sorted(schemas)),
+        SCHEMAS_ANNOTATION: ",".join(quote(each, safe="") for each in sorted(schemas)),
     }
     return build_child_in_namespace(
         CNPG_DATABASES,
@@ -148,7 +149,7 @@ def _removed_extension_handler(live: Object | None) -> Callable[[Mapping[str, An
 
 
 def _managed_names(live: Object | None, annotation: str) -> frozenset[str]:
-    return frozenset((live.annotations.get(annotation) or "").split(",")) if live else frozenset()
+    return frozenset(map(unquote, (live.annotations.get(annotation) or "").split(","))) if live else frozenset()
 
 
 def _is_extension_applied(live: Object, extension: str) -> bool:

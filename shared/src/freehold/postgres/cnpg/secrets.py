@@ -1,26 +1,44 @@
-"""Generate, validate, rotate and copy password Secrets, and build the ConfigMap of a database."""
+"""Generate, validate, rotate and copy password Secrets, and build the Secrets and ConfigMap that applications read.
+
+Each role has two Secrets. CloudNativePG reads the password Secret, and sets the password again on any change to it. The
+application Secret is derived from it, so its name, labels and keys can change without any effect on the server.
+"""
 
 from __future__ import annotations
 
 import base64
 import binascii
+import re
 import string
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import StrEnum
 from random import Random
 from typing import Any
+from urllib.parse import quote
 
-from freehold.api.annotations import ROTATED_ANNOTATION
+from freehold.api.annotations import DATABASE_LABEL, LABELS_ANNOTATION, ROLE_ANNOTATION, ROTATED_ANNOTATION
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
 from freehold.postgres.api.children import RELOAD_LABEL, ChildOwner, build_child, encode_secret_data, omit_none
 from freehold.postgres.api.cluster import PostgresClusterSpec
-from freehold.postgres.api.common import ClusterNames, DatabaseNames, RoleType
-from freehold.postgres.api.database import DatabaseDefinition
+from freehold.postgres.api.common import PASSWORD_PREFIX, ClusterNames, DatabaseNames
+from freehold.postgres.api.database import DatabaseDefinition, RoleSecret
+from freehold.postgres.api.secrets import ENCODED_VARIABLES, render_template
+from freehold.postgres.cnpg.connectivity import POSTGRES_PORT
 from freehold.postgres.cnpg.diff import METADATA, Leaf, Map, PartialMap, Struct
 from freehold.postgres.cnpg.ownership import build_child_in_namespace
 
 _BASIC_AUTH_TYPE = "kubernetes.io/basic-auth"
+_BINDING_TYPE = "postgresql"
+
+_MAX_PASSWORD_BYTES = 1024
+"""Limit for a user-provided password, which an application Secret repeats in many keys."""
+
+_PASSWORD_HASH = re.compile(r"md5[0-9a-f]{32}|SCRAM-SHA-256\$\d+:.+\$.+:.+")
+"""A user-provided password in this form is stored as the hash of another password (see "pg_authid")."""
+
+_PGBOUNCER_DATABASES = ("pgbouncer", "*")
+"""Names that PgBouncer reserves for its console and its fallback database."""
 
 PASSWORD_LENGTH, PASSWORD_DIGITS = 32, 8
 """Length of a generated password and its number of digits. No character needs escaping in a URI."""
@@ -55,6 +73,7 @@ class SecretProblem(StrEnum):
     MISSING_DATA = "ExternalSecretMissingData"
     MISSING_KEYS = "ExternalSecretMissingKeys"
     INVALID_USERNAME = "ExternalSecretInvalidUsername"
+    INVALID_PASSWORD = "ExternalSecretInvalidPassword"  # noqa: S105
     MISSING_RELOAD_LABEL = "ExternalSecretMissingReloadLabel"
 
 
@@ -73,6 +92,9 @@ class UnusableSecret:
             SecretProblem.MISSING_DATA: "is empty; add the keys username and password",
             SecretProblem.MISSING_KEYS: "must have both keys, username and password",
             SecretProblem.INVALID_USERNAME: f"has the wrong username; set the key username to {self.role}",
+            SecretProblem.INVALID_PASSWORD: (
+                f"has an unusable password; set the key password to UTF-8 text of 1 to {_MAX_PASSWORD_BYTES} bytes"
+            ),
             SecretProblem.MISSING_RELOAD_LABEL: f"is not watched by CloudNativePG; add the label {label}={value}",
         }
         return f"Secret {self.name} {messages[self.problem]}"
@@ -94,7 +116,14 @@ def _find_problem(secret: Object | None, role: str) -> SecretProblem | None:
         return SecretProblem.MISSING_KEYS
     if _decode(data["username"]) != role:
         return SecretProblem.INVALID_USERNAME
+    if not 0 < len(_password(secret).encode()) <= _MAX_PASSWORD_BYTES:
+        return SecretProblem.INVALID_PASSWORD
     return None if secret.labels.items() >= RELOAD_LABEL.items() else SecretProblem.MISSING_RELOAD_LABEL
+
+
+def _password(secret: Object) -> str:
+    """Return the password as CloudNativePG sets it: without surrounding white space, such as a file's last newline."""
+    return (_decode(secret.raw["data"]["password"]) or "").strip()
 
 
 def _decode(text: str) -> str | None:
@@ -104,62 +133,46 @@ def _decode(text: str) -> str | None:
         return None
 
 
-ROLE_SECRET_FIELDS = Struct({"metadata": Struct({"labels": PartialMap()}), "data": Struct({"username": Leaf()})})
+ROLE_SECRET_FIELDS = Struct(
+    {
+        "metadata": Struct({"labels": PartialMap(), "annotations": Struct({ROLE_ANNOTATION: Leaf()})}),
+        "data": Struct({"username": Leaf()}),
+    }
+)
 """Managed fields of a Secret with a generated password."""
 
 COPY_FIELDS = Struct({"metadata": METADATA, "data": Map()})
 """Managed fields of a Secret copy or a ConfigMap."""
 
 
-def roles_by_type(entry: DatabaseDefinition) -> dict[RoleType, str]:
-    """Return the role names of a database, keyed by role type."""
-    roles: dict[RoleType, str | None] = {"admin": entry.admin_role, "rw": entry.rw_role, "ro": entry.ro_role}
-    return {role_type: role for role_type, role in roles.items() if role}
-
-
-def external_secret_name(entry: DatabaseDefinition, role_type: RoleType) -> str | None:
-    """Return the name of a role's user-provided Secret, or None if its password is generated."""
-    config = entry.password_config
-    if config is None:
-        return None
-    references = {
-        "admin": config.external_admin_secret_ref,
-        "rw": config.external_rw_secret_ref,
-        "ro": config.external_ro_secret_ref,
-    }
-    reference = references[role_type]
-    return reference.name if reference else None
-
-
-def cnpg_secret_name(entry: DatabaseDefinition, names: DatabaseNames, role_type: RoleType) -> str:
+def cnpg_secret_name(declared: RoleSecret, names: DatabaseNames) -> str:
     """Return the name of the Secret that CloudNativePG reads. It is a copy if the user's is in another namespace."""
-    external_name = external_secret_name(entry, role_type)
-    return names.role_secret(role_type) if external_name is None or names.cross_namespace else external_name
+    external = declared.external
+    return names.role_secret(declared.key) if external is None or names.cross_namespace else external.name
+
+
+def application_secret_name(declared: RoleSecret, names: DatabaseNames) -> str:
+    """Return the name of the Secret that applications read."""
+    return declared.settings.name or names.application_secret(declared.key)
 
 
 def build_role_secret(
-    names: DatabaseNames,
-    role_type: RoleType,
-    role: str,
-    password: str,
-    owner: ChildOwner,
-    *,
-    rotation_token: str | None = None,
+    names: DatabaseNames, declared: RoleSecret, password: str, owner: ChildOwner, *, rotation_token: str | None = None
 ) -> dict[str, Any]:
     """Build the role Secret that CloudNativePG reads. `rotation_token` is the value of `ROTATE_ANNOTATION`.
 
-    The password is used only if the Secret is created. If a lost Secret is recreated, CloudNativePG applies the new
-    one.
+    A generated password is used only if the Secret is created. If a lost Secret is recreated, CloudNativePG applies the
+    new one.
     """
     return build_child_in_namespace(
         SECRETS,
         names.cluster_namespace,
-        names.role_secret(role_type),
+        names.role_secret(declared.key),
         owner,
-        labels=RELOAD_LABEL,
-        annotations=omit_none(**{ROTATED_ANNOTATION: rotation_token}),
+        labels={**RELOAD_LABEL, DATABASE_LABEL: names.label},
+        annotations=omit_none(**{ROLE_ANNOTATION: PASSWORD_PREFIX + declared.key, ROTATED_ANNOTATION: rotation_token}),
         type=_BASIC_AUTH_TYPE,
-        data=encode_secret_data({"username": role, "password": password}),
+        data=encode_secret_data({"username": declared.role, "password": password}),
     )
 
 
@@ -176,37 +189,97 @@ def rotation_patch(live: Object, password: str, rotation_token: str | None) -> d
     }
 
 
-def build_application_copy(
-    source: Object, names: DatabaseNames, role_type: RoleType, owner: ChildOwner
-) -> dict[str, Any]:
-    """Build the copy of a generated role Secret that applications read in the PostgresDatabase's namespace."""
-    return build_child(
-        SECRETS, names.application_secret(role_type), owner, type=_BASIC_AUTH_TYPE, data=_credential_data(source)
-    )
-
-
-def build_cnpg_copy(source: Object, names: DatabaseNames, role_type: RoleType, owner: ChildOwner) -> dict[str, Any]:
+def build_cnpg_copy(source: Object, names: DatabaseNames, declared: RoleSecret, owner: ChildOwner) -> dict[str, Any]:
     """Build the copy of a user-provided Secret that CloudNativePG reads in the cluster's namespace."""
-    name = names.role_secret(role_type)
-    return build_child_in_namespace(
+    return build_role_secret(names, declared, _password(source), owner)
+
+
+@dataclass(frozen=True, slots=True)
+class Hosts:
+    """DNS names of a cluster's primary and of its pooler, which is None if it is disabled."""
+
+    primary: str
+    pooler: str | None = None
+
+
+def build_application_secret(
+    source: Object, names: DatabaseNames, declared: RoleSecret, hosts: Hosts, owner: ChildOwner
+) -> dict[str, Any]:
+    """Build the Secret that applications read from a role's password Secret, which must pass `check_secret`.
+
+    Its type and the keys type, provider, host, port, uri, username and password follow the Service Binding
+    specification ("Provisioned Service" and "Well-known Secret Entries").
+    """
+    settings, password = declared.settings, _password(source)
+    data = {
+        "type": _BINDING_TYPE,
+        "provider": "freehold",
+        "username": declared.role,
+        **({} if _PASSWORD_HASH.fullmatch(password) else {"password": password}),
+        "port": str(POSTGRES_PORT),
+        "dbname": names.database,
+        "database": names.database,
+    }
+    encoded = {name: quote(data[key], safe="") for name, key in ENCODED_VARIABLES.items() if key in data}
+    data |= _endpoint_keys(hosts.primary, encoded)
+    if hosts.pooler and names.database not in _PGBOUNCER_DATABASES:
+        data |= {f"pooler-{key}": value for key, value in _endpoint_keys(hosts.pooler, encoded).items()}
+    rendered = {key: render_template(each, data | encoded) for key, each in (settings.templates or {}).items()}
+    labels = settings.labels or {}
+    return build_child(
         SECRETS,
-        names.cluster_namespace,
-        name,
+        application_secret_name(declared, names),
         owner,
-        labels=RELOAD_LABEL,
-        type=_BASIC_AUTH_TYPE,
-        data=_credential_data(source),
+        labels={**labels, DATABASE_LABEL: names.label},
+        annotations=omit_none(**{ROLE_ANNOTATION: declared.key, LABELS_ANNOTATION: ",".join(sorted(labels)) or None}),
+        type=f"servicebinding.io/{_BINDING_TYPE}",
+        data=encode_secret_data(omit_none(**rendered) | data),
     )
+
+
+def _endpoint_keys(host: str, encoded: Mapping[str, str]) -> dict[str, str]:
+    # verify-full would need the path of the CA certificate in the application's container.
+    location = f"{host}:{POSTGRES_PORT}/{encoded['dbname-encoded']}?sslmode=require"
+    user, password = encoded["username-encoded"], encoded.get("password-encoded")
+    return {
+        "host": host,
+        "uri": f"postgresql://{user}{f':{password}' if password else ''}@{location}",
+        "jdbc-uri": f"jdbc:postgresql://{location}&user={user}{f'&password={password}' if password else ''}",
+    }
+
+
+def application_secret_fields(live: Object | None) -> Struct:
+    """Return the managed fields of an application Secret. They include the labels that the spec declared earlier."""
+    declared = live.annotations.get(LABELS_ANNOTATION, "") if live else ""
+    metadata = {
+        "labels": PartialMap(frozenset(declared.split(","))),
+        "annotations": PartialMap(frozenset({LABELS_ANNOTATION})),
+    }
+    return Struct({"metadata": Struct(metadata), "data": Map()})
+
+
+def is_for_other_role(live: Object, names: DatabaseNames, declared: RoleSecret) -> bool:
+    """Return True if a Secret was written for another role. Its readers must not get this role's password."""
+    return (
+        live.labels.get(DATABASE_LABEL, names.label) != names.label
+        or live.annotations.get(ROLE_ANNOTATION, declared.key) != declared.key
+    )
+
+
+def unused_secrets(listed: Iterable[Object], entry: DatabaseDefinition, names: DatabaseNames) -> Iterator[Object]:
+    """Yield those of a database's Secrets whose role is not declared, or that exist under a new name."""
+    desired = {each.key: application_secret_name(each, names) for each in entry.role_secrets}
+    desired |= {PASSWORD_PREFIX + each.key: cnpg_secret_name(each, names) for each in entry.role_secrets}
+    existing = [(each.annotations[ROLE_ANNOTATION], each) for each in listed if ROLE_ANNOTATION in each.annotations]
+    current = {key for key, each in existing if each.name == desired.get(key)}
+    for key, each in existing:
+        if key not in desired or (key in current and each.name != desired[key]):
+            yield each
 
 
 def build_database_config_map(
     entry: DatabaseDefinition, names: DatabaseNames, endpoints: Mapping[str, str], owner: ChildOwner
 ) -> dict[str, Any]:
     """Build the ConfigMap with the cluster's endpoints, the database name and the role names."""
-    users = {f"{role_type.upper()}_USER_NAME": role for role_type, role in roles_by_type(entry).items()}
+    users = omit_none(ADMIN_USER_NAME=entry.admin_role, RW_USER_NAME=entry.rw_role, RO_USER_NAME=entry.ro_role)
     return build_child(CONFIG_MAPS, names.config_map, owner, data={**endpoints, "DATABASE_NAME": entry.name, **users})
-
-
-def _credential_data(source: Object) -> dict[str, str]:
-    data: Mapping[str, str] = source.raw.get("data") or {}
-    return {key: data[key] for key in ("username", "password") if key in data}

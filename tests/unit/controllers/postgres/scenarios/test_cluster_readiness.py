@@ -26,7 +26,7 @@ async def test_cluster_goes_from_pending_to_provisioning_to_ready_without_warnin
 async def test_read_only_endpoint_targets_standbys_and_ignores_cnpg_read_service(running: PostgresWorld) -> None:
     assert running.get(CNPG_CLUSTERS).status["readService"] == "orders-r"
     endpoints = running.get(CONFIG_MAPS, "orders-configmap").raw["data"]
-    assert endpoints["CLUSTER_RO_ENDPOINT"] == "orders-ro.dbs.svc.cluster.local"
+    assert endpoints["CLUSTER_RO_ENDPOINT"] == "orders-ro.dbs.svc"
 
 
 CHANGES: Mapping[str, Callable[[PostgresWorld], None]] = {

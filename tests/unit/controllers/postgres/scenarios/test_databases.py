@@ -30,7 +30,7 @@ async def test_each_role_can_connect_only_to_its_own_database(running: PostgresW
 async def test_config_map_has_connection_details_but_no_superuser(app: Application) -> None:
     data = app.world.get(CONFIG_MAPS, "app-kv-config").raw["data"]
     values = [data[key] for key in ("CLUSTER_RW_ENDPOINT", "DATABASE_NAME", "RW_USER_NAME", "SERVER_CA_CERT")]
-    assert values == ["orders-rw.dbs.svc.cluster.local", "kv", "kv_rw", "CA"]
+    assert values == ["orders-rw.dbs.svc", "kv", "kv_rw", "CA"]
     assert not [key for key in data if "SUPER" in key]
 
 

@@ -223,12 +223,12 @@ def test_read_only_endpoint_targets_standbys_and_requires_one() -> None:
     settings = effective(POOLED)
     data = connectivity.build_cluster_config_map(settings, OWNER, "orders-secret", _running(2))["data"]
     assert data == {
-        "CLUSTER_RW_ENDPOINT": "orders-rw.dbs.svc.cluster.local",
-        "CLUSTER_RO_ENDPOINT": "orders-ro.dbs.svc.cluster.local",
-        "CLUSTER_R_ENDPOINT": "orders-r.dbs.svc.cluster.local",
+        "CLUSTER_RW_ENDPOINT": "orders-rw.dbs.svc",
+        "CLUSTER_RO_ENDPOINT": "orders-ro.dbs.svc",
+        "CLUSTER_R_ENDPOINT": "orders-r.dbs.svc",
         "DEFAULT_CLUSTER_PORT": "5432",
-        "CLUSTER_POOLER_RW_ENDPOINT": "orders-pooler-rw.dbs.svc.cluster.local",
-        "CLUSTER_POOLER_RO_ENDPOINT": "orders-pooler-ro.dbs.svc.cluster.local",
+        "CLUSTER_POOLER_RW_ENDPOINT": "orders-pooler-rw.dbs.svc",
+        "CLUSTER_POOLER_RO_ENDPOINT": "orders-pooler-ro.dbs.svc",
         "SUPER_USER_NAME": "postgres",
         "SUPER_USER_SECRET_REF": "orders-secret",
         "SERVER_CA_SECRET_REF": "orders-ca/ca.crt",

@@ -73,7 +73,7 @@ def test_full_cluster_maps_every_setting() -> None:
     assert spec["inheritedMetadata"]["annotations"]["prometheus.io/port"] == "9187"
     names = spec["certificates"]["serverAltDNSNames"]
     assert names == sorted(names)
-    assert {"orders-pooler-rw", "orders-pooler-ro.dbs.svc.cluster.local"} <= set(names)
+    assert {"orders-pooler-rw", "orders-pooler-ro.dbs.svc"} <= set(names)
     assert full()["metadata"]["annotations"] == {"cnpg.io/hibernation": "on"}
 
 
@@ -316,7 +316,7 @@ def test_clone_uses_replication_certificate_of_source() -> None:
     }  # fmt: skip
     (origin,) = spec["externalClusters"]
     assert origin["connectionParameters"] == {
-        "host": "old-rw.dbs.svc.cluster.local",
+        "host": "old-rw.dbs.svc",
         "user": "streaming_replica",
         "dbname": "postgres",
         "sslmode": "verify-full",

@@ -15,13 +15,13 @@ from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.cnpg.diff import build_merge_patch
 from freehold.postgres.cnpg.secrets import (
     COPY_FIELDS,
-    build_application_copy,
+    Hosts,
+    build_application_secret,
     build_cnpg_copy,
     build_database_config_map,
     build_role_secret,
     cnpg_secret_name,
     is_rotation_due,
-    roles_by_type,
     rotation_patch,
 )
 from tests.harness.fakes.cnpg.objects import merge_patch, patched
@@ -35,6 +35,9 @@ def entry(**fields: Any) -> DatabaseDefinition:
     return DatabaseDefinition.model_validate({"name": "kv", **fields})
 
 
+RW, HOSTS = entry().role_secrets[1], Hosts("orders-rw.pg.svc")
+
+
 def stored(body: dict[str, Any]) -> Object:
     return Object(merge_patch(body, {"metadata": {"resourceVersion": "7", "uid": "s-1"}}))
 
@@ -44,48 +47,55 @@ def decoded(body: Any, key: str) -> str:
 
 
 def test_secret_has_username_password_and_reload_label() -> None:
-    body = build_role_secret(SAME_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER)
+    body = build_role_secret(SAME_NAMESPACE, RW, "s3cret", OWNER)
     assert (decoded(body, "username"), decoded(body, "password")) == ("kv_rw", "s3cret")
     assert body["metadata"]["labels"]["cnpg.io/reload"] == "true"
-    assert body["metadata"]["name"] == "app-kv-rw"
+    assert body["metadata"]["name"] == "app-kv-password.rw"
 
 
 def test_application_in_other_namespace_gets_synced_copy() -> None:
-    source = stored(build_role_secret(OTHER_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER))
+    source = stored(build_role_secret(OTHER_NAMESPACE, RW, "s3cret", OWNER))
     assert source.namespace == "pg"
     assert source.labels[OWNER_UID_LABEL] == "d-1"
-    copy = stored(build_application_copy(source, OTHER_NAMESPACE, "rw", OWNER))
+    copy = stored(build_application_secret(source, OTHER_NAMESPACE, RW, HOSTS, OWNER))
     assert (copy.namespace, copy.name) == ("team", "app-kv-rw")
-    assert copy.raw["data"] == source.raw["data"]
+    assert copy.raw["data"].items() >= source.raw["data"].items()
     rotated = patched(source, rotation_patch(source, "0ther", "1"))
-    patch = build_merge_patch(COPY_FIELDS, build_application_copy(rotated, OTHER_NAMESPACE, "rw", OWNER), copy)
+    patch = build_merge_patch(COPY_FIELDS, build_application_secret(rotated, OTHER_NAMESPACE, RW, HOSTS, OWNER), copy)
     assert patch is not None
-    assert list(patch["data"]) == ["password"]
-    assert build_merge_patch(COPY_FIELDS, build_application_copy(source, OTHER_NAMESPACE, "rw", OWNER), copy) is None
+    assert list(patch["data"]) == ["jdbc-uri", "password", "uri"]
+    assert (
+        build_merge_patch(COPY_FIELDS, build_application_secret(source, OTHER_NAMESPACE, RW, HOSTS, OWNER), copy)
+        is None
+    )
 
 
 @pytest.mark.parametrize(
     ("names", "name"), [(SAME_NAMESPACE, "mine-rw"), (OTHER_NAMESPACE, OTHER_NAMESPACE.role_secret("rw"))]
 )
 def test_external_secret_is_used_directly_or_copied_to_cluster_namespace(names: DatabaseNames, name: str) -> None:
-    assert cnpg_secret_name(entry(passwordConfig=EXTERNAL_SECRETS), names, "rw") == name
+    assert cnpg_secret_name(entry(passwordConfig=EXTERNAL_SECRETS).role_secrets[1], names) == name
 
 
 def test_read_only_role_without_external_secret_gets_generated_password() -> None:
     declared = entry(passwordConfig=EXTERNAL_SECRETS, readOnlyRole=True)
-    assert roles_by_type(declared) == {"admin": "kv_admin", "rw": "kv_rw", "ro": "kv_ro"}
-    assert cnpg_secret_name(declared, SAME_NAMESPACE, "ro") == "app-kv-ro"
+    assert {each.key: each.role for each in declared.role_secrets} == {
+        "admin": "kv_admin",
+        "rw": "kv_rw",
+        "ro": "kv_ro",
+    }
+    assert cnpg_secret_name(declared.role_secrets[2], SAME_NAMESPACE) == "app-kv-password.ro"
 
 
 def test_copy_for_server_has_only_required_keys() -> None:
-    source = stored({"metadata": {"name": "mine", "namespace": "team"}, "data": {"username": "eA==", "other": "eA=="}})
-    body = build_cnpg_copy(source, OTHER_NAMESPACE, "rw", OWNER)
-    assert body["data"] == {"username": "eA=="}
+    source = stored({"metadata": {"name": "mine", "namespace": "team"}, "data": {"password": "eA==", "other": "eA=="}})
+    body = build_cnpg_copy(source, OTHER_NAMESPACE, RW, OWNER)
+    assert body["data"] == {"username": "a3Zfcnc=", "password": "eA=="}
     assert body["metadata"]["labels"]["cnpg.io/reload"] == "true"
 
 
 def test_password_is_rotated_once_per_request() -> None:
-    live = stored(build_role_secret(SAME_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER))
+    live = stored(build_role_secret(SAME_NAMESPACE, RW, "s3cret", OWNER))
     assert not is_rotation_due(live, None)
     assert is_rotation_due(live, "1")
     rotated = patched(live, rotation_patch(live, "0ther", "1"))
@@ -96,9 +106,7 @@ def test_password_is_rotated_once_per_request() -> None:
 
 
 def test_new_secret_satisfies_rotation_request() -> None:
-    assert not is_rotation_due(
-        stored(build_role_secret(SAME_NAMESPACE, "rw", "kv_rw", "s3cret", OWNER, rotation_token="1")), "1"
-    )
+    assert not is_rotation_due(stored(build_role_secret(SAME_NAMESPACE, RW, "s3cret", OWNER, rotation_token="1")), "1")
 
 
 def test_config_map_has_database_and_role_names() -> None:

@@ -476,7 +476,7 @@ spec:
                     roles:
                       items:
                         maxLength: 63
-                        pattern: ^[A-Za-z_][A-Za-z0-9_$]{0,62}$
+                        pattern: ^[^\x00-\x1f\x7f]+$
                         type: string
                       maxItems: 300
                       type: array

@@ -95,11 +95,10 @@ spec:
                   description: A database and its roles.
                   properties:
                     name:
-                      description: Name of the database, up to 30 characters. It is also used in Kubernetes object names,
-                        so it must start with a lowercase letter and contain only lowercase letters and digits.
-                      maxLength: 30
-                      minLength: 1
-                      pattern: ^[a-z][a-z0-9]*$
+                      description: Name of the database, up to 63 bytes. Case-sensitive. It must not contain spaces or backslashes,
+                        or start with an apostrophe.
+                      maxLength: 63
+                      pattern: ^[^\x00-\x1f\x7f]+$
                       type: string
                     deletionPolicy:
                       enum:
@@ -119,12 +118,12 @@ spec:
                       default: fail-if-exists
                     adminRoleName:
                       maxLength: 63
-                      pattern: ^[A-Za-z_][A-Za-z0-9_$]{0,62}$
+                      pattern: ^[^\x00-\x1f\x7f]+$
                       type: string
                       description: Name of the role that owns the database. Defaults to the database name followed by _admin.
                     rwRoleName:
                       maxLength: 63
-                      pattern: ^[A-Za-z_][A-Za-z0-9_$]{0,62}$
+                      pattern: ^[^\x00-\x1f\x7f]+$
                       type: string
                       description: Name of the read-write role for applications. Defaults to the database name followed by
                         _rw.
@@ -134,13 +133,13 @@ spec:
                       default: false
                     roRoleName:
                       maxLength: 63
-                      pattern: ^[A-Za-z_][A-Za-z0-9_$]{0,62}$
+                      pattern: ^[^\x00-\x1f\x7f]+$
                       type: string
                       description: Name of the read-only role. Defaults to the database name followed by _ro.
                     schemas:
                       items:
                         maxLength: 63
-                        pattern: ^[a-z_][a-z0-9_]{0,62}$
+                        pattern: ^[^\x00-\x1f\x7f]+$
                         type: string
                       maxItems: 50
                       type: array
@@ -301,6 +300,94 @@ spec:
                           != self.externalRWSecretRef.name)
                       - rule: self == oldSelf
                         message: passwordConfig is immutable; to change it, create a new resource
+                    secrets:
+                      description: Names, labels and additional keys of the Secrets that applications read.
+                      properties:
+                        admin:
+                          description: Secret of the owner role.
+                          properties:
+                            name:
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              type: string
+                              description: Name of the Secret. Changing it keeps the password and deletes the old Secret.
+                                Defaults to the names of the resource, the database and the role type, joined by hyphens.
+                            labels:
+                              maxProperties: 20
+                              type: object
+                              description: Additional labels. The prefixes of Kubernetes, CloudNativePG and Freehold are reserved.
+                              additionalProperties:
+                                maxLength: 63
+                                pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
+                                type: string
+                            templates:
+                              maxProperties: 10
+                              type: object
+                              description: Additional keys. In each value, $(key) is replaced by a standard key of the Secret,
+                                such as $(host), and $$ by a dollar sign. For URLs, use $(username-encoded), $(password-encoded)
+                                and $(dbname-encoded).
+                              additionalProperties:
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                          type: object
+                        rw:
+                          description: Secret of the read-write role.
+                          properties:
+                            name:
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              type: string
+                              description: Name of the Secret. Changing it keeps the password and deletes the old Secret.
+                                Defaults to the names of the resource, the database and the role type, joined by hyphens.
+                            labels:
+                              maxProperties: 20
+                              type: object
+                              description: Additional labels. The prefixes of Kubernetes, CloudNativePG and Freehold are reserved.
+                              additionalProperties:
+                                maxLength: 63
+                                pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
+                                type: string
+                            templates:
+                              maxProperties: 10
+                              type: object
+                              description: Additional keys. In each value, $(key) is replaced by a standard key of the Secret,
+                                such as $(host), and $$ by a dollar sign. For URLs, use $(username-encoded), $(password-encoded)
+                                and $(dbname-encoded).
+                              additionalProperties:
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                          type: object
+                        ro:
+                          description: Secret of the read-only role. It is used only with readOnlyRole.
+                          properties:
+                            name:
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              type: string
+                              description: Name of the Secret. Changing it keeps the password and deletes the old Secret.
+                                Defaults to the names of the resource, the database and the role type, joined by hyphens.
+                            labels:
+                              maxProperties: 20
+                              type: object
+                              description: Additional labels. The prefixes of Kubernetes, CloudNativePG and Freehold are reserved.
+                              additionalProperties:
+                                maxLength: 63
+                                pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
+                                type: string
+                            templates:
+                              maxProperties: 10
+                              type: object
+                              description: Additional keys. In each value, $(key) is replaced by a standard key of the Secret,
+                                such as $(host), and $$ by a dollar sign. For URLs, use $(username-encoded), $(password-encoded)
+                                and $(dbname-encoded).
+                              additionalProperties:
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                          type: object
+                      type: object
                   required:
                   - name
                   type: object
@@ -575,6 +662,16 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              binding:
+                description: Secret of the read-write role of the first database, for ServiceBindings (servicebinding.io).
+                properties:
+                  name:
+                    description: Name of the Secret.
+                    type: string
+                required:
+                - name
+                type: object
+                x-kubernetes-map-type: atomic
             type: object
             default:
               observedGeneration: -1

@@ -82,6 +82,10 @@ _DATABASE_DESTINATIONS: Destinations = {
     "databases[].roRoleName": _MANAGED_ROLES,
     "databases[].passwordConfig": _MANAGED_ROLES,
     **{
+        f"databases[].roles[].{field}": _MANAGED_ROLES
+        for field in ("name", "connectionLimit", "createdb", "replication", "inRoles")
+    },
+    **{
         f"databases[].{field}": ("Database", f"spec.{field}")
         for field in (
             *("schemas", "extensions", "template", "encoding", "locale", "localeProvider", "localeCollate"),

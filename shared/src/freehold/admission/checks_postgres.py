@@ -14,7 +14,7 @@ from freehold.api.model import format_validation_error
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api import effective
-from freehold.postgres.api.cluster import PostgresClusterSpec, extension_denial, namespace_denial
+from freehold.postgres.api.cluster import PostgresClusterSpec, extension_denial, namespace_denial, role_option_denial
 from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.api.database import PostgresDatabaseSpec, referenced_cluster
@@ -124,6 +124,16 @@ async def extensions_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
     denials = (extension_denial(spec, cluster.key, each.extensions) for each in subject.spec.databases)
     if errors := [f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each]:
         yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject), reason="ExtensionNotAllowed")
+
+
+async def role_options_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
+    """Deny additional roles, attributes and memberships that the cluster does not allow."""
+    if (cluster := await _read_parent(subject)) is None:
+        return
+    spec = cluster.parsed(PostgresClusterSpec)
+    denials = (role_option_denial(spec, cluster.key, subject.namespace, each) for each in subject.spec.databases)
+    if errors := [f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each]:
+        yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject), reason="RoleOptionNotAllowed")
 
 
 def _adds_claims(subject: CustomSubject) -> bool:

@@ -27,13 +27,14 @@ UNMAPPED_FIELDS = {
         for field in (
             *("class", "clusterDeletionPolicy", "adoptionPolicy", "postgresMajorUpgradeConfig.allow"),
             *("postgresMajorUpgradeConfig.strategy", "allowedNamespaces", "paused"),
-            *("allowedExtensions", "allowedAdoptions"),
+            *("allowedExtensions", "allowedAdoptions", "allowedRoleOptions"),
         )
     ),
     *(("PostgresDatabase", field) for field in ("paused", "databases[].adoptionPolicy", "databases[].secrets")),
     ("PostgresDatabase", "databases[].deletionPolicy"),
+    *(("PostgresDatabase", f"databases[].{field}") for field in ("parameters", "roles[].parameters", "roles[].secret")),
 }
-"""Fields that only control Freehold's behavior."""
+"""Fields that only control Freehold's behavior, or that it applies without CloudNativePG."""
 
 CLASS: Mapping[str, Any] = {
     "provisioner": "postgresql.cnpg.io",

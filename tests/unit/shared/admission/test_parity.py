@@ -397,6 +397,10 @@ CASES = {
         "extensions_allowed", "PostgresDatabase", {**APP, "databases": [{"name": "app", "extensions": ["dblink"]}]},
         reason="ExtensionNotAllowed", given=A_CLUSTER, same_text=False,
     ),
+    "forbidden role option": Case(
+        "role_options_allowed", "PostgresDatabase", {**APP, "databases": [{"name": "app", "roles": [{"name": "etl"}]}]},
+        reason="RoleOptionNotAllowed", given=A_CLUSTER, same_text=False,
+    ),
 }  # fmt: skip
 
 

@@ -32,8 +32,9 @@ from freehold.postgres.api.common import (
     ShortText,
     grow_only_rule,
 )
-from freehold.postgres.api.database import DATABASE_CLASS, Extension, RoleName
+from freehold.postgres.api.database import DATABASE_CLASS, DatabaseDefinition, Extension, RoleName
 from freehold.postgres.api.recovery import BootstrapFrom, RecoveryTarget
+from freehold.postgres.api.roles import SERVER_WIDE_OPTIONS, RoleOption
 from freehold.postgres.api.settings import SETTINGS_RULES, ClusterSettings
 
 
@@ -286,6 +287,10 @@ class PostgresClusterSpec(ClusterSettings):
     """
     allowed_adoptions: Annotated[list[AllowedAdoption], Field(max_length=100)] | None = None
     """Databases and roles that PostgresDatabases in other namespaces may adopt. By default they may adopt nothing."""
+    allowed_role_options: Annotated[list[RoleOption], Field(max_length=4)] | None = None
+    """Features that PostgresDatabases may use in roles. createdb and replication apply only to this namespace. Removing
+    an entry revokes the attribute or the memberships, but keeps existing additional roles. By default none is allowed.
+    """
     hibernated: bool = False
     """Stops all instances and keeps their volumes. Defaults to false."""
     paused: bool = False
@@ -381,6 +386,35 @@ def extension_denial(spec: PostgresClusterSpec, cluster: Key, extensions: Iterab
     denied = sorted(set(extensions or ()).difference(ALWAYS_ALLOWED_EXTENSIONS, spec.allowed_extensions or ()))
     remedy = "remove it, or ask the cluster's owner to add it to spec.allowedExtensions"
     return f"extensions: {cluster} does not allow {', '.join(denied)}; {remedy}" if denied else None
+
+
+def allowed_role_options(spec: PostgresClusterSpec, cluster: Key, namespace: str) -> frozenset[RoleOption]:
+    """Return the role options that PostgresDatabases in `namespace` may use."""
+    allowed = frozenset(spec.allowed_role_options or ())
+    return allowed if namespace == cluster.namespace else allowed - SERVER_WIDE_OPTIONS
+
+
+def role_option_denial(
+    spec: PostgresClusterSpec, cluster: Key, namespace: str, entry: DatabaseDefinition
+) -> str | None:
+    """Return the reason the cluster does not allow the roles of a database in `namespace`, or None."""
+    allowed = allowed_role_options(spec, cluster, namespace)
+    for index, role in enumerate(entry.roles or ()):
+        needed = set(role.attributes.options)
+        if role.name not in entry.standard_roles.values():
+            needed.add("additionalRoles")
+        denied = needed - allowed
+        if namespace != cluster.namespace and (server_wide := sorted(denied & SERVER_WIDE_OPTIONS)):
+            return (
+                f"roles[{index}]: {role.name} cannot have {' or '.join(server_wide)}, because {cluster} is in another "
+                "namespace; remove it, or use a cluster in this namespace"
+            )
+        if denied:
+            return (
+                f"roles[{index}]: {cluster} does not allow {', '.join(sorted(denied))}, which {role.name} needs; "
+                "remove it, or ask the cluster's owner to add it to spec.allowedRoleOptions"
+            )
+    return None
 
 
 def adoption_denial(

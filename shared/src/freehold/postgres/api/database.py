@@ -37,6 +37,13 @@ from freehold.postgres.api.common import (
     ShortText,
     list_map_keys,
 )
+from freehold.postgres.api.roles import (
+    Parameters,
+    RoleAttributes,
+    RoleDefinition,
+    role_errors,
+    session_parameter_errors,
+)
 from freehold.postgres.api.secrets import DatabaseSecrets, SecretSettings, secret_errors
 
 
@@ -49,6 +56,8 @@ class RoleStatus(AtomicStatus):
     """Secret with the role's password."""
     exists: bool
     """True if the role should exist, false if it should be dropped."""
+    additional: bool | None = None
+    """True for an additional role. A former standard role becomes one after its privileges have been revoked."""
 
 
 class DatabaseStatus(AtomicStatus):
@@ -76,6 +85,10 @@ class DatabaseStatus(AtomicStatus):
     """ConfigMap with the connection details."""
     roles: list[RoleStatus] | None = None
     """Roles requested from the cluster."""
+    revoking: list[str] | None = None
+    """Roles that are losing an attribute or a membership. Their sessions are ended afterward."""
+    parameters: dict[str, list[str]] | None = None
+    """Names of the parameters that Freehold manages, by role. Only these are reset when the spec omits them."""
 
 
 class SecretBinding(AtomicStatus):
@@ -243,6 +256,14 @@ class DatabaseDefinition(Model):
     """User-provided passwords for the roles. By default passwords are generated."""
     secrets: DatabaseSecrets | None = None
     """Names, labels and additional keys of the Secrets that applications read."""
+    roles: Annotated[list[RoleDefinition], Field(max_length=10)] | None = Field(
+        default=None, json_schema_extra=list_map_keys("name")
+    )
+    """Attributes, memberships and parameters of the owner, read-write and read-only roles, and additional roles."""
+    parameters: Parameters | None = None
+    """Session defaults of all the database's roles, such as statement_timeout. Allowed are the parameters that a role
+    can set for itself. Removing a parameter resets it.
+    """
 
     @property
     def admin_role(self) -> str:
@@ -260,10 +281,30 @@ class DatabaseDefinition(Model):
         return (self.ro_role_name or f"{self.name}_ro") if self.read_only_role else None
 
     @property
-    def role_fields(self) -> dict[str, str]:
-        """Names of all roles, keyed by manifest field."""
+    def standard_roles(self) -> dict[str, str]:
+        """Names of the owner, read-write and read-only roles, keyed by manifest field."""
         roles = {"adminRoleName": self.admin_role, "rwRoleName": self.rw_role, "roRoleName": self.ro_role}
         return {field: role for field, role in roles.items() if role}
+
+    @property
+    def additional_roles(self) -> dict[str, RoleDefinition]:
+        """The roles other than the standard roles, keyed by manifest field."""
+        standard = self.standard_roles.values()
+        return {f"roles[{index}]": each for index, each in enumerate(self.roles or ()) if each.name not in standard}
+
+    @property
+    def role_fields(self) -> dict[str, str]:
+        """Names of all roles, keyed by manifest field."""
+        return self.standard_roles | {f"{field}.name": each.name for field, each in self.additional_roles.items()}
+
+    def role_attributes(self, role: str) -> RoleAttributes:
+        """Return the declared attributes of a role, which are the defaults if `roles` does not list it."""
+        return next((each.attributes for each in self.roles or () if each.name == role), RoleAttributes())
+
+    def role_parameters(self, role: str) -> dict[str, str]:
+        """Return the database's parameters merged with those of a role, with names in lower case."""
+        own = next((each.parameters for each in self.roles or () if each.name == role), None)
+        return {name.lower(): value for each in (self.parameters, own) for name, value in (each or {}).items()}
 
     @property
     def role_secrets(self) -> tuple[RoleSecret, ...]:
@@ -274,11 +315,22 @@ class DatabaseDefinition(Model):
             ("rw", self.rw_role, config.external_rw_secret_ref if config else None, settings.rw),
             ("ro", self.ro_role, config.external_ro_secret_ref if config else None, settings.ro),
         )
-        return tuple(
+        standard = (
             RoleSecret(key, role, external, each or SecretSettings(), f"secrets.{key}")
             for key, role, external, each in roles
             if role
         )
+        additional = (
+            RoleSecret(
+                f"role.{common.name_part(each.name)}",
+                each.name,
+                None,
+                each.secret or SecretSettings(),
+                f"{field}.secret",
+            )
+            for field, each in self.additional_roles.items()
+        )
+        return (*standard, *additional)
 
 
 class PostgresDatabaseSpec(Model):
@@ -318,7 +370,7 @@ def _describe_identity(claimed: ClaimedIdentity) -> str:
 
 
 def _validate(spec: PostgresDatabaseSpec) -> tuple[str, ...]:
-    return (*_reserved_name_errors(spec), *_duplicate_role_errors(spec), *_secret_errors(spec))
+    return (*_reserved_name_errors(spec), *_duplicate_role_errors(spec), *_role_errors(spec), *_secret_errors(spec))
 
 
 def _reserved_name_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
@@ -343,6 +395,12 @@ def _duplicate_role_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
             if role in seen:
                 yield f"{field_path}: {role} is already used as {seen[role]}; choose another name"
             seen.setdefault(role, field_path)
+
+
+def _role_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
+    for index, entry in enumerate(spec.databases):
+        yield from role_errors(entry.roles or (), entry.standard_roles.values(), f"spec.databases[{index}].roles")
+        yield from session_parameter_errors(entry.parameters, f"spec.databases[{index}].parameters")
 
 
 def _secret_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:

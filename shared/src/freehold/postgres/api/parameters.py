@@ -41,7 +41,7 @@ FIXED_PARAMETERS = frozenset({
 })  # fmt: skip
 """Parameters that CloudNativePG sets itself or forbids."""
 
-_PARAMETER_NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)?")
+PARAMETER_NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)?")
 _REMEDIES: Mapping[str, str] = {
     "synchronous_standby_names": "set synchronousReplication instead",
     "shared_preload_libraries": "set a parameter of the extension instead, which makes CloudNativePG load it",
@@ -55,7 +55,7 @@ def parameter_errors(parameters: Mapping[str, str], field_path: str) -> tuple[st
 
 def _iter_parameter_errors(parameters: Mapping[str, str], field_path: str) -> Iterator[str]:
     for name in sorted(parameters):
-        if not _PARAMETER_NAME.fullmatch(name):
+        if not PARAMETER_NAME.fullmatch(name):
             yield f"{field_path}: {name!r} is not a valid parameter name; remove it, or use a name such as work_mem"
         elif name in FIXED_PARAMETERS:
             remedy = _REMEDIES.get(name, "remove it")

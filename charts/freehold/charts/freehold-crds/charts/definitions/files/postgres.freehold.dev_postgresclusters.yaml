@@ -488,6 +488,19 @@ spec:
                 type: array
                 description: Databases and roles that PostgresDatabases in other namespaces may adopt. By default they may
                   adopt nothing.
+              allowedRoleOptions:
+                items:
+                  enum:
+                  - additionalRoles
+                  - inRoles
+                  - createdb
+                  - replication
+                  type: string
+                maxItems: 4
+                type: array
+                description: Features that PostgresDatabases may use in roles. createdb and replication apply only to this
+                  namespace. Removing an entry revokes the attribute or the memberships, but keeps existing additional roles.
+                  By default none is allowed.
               hibernated:
                 description: Stops all instances and keeps their volumes. Defaults to false.
                 type: boolean

@@ -388,6 +388,99 @@ spec:
                                 type: string
                           type: object
                       type: object
+                    roles:
+                      items:
+                        description: Settings of one of the database's standard roles, or an additional role.
+                        properties:
+                          name:
+                            description: Name of the role. Any name other than that of the owner, read-write or read-only
+                              role declares an additional role, which can connect to the database and has its own Secret.
+                              The cluster must allow additionalRoles.
+                            maxLength: 63
+                            pattern: ^[^\x00-\x1f\x7f]+$
+                            type: string
+                          connectionLimit:
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
+                            description: Maximum number of concurrent connections of the role to each instance. By default
+                              there is no limit.
+                            format: int64
+                          createdb:
+                            description: Allows the role to create databases (CREATEDB). The cluster must allow createdb and
+                              be in the same namespace.
+                            type: boolean
+                            default: false
+                          replication:
+                            description: Allows the role to use replication connections and slots (REPLICATION). The cluster
+                              must allow replication and be in the same namespace.
+                            type: boolean
+                            default: false
+                          inRoles:
+                            items:
+                              maxLength: 63
+                              pattern: ^[^\x00-\x1f\x7f]+$
+                              type: string
+                            maxItems: 12
+                            type: array
+                            description: Other roles of this database whose privileges the role inherits. They must not have
+                              createdb or replication. The cluster must allow inRoles.
+                          parameters:
+                            maxProperties: 20
+                            type: object
+                            description: Session defaults of the role in this database. They override the database's parameters.
+                            additionalProperties:
+                              maxLength: 1024
+                              pattern: ^[^\x00-\x1f]*$
+                              type: string
+                          secret:
+                            description: Name, labels and additional keys of the Secret of an additional role.
+                            properties:
+                              name:
+                                maxLength: 253
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                type: string
+                                description: Name of the Secret. Changing it keeps the password and deletes the old Secret.
+                                  Defaults to the names of the resource, the database and the role type, joined by hyphens.
+                              labels:
+                                maxProperties: 20
+                                type: object
+                                description: Additional labels. The prefixes of Kubernetes, CloudNativePG and Freehold are
+                                  reserved.
+                                additionalProperties:
+                                  maxLength: 63
+                                  pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
+                                  type: string
+                              templates:
+                                maxProperties: 10
+                                type: object
+                                description: Additional keys. In each value, $(key) is replaced by a standard key of the Secret,
+                                  such as $(host), and $$ by a dollar sign. For URLs, use $(username-encoded), $(password-encoded)
+                                  and $(dbname-encoded).
+                                additionalProperties:
+                                  maxLength: 1024
+                                  minLength: 1
+                                  type: string
+                            type: object
+                        required:
+                        - name
+                        type: object
+                      maxItems: 10
+                      type: array
+                      description: Attributes, memberships and parameters of the owner, read-write and read-only roles, and
+                        additional roles.
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                    parameters:
+                      maxProperties: 20
+                      type: object
+                      description: Session defaults of all the database's roles, such as statement_timeout. Allowed are the
+                        parameters that a role can set for itself. Removing a parameter resets it.
+                      additionalProperties:
+                        maxLength: 1024
+                        pattern: ^[^\x00-\x1f]*$
+                        type: string
                   required:
                   - name
                   type: object
@@ -645,6 +738,10 @@ spec:
                           exists:
                             description: True if the role should exist, false if it should be dropped.
                             type: boolean
+                          additional:
+                            type: boolean
+                            description: True for an additional role. A former standard role becomes one after its privileges
+                              have been revoked.
                         required:
                         - name
                         - exists
@@ -652,6 +749,19 @@ spec:
                         x-kubernetes-map-type: atomic
                       type: array
                       description: Roles requested from the cluster.
+                    revoking:
+                      items:
+                        type: string
+                      type: array
+                      description: Roles that are losing an attribute or a membership. Their sessions are ended afterward.
+                    parameters:
+                      type: object
+                      description: Names of the parameters that Freehold manages, by role. Only these are reset when the spec
+                        omits them.
+                      additionalProperties:
+                        items:
+                          type: string
+                        type: array
                   required:
                   - name
                   - ready

@@ -1,0 +1,132 @@
+"""Attributes, memberships and parameters of a database's roles, and the rules that keep them within that database."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from graphlib import CycleError, TopologicalSorter
+from typing import Annotated, Literal
+
+from pydantic import Field, StringConstraints
+
+from freehold.api.model import Model
+from freehold.api.text import Content, Text
+from freehold.postgres.api.common import MAX_IDENTIFIER_BYTES, Identifier
+from freehold.postgres.api.parameters import PARAMETER_NAME
+from freehold.postgres.api.secrets import SecretSettings
+
+RoleOption = Literal["additionalRoles", "inRoles", "createdb", "replication"]
+"""The features of roles that a cluster has to allow."""
+
+SERVER_WIDE_OPTIONS: frozenset[RoleOption] = frozenset({"createdb", "replication"})
+"""Options that reach beyond one database. REPLICATION can read every database, and CREATEDB can take any free name.
+
+Only roles from the cluster's namespace get them, because that namespace has the superuser password anyway.
+"""
+
+MAX_PARAMETER_LENGTH = 1024
+
+Parameters = Annotated[
+    dict[Text, Annotated[Text, StringConstraints(pattern=r"^[^\x00-\x1f]*$", max_length=MAX_PARAMETER_LENGTH)]],
+    Field(max_length=20),
+]
+
+_IDENTITY_PARAMETERS = ("role", "session_authorization")
+"""PostgreSQL checks these against the user that logged in, which is the superuser when Freehold sets them."""
+
+
+@dataclass(frozen=True, slots=True)
+class RoleAttributes:
+    """The attributes and memberships that a role can declare. A `connection_limit` of -1 means no limit."""
+
+    connection_limit: int = -1
+    createdb: bool = False
+    replication: bool = False
+    in_roles: frozenset[str] = frozenset()
+
+    @property
+    def options(self) -> frozenset[RoleOption]:
+        """The options that these attributes need."""
+        used: Mapping[RoleOption, bool] = {
+            "createdb": self.createdb,
+            "replication": self.replication,
+            "inRoles": bool(self.in_roles),
+        }
+        return frozenset(option for option, is_used in used.items() if is_used)
+
+    def restricted_to(self, options: Collection[RoleOption], roles: Collection[str]) -> RoleAttributes:
+        """Return the attributes that need only `options`, with memberships only in `roles`."""
+        return RoleAttributes(
+            self.connection_limit,
+            self.createdb and "createdb" in options,
+            self.replication and "replication" in options,
+            frozenset(each for each in self.in_roles if each in roles and "inRoles" in options),
+        )
+
+    def exceeds(self, other: RoleAttributes) -> bool:
+        """Return True if these attributes include a privilege that `other` lacks."""
+        return not (self.options <= other.options and self.in_roles <= other.in_roles)
+
+
+class RoleDefinition(Model):
+    """Settings of one of the database's standard roles, or an additional role."""
+
+    name: Annotated[Identifier, Content.OWN_NAME]
+    """Name of the role. Any name other than that of the owner, read-write or read-only role declares an additional
+    role, which can connect to the database and has its own Secret. The cluster must allow additionalRoles.
+    """
+    # CloudNativePG omits a limit of 0 when it rewrites a Cluster, and the default of -1 then applies.
+    connection_limit: int | None = Field(default=None, ge=1, le=2**31 - 1)
+    """Maximum number of concurrent connections of the role to each instance. By default there is no limit."""
+    createdb: bool = False
+    """Allows the role to create databases (CREATEDB). The cluster must allow createdb and be in the same namespace."""
+    replication: bool = False
+    """Allows the role to use replication connections and slots (REPLICATION). The cluster must allow replication and be
+    in the same namespace.
+    """
+    in_roles: Annotated[list[Annotated[Identifier, Content.OWN_NAME]], Field(max_length=12)] | None = None
+    """Other roles of this database whose privileges the role inherits. They must not have createdb or replication. The
+    cluster must allow inRoles.
+    """
+    parameters: Parameters | None = None
+    """Session defaults of the role in this database. They override the database's parameters."""
+    secret: SecretSettings | None = None
+    """Name, labels and additional keys of the Secret of an additional role."""
+
+    @property
+    def attributes(self) -> RoleAttributes:
+        """The declared attributes and memberships."""
+        limit = self.connection_limit or -1
+        return RoleAttributes(limit, self.createdb, self.replication, frozenset(self.in_roles or ()))
+
+
+def role_errors(roles: Sequence[RoleDefinition], standard: Collection[str], path: str) -> Iterator[str]:
+    """Yield the errors of the `roles` at the field `path`. `standard` has the names of the database's other roles."""
+    attributes = dict.fromkeys(standard, RoleAttributes()) | {each.name: each.attributes for each in roles}
+    for index, role in enumerate(roles):
+        yield from session_parameter_errors(role.parameters, f"{path}[{index}].parameters")
+        if role.secret and role.name in standard:
+            yield f"{path}[{index}].secret: {role.name} is not an additional role; use the database's secrets instead"
+        for name in role.in_roles or ():
+            if name not in attributes:
+                yield f"{path}[{index}].inRoles: {name} is not a role of this database; use {', '.join(attributes)}"
+            elif options := sorted(attributes[name].options & SERVER_WIDE_OPTIONS):
+                remedy = f"remove the membership, or move {options[0]} to another role"
+                yield f"{path}[{index}].inRoles: {name} has {options[0]} and cannot have members; {remedy}"
+    try:
+        TopologicalSorter({name: sorted(each.in_roles) for name, each in attributes.items()}).prepare()
+    except CycleError as error:
+        yield f"{path}: inRoles makes {error.args[1][0]} a member of itself; remove one of the memberships"
+
+
+def session_parameter_errors(parameters: Mapping[str, str] | None, path: str) -> Iterator[str]:
+    """Yield the errors in the names of the parameters at the field `path`. The server checks the rest."""
+    seen: set[str] = set()
+    for name in parameters or ():
+        if len(name) > MAX_IDENTIFIER_BYTES or not PARAMETER_NAME.fullmatch(name):
+            yield f"{path}: {name[:80]!r} is not a valid parameter name; remove it, or use a name such as work_mem"
+        elif name.lower() in _IDENTITY_PARAMETERS:
+            yield f"{path}: {name} changes the user of a session; remove it, and use inRoles instead"
+        elif name.lower() in seen:
+            yield f"{path}: {name} is set twice, because names are not case-sensitive; remove one"
+        seen.add(name.lower())

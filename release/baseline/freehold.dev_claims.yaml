@@ -132,9 +132,12 @@ spec:
                 properties:
                   createdOn: {format: date-time, type: string}
                   statement:
-                    enum: [DROP, RECREATE]
+                    enum: [DROP, RECREATE, DISABLE]
                     type: string
                 required: [statement, createdOn]
+                type: object
+              matches:
+                additionalProperties: {type: string}
                 type: object
               movedFrom: {type: string}
               ownership:
@@ -203,6 +206,9 @@ spec:
                   generation: {format: int64, type: integer}
                   uid: {type: string}
                 required: [uid]
+                type: object
+              skippedMatches:
+                additionalProperties: {type: string}
                 type: object
               suspended:
                 items: {type: string}

@@ -32,7 +32,7 @@ spec:
                       type: array
                     namespace: {maxLength: 253, minLength: 1, type: string}
                     roles:
-                      items: {maxLength: 63, pattern: '^[A-Za-z_][A-Za-z0-9_$]{0,62}$', type: string}
+                      items: {maxLength: 63, pattern: '^[ -~]+$', type: string}
                       maxItems: 300
                       type: array
                   required: [namespace]

@@ -30,7 +30,7 @@ spec:
               databases:
                 items:
                   properties:
-                    adminRoleName: {maxLength: 63, pattern: '^[A-Za-z_][A-Za-z0-9_$]{0,62}$', type: string}
+                    adminRoleName: {maxLength: 63, pattern: '^[ -~]+$', type: string}
                     adoptionPolicy:
                       default: fail-if-exists
                       enum: [adopt, fail-if-exists]
@@ -99,7 +99,7 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - {rule: self == oldSelf}
-                    name: {maxLength: 30, minLength: 1, pattern: '^[a-z][a-z0-9]*$', type: string}
+                    name: {maxLength: 63, pattern: '^[ -~]+$', type: string}
                     passwordConfig:
                       properties:
                         externalAdminSecretRef:
@@ -123,12 +123,51 @@ spec:
                       - {rule: self.externalAdminSecretRef.name != self.externalRWSecretRef.name && (!has(self.externalROSecretRef) || self.externalROSecretRef.name != self.externalAdminSecretRef.name && self.externalROSecretRef.name != self.externalRWSecretRef.name)}
                       - {rule: self == oldSelf}
                     readOnlyRole: {default: false, type: boolean}
-                    roRoleName: {maxLength: 63, pattern: '^[A-Za-z_][A-Za-z0-9_$]{0,62}$', type: string}
-                    rwRoleName: {maxLength: 63, pattern: '^[A-Za-z_][A-Za-z0-9_$]{0,62}$', type: string}
+                    roRoleName: {maxLength: 63, pattern: '^[ -~]+$', type: string}
+                    rwRoleName: {maxLength: 63, pattern: '^[ -~]+$', type: string}
                     schemas:
-                      items: {maxLength: 63, pattern: '^[a-z_][a-z0-9_]{0,62}$', type: string}
+                      items: {maxLength: 63, pattern: '^[ -~]+$', type: string}
                       maxItems: 50
                       type: array
+                    secrets:
+                      properties:
+                        admin:
+                          properties:
+                            labels:
+                              additionalProperties: {maxLength: 63, pattern: '^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$', type: string}
+                              maxProperties: 20
+                              type: object
+                            name: {maxLength: 253, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$', type: string}
+                            templates:
+                              additionalProperties: {maxLength: 1024, minLength: 1, type: string}
+                              maxProperties: 10
+                              type: object
+                          type: object
+                        ro:
+                          properties:
+                            labels:
+                              additionalProperties: {maxLength: 63, pattern: '^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$', type: string}
+                              maxProperties: 20
+                              type: object
+                            name: {maxLength: 253, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$', type: string}
+                            templates:
+                              additionalProperties: {maxLength: 1024, minLength: 1, type: string}
+                              maxProperties: 10
+                              type: object
+                          type: object
+                        rw:
+                          properties:
+                            labels:
+                              additionalProperties: {maxLength: 63, pattern: '^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$', type: string}
+                              maxProperties: 20
+                              type: object
+                            name: {maxLength: 253, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$', type: string}
+                            templates:
+                              additionalProperties: {maxLength: 1024, minLength: 1, type: string}
+                              maxProperties: 10
+                              type: object
+                          type: object
+                      type: object
                     tablespace: {maxLength: 1024, minLength: 1, type: string}
                     template:
                       maxLength: 1024
@@ -167,6 +206,12 @@ spec:
           status:
             default: {observedGeneration: -1}
             properties:
+              binding:
+                properties:
+                  name: {type: string}
+                required: [name]
+                type: object
+                x-kubernetes-map-type: atomic
               conditions:
                 items:
                   properties:

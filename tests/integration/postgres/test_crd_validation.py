@@ -127,9 +127,9 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "no database": (DATABASE, ("databases",), [], "at least 1 items"),
     "eleven databases": (DATABASE, ("databases",), [{"name": f"d{n}"} for n in range(11)], "at most 10 items"),
     "duplicate database": (DATABASE, ("databases",), [{"name": "a"}, {"name": "a"}], "Duplicate value"),
-    "underscore in database name": (DATABASE, (*FIRST, "name"), "kv_store", "should match"),
-    "database name too long": (DATABASE, (*FIRST, "name"), "k" * 31, "Too long"),
-    "space in role name": (DATABASE, (*FIRST, "rwRoleName"), "my app", "should match"),
+    "database name not in ASCII": (DATABASE, (*FIRST, "name"), "café", "should match"),
+    "database name too long": (DATABASE, (*FIRST, "name"), "k" * 64, "Too long"),
+    "newline in role name": (DATABASE, (*FIRST, "rwRoleName"), "app\n", "should match"),
     "icuLocale without icu provider": (
         DATABASE, (*SECOND, "localeProvider"), "libc", "icuLocale requires localeProvider icu"
     ),
@@ -167,6 +167,7 @@ UPDATES: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "another cluster": (DATABASE, ("clusterRef", "name"), "other", "clusterRef is immutable"),
     "add encoding": (DATABASE, (*FIRST, "encoding"), "UTF8", "encoding is immutable and cannot be added or removed"),
     "another locale": (DATABASE, (*SECOND, "icuLocale"), "en", "icuLocale is immutable"),
+    "any ASCII role name": (DATABASE, (*FIRST, "rwRoleName"), 'My "app"', ""),
     "add extension": (DATABASE, (*FIRST, "extensions"), ["pgcrypto", "pg_trgm"], ""),
     "remove database": (DATABASE, ("databases",), [SPECS[DATABASE]["databases"][1]], ""),
 }  # fmt: skip

@@ -14,7 +14,7 @@ REASONS = (ROOT / "docs/reference/reasons.md").read_text()
 INTERNAL_KEYS = {
     *("claim", "in-use", "holder", "owner", "owner-uid", "retained-from", "extensions", "schemas", "rotated"),
     *("controller", "assignment", "assignment-uid", "draining", "watch-namespaces", "rate-shares", "lock", "lock-data"),
-    *("emulator", "shard", "phase", "grantee", "bulk-grantee", "previous-version"),
+    *("emulator", "shard", "phase", "grantee", "bulk-grantee", "previous-version", "database", "role", "labels"),
 }
 """Finalizers, labels and annotations that Freehold sets for itself."""
 

@@ -20,13 +20,13 @@ def test_foreground_deletion_keeps_retained_secrets_in_both_namespaces(tenant: C
     guest.apply(DATABASES, "app", spec={"clusterRef": reference, "databases": entries})
     guest.wait_for_reason("app", "SecretsReady", "SecretsCreated", DATABASES)
     kept, deleted = (DatabaseNames(guest.namespace, "app", each, tenant.namespace) for each in ("kept", "gone"))
-    data = tenant.wait_for(SECRETS, kept.role_secret("rw")).raw["data"]
+    secrets = [(tenant, kept.role_secret("rw")), (guest, kept.application_secret("rw"))]
+    before = [each.wait_for(SECRETS, name).raw["data"] for each, name in secrets]
+    assert before[0]["password"] == before[1]["password"]
     guest.delete(DATABASES, "app", "--cascade=foreground")
     guest.wait_deleted(DATABASES, "app")
-    for retained in (
-        tenant.wait_for(SECRETS, kept.role_secret("rw")),
-        guest.wait_for(SECRETS, kept.application_secret("rw")),
-    ):
+    for (each, name), data in zip(secrets, before, strict=True):
+        retained = each.wait_for(SECRETS, name)
         assert (retained.raw["data"], retained.annotations[RETAINED_FROM_ANNOTATION]) == (
             data,
             f"{guest.namespace}/app",

@@ -135,14 +135,12 @@ _RESERVED_SCHEMAS = frozenset({"public", "information_schema"})
 MAX_IDENTIFIER_BYTES = 63
 """PostgreSQL truncates longer names without an error, so that two names could refer to one object."""
 
-Identifier = Annotated[str, StringConstraints(pattern=r"^[^\x00-\x1f\x7f]+$", max_length=MAX_IDENTIFIER_BYTES)]
-"""The exact name of a database, role or schema. It is always quoted in SQL."""
+Identifier = Annotated[str, StringConstraints(pattern="^[ -~]+$", max_length=MAX_IDENTIFIER_BYTES)]
+"""The exact name of a database, role or schema, in printable ASCII. It is always quoted in SQL.
 
-
-def _length_error(label: str, name: str) -> str | None:
-    size = len(name.encode())
-    problem = f"has {size} bytes, but PostgreSQL allows {MAX_IDENTIFIER_BYTES}"
-    return f"{label} name {name} {problem}; set a shorter name" if size > MAX_IDENTIFIER_BYTES else None
+Only ASCII has the same bytes in every encoding. A session converts other characters to the encoding of its database,
+but roles and databases are shared and looked up by their bytes. The result could be the name of another tenant's role.
+"""
 
 
 def role_name_error(name: str) -> str | None:
@@ -150,8 +148,9 @@ def role_name_error(name: str) -> str | None:
 
     One reserved name makes CloudNativePG reject all roles.
     """
-    if error := _length_error("role", name):
-        return error
+    if len(name) > MAX_IDENTIFIER_BYTES:
+        problem = f"has {len(name)} characters, but PostgreSQL allows {MAX_IDENTIFIER_BYTES}"
+        return f"role name {name} {problem}; set a shorter name"
     if name in _RESERVED_ROLES:
         return f"role name {name} is reserved by PostgreSQL or CloudNativePG; choose another name"
     prefix = next((each for each in _RESERVED_PREFIXES if name.startswith(each)), None)
@@ -159,7 +158,7 @@ def role_name_error(name: str) -> str | None:
 
 
 def database_name_error(name: str) -> str | None:
-    """Return an error if the database name is reserved, too long or unsafe, otherwise None.
+    """Return an error if the database name is reserved or unsafe, otherwise None.
 
     CloudNativePG 1.30 appends the name to the superuser's connection string without quoting (`ConnectionPool.GetDsn`).
     A name such as `a dbname=b` would make it work in another database.
@@ -171,14 +170,14 @@ def database_name_error(name: str) -> str | None:
             f"CloudNativePG cannot connect to database {quote(name)}, because the name has a space or a backslash, or "
             "starts with an apostrophe; choose another name, or rename an existing database with ALTER DATABASE"
         )
-    return _length_error("database", name)
+    return None
 
 
 def schema_name_error(name: str) -> str | None:
-    """Return an error if the schema name is reserved or too long, otherwise None."""
+    """Return an error if the schema name is reserved, otherwise None."""
     if name in _RESERVED_SCHEMAS or name.startswith("pg_"):
         return f"{name} is a built-in schema of PostgreSQL; remove it"
-    return _length_error("schema", name)
+    return None
 
 
 AccessMode = Literal["rw", "ro"]

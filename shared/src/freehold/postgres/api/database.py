@@ -197,8 +197,8 @@ class DatabaseDefinition(Model):
     )
 
     name: Annotated[Identifier, Content.OWN_NAME]
-    """Name of the database, up to 63 bytes. Case-sensitive. It must not contain spaces or backslashes, or start with an
-    apostrophe.
+    """Name of the database, up to 63 ASCII characters. Case-sensitive. It must not contain spaces or backslashes, or
+    start with an apostrophe.
     """
     deletion_policy: Literal["Delete", "Retain"] | None = None
     """Whether the database and its roles are dropped or retained when the resource is deleted or no longer lists the

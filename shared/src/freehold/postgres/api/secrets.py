@@ -23,7 +23,7 @@ ENCODED_VARIABLES = {f"{key}-encoded": key for key in ("username", "password", "
 """Template variables with a percent-encoded value, and the key that each is derived from."""
 
 _VARIABLES = (*FIXED_KEYS, *ENCODED_VARIABLES)
-_REFERENCE = re.compile(r"\$\$|\$\(([^)]*)\)")
+_REFERENCE = re.compile(r"\$\$|\$\(([^$)]*)\)")
 """The syntax of variable references in a container's `env`: `$(name)`, and `$$` for a dollar sign."""
 
 _MAX_REFERENCES = 16

@@ -34,7 +34,7 @@ _BINDING_TYPE = "postgresql"
 _MAX_PASSWORD_BYTES = 1024
 """Limit for a user-provided password, which an application Secret repeats in many keys."""
 
-_PASSWORD_HASH = re.compile(r"md5[0-9a-f]{32}|SCRAM-SHA-256\$\d+:.+\$.+:.+")
+_PASSWORD_HASH = re.compile(r"md5[0-9a-f]{32}|SCRAM-SHA-256\$\d+:[^$]+\$[^:]+:.+")
 """A user-provided password in this form is stored as the hash of another password (see "pg_authid")."""
 
 _PGBOUNCER_DATABASES = ("pgbouncer", "*")

@@ -48,6 +48,12 @@ def test_database_and_each_role_are_claimed() -> None:
         ({"name": "app", "rwRoleName": "cnpg_metrics_exporter"}, ["rwRoleName"]),
         ({"name": "app", "rwRoleName": "public"}, ["rwRoleName"]),
         ({"name": "app", "schemas": ["audit", "public", "pg_temp"]}, ["schemas[1]", "schemas[2]"]),
+        ({"name": "a dbname=b"}, ["name"]),
+        ({"name": "a\\b"}, ["name"]),
+        ({"name": "'a'"}, ["name"]),
+        ({"name": "d" * 58}, ["adminRoleName"]),
+        ({"name": "d" * 63, "adminRoleName": "a" * 63, "rwRoleName": "b"}, []),
+        ({"name": "App_production-2", "rwRoleName": "jo@example.com", "schemas": ["My schema"]}, []),
         ({"name": "pgbouncer"}, []),
         ({"name": "template2", "adminRoleName": "PG_admin"}, []),
     ],
@@ -68,6 +74,12 @@ def test_reserved_names_are_rejected(database: dict[str, Any], paths: list[str])
 def test_duplicate_role_name_is_rejected(databases: list[dict[str, Any]]) -> None:
     (error,) = DATABASE.validate(spec_of(*databases))
     assert "; choose another name" in error
+
+
+@pytest.mark.parametrize("field", ["name", "adminRoleName", "rwRoleName", "roRoleName"])
+def test_name_that_another_encoding_turns_into_a_different_name_is_rejected(field: str) -> None:
+    with pytest.raises(ValidationError, match=field):
+        spec_of({"name": "app", "encoding": "LATIN1", field: "café".encode().decode("latin-1")})
 
 
 def test_two_extensions_in_one_item_are_rejected() -> None:

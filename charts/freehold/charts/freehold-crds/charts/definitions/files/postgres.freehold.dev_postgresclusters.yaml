@@ -476,7 +476,7 @@ spec:
                     roles:
                       items:
                         maxLength: 63
-                        pattern: ^[^\x00-\x1f\x7f]+$
+                        pattern: ^[ -~]+$
                         type: string
                       maxItems: 300
                       type: array

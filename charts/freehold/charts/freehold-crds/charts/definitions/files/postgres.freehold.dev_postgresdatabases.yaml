@@ -95,10 +95,10 @@ spec:
                   description: A database and its roles.
                   properties:
                     name:
-                      description: Name of the database, up to 63 bytes. Case-sensitive. It must not contain spaces or backslashes,
-                        or start with an apostrophe.
+                      description: Name of the database, up to 63 ASCII characters. Case-sensitive. It must not contain spaces
+                        or backslashes, or start with an apostrophe.
                       maxLength: 63
-                      pattern: ^[^\x00-\x1f\x7f]+$
+                      pattern: ^[ -~]+$
                       type: string
                     deletionPolicy:
                       enum:
@@ -118,12 +118,12 @@ spec:
                       default: fail-if-exists
                     adminRoleName:
                       maxLength: 63
-                      pattern: ^[^\x00-\x1f\x7f]+$
+                      pattern: ^[ -~]+$
                       type: string
                       description: Name of the role that owns the database. Defaults to the database name followed by _admin.
                     rwRoleName:
                       maxLength: 63
-                      pattern: ^[^\x00-\x1f\x7f]+$
+                      pattern: ^[ -~]+$
                       type: string
                       description: Name of the read-write role for applications. Defaults to the database name followed by
                         _rw.
@@ -133,13 +133,13 @@ spec:
                       default: false
                     roRoleName:
                       maxLength: 63
-                      pattern: ^[^\x00-\x1f\x7f]+$
+                      pattern: ^[ -~]+$
                       type: string
                       description: Name of the read-only role. Defaults to the database name followed by _ro.
                     schemas:
                       items:
                         maxLength: 63
-                        pattern: ^[^\x00-\x1f\x7f]+$
+                        pattern: ^[ -~]+$
                         type: string
                       maxItems: 50
                       type: array

@@ -50,6 +50,7 @@ nav:
       - guides/tables.md
       - guides/confirming-changes.md
       - guides/postgresql.md
+      - guides/postgresql-applications.md
       - guides/gitops.md
       - guides/renaming.md
       - guides/new-cluster.md

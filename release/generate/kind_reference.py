@@ -58,6 +58,7 @@ _CLASS_DESTINATIONS: Destinations = {
     "cnpg.backup.barmanObjectStore.retentionPolicy": ("ObjectStore", "spec.retentionPolicy"),
     "cnpg.storageClass": ("Cluster", "spec.storage.storageClass"),
     "cnpg.walStorageClass": ("Cluster", "spec.walStorage.storageClass"),
+    "cnpg.sharedPreloadLibraries": ("Cluster", "spec.postgresql.shared_preload_libraries"),
     "cnpg.affinity": ("Cluster", "spec.affinity"),
     "cnpg.topologySpreadConstraints": ("Cluster", "spec.topologySpreadConstraints"),
 }
@@ -77,6 +78,7 @@ _DATABASE_DESTINATIONS: Destinations = {
     "clusterRef": ("Database", "spec.cluster"),
     "databases[].name": ("Database", "spec.name"),
     "databases[].adminRoleName": ("Database", "spec.owner"),
+    "databases[].extensionOptions": ("Database", "spec.extensions"),
     "databases[].rwRoleName": _MANAGED_ROLES,
     "databases[].readOnlyRole": _MANAGED_ROLES,
     "databases[].roRoleName": _MANAGED_ROLES,

@@ -225,6 +225,19 @@ rules:
 {{- end }}
 {{- if .Values.postgres.enabled }}
 ---
+# Aggregated into the role of a Service Binding controller (servicebinding.io), which reads status.binding.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $fullname }}-service-binding
+  labels:
+    servicebinding.io/controller: "true"
+    {{- $labels | nindent 4 }}
+rules:
+  - apiGroups: [postgres.freehold.dev]
+    resources: [postgresdatabases]
+    verbs: [get, list, watch]
+---
 # Child objects of the PostgreSQL kinds: CloudNativePG and Barman Cloud objects, password Secrets and endpoint
 # ConfigMaps. Bound in each of postgres.namespaces, or cluster-wide with postgres.allNamespaces.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -162,6 +162,15 @@ def test_editing_classes_requires_dedicated_role(enabled: Release) -> None:
         assert verbs == READ
 
 
+def test_service_binding_controller_can_discover_and_read_databases(enabled: Release) -> None:
+    labels = enabled.get("crd", DATABASES.crd_name)["metadata"]["labels"]
+    assert (labels["servicebinding.io/provisioned-service"], labels["app.kubernetes.io/name"]) == ("true", "freehold")
+    role = enabled.get("clusterrole", "freehold-service-binding")
+    assert role["metadata"]["labels"]["servicebinding.io/controller"] == "true"
+    (rule,) = role["rules"]
+    assert (rule["apiGroups"], rule["resources"], set(rule["verbs"])) == ([DATABASES.group], [DATABASES.plural], READ)
+
+
 def test_webhook_rules_cover_cluster_scoped_classes(release: Release) -> None:
     [configuration] = of_kind(release.manifests(), "ValidatingWebhookConfiguration")
     webhook, _ = configuration["webhooks"]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
@@ -13,7 +14,11 @@ from freehold.base import context
 from freehold.base.sql import keywords
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.kube.client import KubeClient
-from freehold.postgres.api.children import CNPG_CLUSTERS
+from freehold.kube.objects import Object
+from freehold.postgres.api.children import CNPG_CLUSTERS, ChildOwner
+from freehold.postgres.api.common import DATABASES, DatabaseNames
+from freehold.postgres.api.database import DatabaseDefinition
+from freehold.postgres.cnpg import secrets
 from freehold.postgres.sql import catalog
 from freehold.postgres.sql.catalog import Catalog, CatalogObject, PrivilegeRow
 from freehold.postgres.sql.statements import drop_database_statements
@@ -105,6 +110,43 @@ async def test_catalog_reports_schemas_and_extensions(login: SuperuserLogin) -> 
     )
     assert observed.schema_owner("public") is not None
     assert (observed.has_extension("plpgsql"), observed.has_extension("pgcrypto")) == (True, False)
+
+
+async def test_catalog_reports_schema_and_version_of_extension(login: SuperuserLogin) -> None:
+    await run(login, "CREATE SCHEMA addons", "CREATE EXTENSION citext SCHEMA addons VERSION '1.4'")
+    rows = await SQL.query(login, "postgres", catalog.build_privileges_query(()))
+    observed = Catalog(PrivilegeRow(*each) for each in rows)
+    assert observed.has_extension("citext", "addons", "1.4")
+    assert not observed.has_extension("citext", "public", "1.4")
+    assert not observed.has_extension("citext", "addons", "1.5")
+
+
+async def test_ping_checks_password_and_certificate(login: SuperuserLogin) -> None:
+    await SQL.ping(login, "postgres")
+    with pytest.raises(SqlError, match="28P01"):
+        await SQL.ping(replace(login, password="wrong"), "postgres")
+    with pytest.raises(SqlError, match="08001"):
+        await SQL.ping(replace(login, host="127.0.0.1"), "postgres")
+
+
+@pytest.mark.parametrize(
+    ("database", "role", "password"),
+    [("app_production", "app_production_rw", "s3cret"), ("A/b?host=c#%41", "jo @x:/?", "p@ss:/?#%41 &é")],
+)
+async def test_application_logs_in_with_only_the_uri_of_its_secret(
+    login: SuperuserLogin, monkeypatch: pytest.MonkeyPatch, database: str, role: str, password: str
+) -> None:
+    await run(login, f"CREATE ROLE \"{role}\" LOGIN PASSWORD '{password}'")
+    await run(login, f'CREATE DATABASE "{database}"')
+    monkeypatch.setattr(secrets, "POSTGRES_PORT", login.port)
+    declared = DatabaseDefinition(name=database, rw_role_name=role).role_secrets[1]
+    names, owner = DatabaseNames("shop", "app", database, "dbs"), ChildOwner(DATABASES, "shop", "app", "1")
+    source = Object(secrets.build_role_secret(names, declared, password, owner))
+    secret = secrets.build_application_secret(source, names, declared, secrets.Hosts(login.host), owner)
+    async with await psycopg.AsyncConnection.connect(base64.b64decode(secret["data"]["uri"]).decode()) as connection:
+        cursor = await connection.execute("SELECT current_database(), current_user")
+        assert await cursor.fetchall() == [(database, role)]
+        assert connection.pgconn.ssl_in_use
 
 
 async def test_catalog_query_ignores_undeclared_schemas(login: SuperuserLogin) -> None:

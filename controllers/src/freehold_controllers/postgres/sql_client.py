@@ -32,6 +32,9 @@ _SESSION_SETTINGS = {
 _MAX_CONNECTION_SECONDS = 90
 """Maximum lifetime of a connection. `statement_timeout` does not cover a commit that waits for standbys."""
 
+_MAX_PING_SECONDS = 10
+"""The same for a ping. PgBouncer queues a query for two minutes if it has no connection to its server."""
+
 
 @dataclass(frozen=True, slots=True)
 class SuperuserLogin:
@@ -55,13 +58,16 @@ class SqlError(Exception):
 
 
 class SqlClient(Protocol):
-    """Runs SQL on PostgreSQL servers. Both methods raise `SqlError`."""
+    """Runs SQL on PostgreSQL servers. All methods raise `SqlError`."""
 
     async def query(self, login: SuperuserLogin, database: str, query: Sql) -> Sequence[Sequence[Any]]:
         """Run a query and return its rows."""
 
     async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
         """Run statements atomically. A statement that cannot run in a transaction block must be the only one."""
+
+    async def ping(self, login: SuperuserLogin, database: str) -> None:
+        """Log in and wait for the answer to a query. `login.host` may be a pooler or a standby."""
 
 
 class PsycopgClient:
@@ -84,11 +90,20 @@ class PsycopgClient:
             # A single query string runs as one transaction (see "Multiple Statements in a Simple Query").
             await connection.execute(";\n".join(each.text for each in statements).encode())
 
+    async def ping(self, login: SuperuserLogin, database: str) -> None:
+        """Log in and wait for the answer to a query. A pooler may accept a login without reaching its server."""
+        async with _connection(login, database, pooled=True) as connection:
+            # PgBouncer does not pass on the session settings, so this query must not look up any name.
+            await connection.execute("SELECT 1")
+
 
 @asynccontextmanager
-async def _connection(login: SuperuserLogin, database: str) -> AsyncIterator[psycopg.AsyncConnection]:
+async def _connection(
+    login: SuperuserLogin, database: str, *, pooled: bool = False
+) -> AsyncIterator[psycopg.AsyncConnection]:
+    seconds = _MAX_PING_SECONDS if pooled else _MAX_CONNECTION_SECONDS
     try:
-        async with asyncio.timeout(_MAX_CONNECTION_SECONDS), await _connect(login, database) as connection:
+        async with asyncio.timeout(seconds), await _connect(login, database, pooled=pooled) as connection:
             yield connection
     except psycopg.Error as error:
         raise SqlError(error.sqlstate or sqlstates.infer_sqlstate(str(error))) from None
@@ -96,7 +111,7 @@ async def _connection(login: SuperuserLogin, database: str) -> AsyncIterator[psy
         raise SqlError(None) from None
 
 
-async def _connect(login: SuperuserLogin, database: str) -> psycopg.AsyncConnection:
+async def _connect(login: SuperuserLogin, database: str, *, pooled: bool) -> psycopg.AsyncConnection:
     # libpq reads the CA only from a file, and the container's file system is read-only.
     with os.fdopen(os.memfd_create("ca.crt"), "wb", buffering=0) as ca_file:
         ca_file.write(login.ca.encode())
@@ -110,13 +125,13 @@ async def _connect(login: SuperuserLogin, database: str) -> psycopg.AsyncConnect
             sslrootcert=f"/proc/self/fd/{ca_file.fileno()}",
             gssencmode="disable",
             # A standby's catalog may lag and make an existing database appear missing.
-            target_session_attrs="primary",
+            target_session_attrs="any" if pooled else "primary",
             connect_timeout=_CONNECT_TIMEOUT_SECONDS,
             keepalives_idle=_CONNECT_TIMEOUT_SECONDS,
             keepalives_interval=1,
             tcp_user_timeout=_TCP_TIMEOUT_SECONDS * 1000,
             application_name="freehold",
             client_encoding="UTF8",
-            options=" ".join(f"-c {name}={value}" for name, value in _SESSION_SETTINGS.items()),
+            options="" if pooled else " ".join(f"-c {name}={value}" for name, value in _SESSION_SETTINGS.items()),
             autocommit=True,
         )

@@ -121,7 +121,7 @@ async def extensions_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
     if (cluster := await _read_parent(subject)) is None:
         return
     spec = cluster.parsed(PostgresClusterSpec)
-    denials = (extension_denial(spec, cluster.key, each.extensions) for each in subject.spec.databases)
+    denials = (extension_denial(spec, cluster.key, each) for each in subject.spec.databases)
     if errors := [f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each]:
         yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject), reason="ExtensionNotAllowed")
 

@@ -159,6 +159,7 @@ class Resource:
         name_rules: CEL rules on `self.metadata.name`.
         selectable: JSONPaths that field selectors may use (Kubernetes 1.31 and later).
         field_notes: Pairs of a spec field and a sentence that is appended to its description.
+        labels: Labels of the CustomResourceDefinition, as pairs of key and value.
     """
 
     path: ResourceType
@@ -171,6 +172,7 @@ class Resource:
     categories: tuple[str, ...] = ("freehold",)
     selectable: tuple[str, ...] = ()
     field_notes: tuple[tuple[str, str], ...] = ()
+    labels: tuple[tuple[str, str], ...] = ()
 
     @property
     def kind(self) -> str:

@@ -53,7 +53,8 @@ def build_crd(resource: Resource) -> dict[str, Any]:
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
-        "metadata": {"name": path.crd_name},
+        # The chart merges its own labels as text, and needs these to come first.
+        "metadata": _without_empty({"labels": dict(resource.labels), "name": path.crd_name}),
         "spec": {
             "group": path.group,
             "scope": "Namespaced" if path.namespaced else "Cluster",

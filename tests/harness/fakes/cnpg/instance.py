@@ -44,6 +44,7 @@ class Database:
     template: bool = False
     schemas: set[str] = field(default_factory=lambda: {"public"})
     extensions: set[str] = field(default_factory=set)
+    extension_options: dict[str, dict[str, str]] = field(default_factory=dict)
     grants: set[tuple[str, ...]] = field(default_factory=lambda: {PUBLIC_CONNECT})
 
     def admits(self, role: str) -> bool:
@@ -155,6 +156,9 @@ class Instance:
             for each in items:
                 (existing.discard if each.get("ensure") == "absent" else existing.add)(each["name"])
             status[part] = [{"name": each["name"], "applied": True} for each in items]
+        for each in resource.spec.get("extensions", ()):
+            options = {key: each[key] for key in ("schema", "version") if key in each}
+            database.extension_options.setdefault(each["name"], {}).update(options)
         return finalizer_patch | {"status": status}
 
     def _drop(self, resource: Object) -> dict[str, Any]:

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from freehold.base.sql import Sql
-from freehold.postgres.api.children import CNPG_CLUSTERS
+from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS
 from freehold.postgres.sql import catalog, privileges, statements
 from freehold_controllers.postgres.sql_client import SqlError, SuperuserLogin
 from tests.harness.fakes.cnpg.api_server import FakeApiServer
@@ -29,7 +30,7 @@ class FakeSqlClient:
     faults.
 
     Attributes:
-        errors: SQLSTATE by database name. Every request to these databases fails.
+        errors: SQLSTATE by name of a database or Pooler. Every request to these fails.
     """
 
     def __init__(self, api: FakeApiServer, cnpg: FakeOperator) -> None:
@@ -62,6 +63,14 @@ class FakeSqlClient:
             _execute(instance, instance.databases[database], each.text.replace('"', ""))
         self._api.writes.append(("sql", database, "; ".join(each.text for each in statements)))
 
+    async def ping(self, login: SuperuserLogin, database: str) -> None:
+        name, namespace, *_ = login.host.split(".")
+        if name in self.errors:
+            raise SqlError(self.errors[name])
+        if pooler := self._api.find(POOLERS, name, namespace):
+            login = replace(login, host=f"{pooler.spec['cluster']['name']}-rw.{namespace}")
+        self._connect(login, database)
+
     def _connect(self, login: SuperuserLogin, database: str) -> Instance:
         service, namespace, *_ = login.host.split(".")
         cluster = self._api.find(CNPG_CLUSTERS, service.removesuffix("-rw"), namespace)
@@ -81,7 +90,9 @@ def _privileges(database: Database) -> Iterator[tuple[Any, ...]]:
     yield "DATABASE", "", database.owner, None, None, False, 1
     yield "DATABASE", "", database.owner, database.owner, "CONNECT", True, 1
     yield from (("SCHEMA", each, database.owner, None, None, False, 1) for each in database.schemas)
-    yield from (("EXTENSION", "", "", each, None, False, 1) for each in database.extensions)
+    for each in database.extensions:
+        options = database.extension_options.get(each, {})
+        yield "EXTENSION", "", options.get("schema", "public"), each, options.get("version", "1.0"), False, 1
     grants = [each for each in database.grants if each[1] in ("", *database.schemas)]
     yield from {(scope, schema, creator, None, None, False, 1) for scope, schema, creator, _, _ in grants if creator}
     yield from ((*each, False, 1) for each in grants)

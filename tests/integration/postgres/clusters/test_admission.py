@@ -135,7 +135,7 @@ def test_cluster_with_longest_name_gets_servers_poolers_and_backups(tenant: Clus
     names = ClusterNames(tenant.namespace, "o" * MAX_NAME_LENGTH)
     tenant.apply_class(connectionPooler={"instances": 1}, backup={"volumeSnapshot": {}})
     tenant.apply_cluster(names.cluster, connectionPooler={"enabled": True}, backup=NIGHTLY)
-    tenant.wait_for_reason(names.cluster, "PoolerReady", "AllInstancesReady")
+    tenant.wait_for_reason(names.cluster, "PoolerReady", "PoolerLoginPending")
     tenant.wait_for(SCHEDULED_BACKUPS, names.snapshot_backup, lambda each: each.status.get("lastCheckTime"))
     yesterday = {"lastCheckTime": (datetime.now(UTC) - timedelta(days=1)).strftime("%FT%TZ")}
     tenant.patch(SCHEDULED_BACKUPS, names.snapshot_backup, {"status": yesterday}, status=True)

@@ -47,7 +47,7 @@ CLASS: Mapping[str, Any] = {
     },
     "cnpg": {"connectionPooler": {}, "backup": {"volumeSnapshot": {}, "barmanObjectStore": STORE}},
 }
-ENTRY: Mapping[str, Any] = {"name": "app", "localeProvider": "icu"}
+ENTRY: Mapping[str, Any] = {"name": "app", "localeProvider": "icu", "extensions": ["citext"]}
 
 SETTINGS: Mapping[str, Any] = {
     "instances": 2,
@@ -79,6 +79,7 @@ VALUES: Mapping[str, Mapping[str, Any]] = {
         "cnpg.backup.volumeSnapshot": {"className": "fast"},
         "cnpg.backup.barmanObjectStore": {**STORE, "destinationPath": "s3://other"},
         "cnpg.backup.barmanObjectStore.retentionPolicy": "7d",
+        "cnpg.sharedPreloadLibraries": ["timescaledb"],
         "cnpg.storageClass": "fast",
         "cnpg.walStorageClass": "fast",
         "cnpg.affinity": {"nodeSelector": {"disk": "fast"}},
@@ -99,6 +100,7 @@ VALUES: Mapping[str, Mapping[str, Any]] = {
         "databases[].adminRoleName": "boss",
         "databases[].schemas": ["audit"],
         "databases[].extensions": ["pgcrypto"],
+        "databases[].extensionOptions": [{"name": "citext", "version": "1.6"}],
         "databases[].localeProvider": "builtin",
         "databases[].isTemplate": True,
         "databases[].allowConnections": True,

@@ -3,6 +3,6 @@
 {{- $metadata := include "freehold-crds.metadata" . }}
 {{- range .Subcharts.definitions.Files.Glob "files/*.yaml" }}
 ---
-{{ toString . | replace "\nmetadata:\n" $metadata }}
+{{ toString . | replace "\nmetadata:\n  labels:\n" "\nmetadata:\n" | replace "\nmetadata:\n" $metadata }}
 {{- end }}
 {{- end }}

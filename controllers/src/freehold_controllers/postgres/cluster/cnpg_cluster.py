@@ -108,7 +108,7 @@ async def apply_parameters(ctx: ClusterReconcileContext) -> None:
         ReconcileError: CloudNativePG rejected the parameters, or another field manager set conflicting values.
     """
     live = ctx.require_owned_cluster()
-    plan = parameters.plan_parameters(ctx.desired.settings.postgresql_config or {}, live)
+    plan = parameters.plan_parameters(ctx.desired.parameters, live)
     if plan.apply is not None:
         body = parameters.build_apply_body(plan.apply, live)
         with translate_write_errors("spec.postgresqlConfig", "ParametersRejected"):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 from freehold.api.annotations import BACKUP_ANNOTATION, RESTART_ANNOTATION, SWITCHOVER_ANNOTATION
@@ -23,6 +24,8 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import child_ownership, translate_write_errors
 from freehold_controllers.postgres.cluster.cnpg_cluster import OBJECT_STORE_READY, SECRETS_READY
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
+from freehold_controllers.postgres.database.cluster_context import get_primary_client
+from freehold_controllers.postgres.database.cnpg import CnpgCluster
 
 POOLER_READY, BACKUP_READY, CONFIG_MAPS_READY = "PoolerReady", "BackupReady", "ConfigMapsReady"
 """Condition types."""
@@ -52,7 +55,7 @@ async def reconcile_object_store(ctx: ClusterReconcileContext) -> None:
 
 
 async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
-    """Reconcile the Poolers."""
+    """Reconcile the Poolers, and check that each accepts a login."""
     live = ctx.require_owned_cluster()
     desired = connectivity.build_poolers(ctx.desired, ctx.owner)
     names = (ctx.names.pooler("rw"), ctx.names.pooler("ro"))
@@ -75,7 +78,31 @@ async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
         raise ReconcileError(
             "PoolerSANsPending", "the server certificate does not include the pooler names yet", waiting=True
         )
+    if not ctx.spec.hibernated:
+        await _log_in_through_poolers(ctx, live)
     ctx.status.set_true(POOLER_READY, "AllInstancesReady", "all poolers are ready")
+
+
+async def _log_in_through_poolers(ctx: ClusterReconcileContext, live: Object) -> None:
+    """Log in through each pooler. A Pooler's status only counts its pods, whether they work or not."""
+    cnpg = CnpgCluster(ctx.children, live)
+    if not cnpg.available or ("ro" in ctx.desired.poolers and not connectivity.has_ready_standby(live)):
+        raise ReconcileError("PoolerLoginPending", "waiting for the instances that the poolers use", waiting=True)
+    primary = await get_primary_client(ctx.deps, ctx.key, ctx.status.current, cnpg)
+    for access in ctx.desired.poolers:
+        login = replace(primary.login, host=ctx.names.host(ctx.names.pooler(access)))
+        try:
+            await replace(primary, login=login, password_pending=False).ping()
+        except ReconcileError as error:
+            # The pooler is not at fault if the primary also refuses, as it does just after a password change.
+            await primary.ping()
+            remedy = "if this persists, check the pooler's pods and log, and that NetworkPolicies and pgHBA allow it"
+            raise ReconcileError(
+                "PoolerLoginPending" if error.waiting else "PoolerLoginFailed",
+                f"cannot log in through {error.message}; {remedy}",
+                retryable=True,
+                waiting=error.waiting,
+            ) from error
 
 
 async def reconcile_backups(ctx: ClusterReconcileContext) -> None:

@@ -60,6 +60,11 @@ class PrimaryClient:
             with self._translate_errors():
                 await self.deps.sql.execute(self.login, database, statements)
 
+    async def ping(self) -> None:
+        """Log in and run a query that changes nothing. The host may be a pooler."""
+        with self._translate_errors():
+            await self.deps.sql.ping(self.login, _MAINTENANCE_DATABASE)
+
     @contextmanager
     def _translate_errors(self) -> Iterator[None]:
         try:

@@ -18,6 +18,7 @@ from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildO
 from freehold.postgres.api.cluster import ManagedRolesStatus
 from freehold.postgres.api.common import DATABASES, ClusterNames, DatabaseNames, ObjectReference
 from freehold.postgres.api.database import DatabaseDefinition
+from freehold.postgres.api.parameters import live_parameters
 from freehold.postgres.cnpg import connectivity, database, ownership, phases
 from freehold.postgres.cnpg.database import DatabaseProgress
 from freehold.postgres.cnpg.ownership import metadata_patch
@@ -57,6 +58,11 @@ class CnpgCluster:
     def primary_instance(self) -> str | None:
         """Name of the instance that is the primary, or None if there is none yet."""
         return self.live.status.get("currentPrimary")
+
+    @property
+    def parameter_names(self) -> frozenset[str]:
+        """Names of the PostgreSQL parameters that are set."""
+        return frozenset(live_parameters(self.live))
 
     @property
     def ca_secret(self) -> str | None:

@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from freehold.postgres.api.cluster import adoption_denial, extension_denial
 from freehold.postgres.api.common import LocalReference
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition, RoleStatus
+from freehold.postgres.api.parameters import disabled_extensions
 from freehold.postgres.cnpg import roles, secrets
 from freehold.postgres.sql import catalog
 from freehold.postgres.sql.catalog import Catalog, OwnershipState, PrivilegeRow
@@ -214,10 +215,20 @@ def _require_roles_ready(database: DatabaseContext) -> None:
     )
 
 
+def _require_extensions_usable(cluster: ClusterContext, entry: DatabaseDefinition) -> None:
+    server = cluster.server()
+    if denial := extension_denial(server.spec, cluster.key, entry):
+        raise ReconcileError("ExtensionNotAllowed", denial)
+    if disabled := disabled_extensions(entry.extensions or (), server.cnpg.parameter_names):
+        remedy = "remove it, or ask the owner of the cluster's class to add it to cnpg.sharedPreloadLibraries"
+        raise ReconcileError(
+            "ExtensionNotPreloaded", f"extensions: {cluster.key} does not preload {', '.join(disabled)}; {remedy}"
+        )
+
+
 async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     cnpg_databases, names, owner = database.cluster.cnpg_databases, database.names, database.owner
-    if denial := extension_denial(database.cluster.server().spec, database.cluster.key, entry.extensions):
-        raise ReconcileError("ExtensionNotAllowed", denial)
+    _require_extensions_usable(database.cluster, entry)
     observed = database.observed
     if observed is None:
         require_template_allowed(database.parent, entry.template)
@@ -274,5 +285,9 @@ def _find_drift(entry: DatabaseDefinition, owner: str, observed: Catalog) -> lis
     return [
         *([f"its owner {entry.admin_role}"] if owner != entry.admin_role else ()),
         *(f"schema {each}" for each in DatabaseAccess.from_entry(entry).missing_schemas(observed)),
-        *(f"extension {each}" for each in entry.extensions or () if not observed.has_extension(each)),
+        *(
+            f"extension {each.name}"
+            for each in entry.declared_extensions
+            if not observed.has_extension(each.name, each.schema_, each.version)
+        ),
     ]

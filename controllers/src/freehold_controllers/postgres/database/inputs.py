@@ -47,7 +47,7 @@ class ClusterInputs:
 
     def _add_server(self, server: ReachableServer) -> None:
         # A new primary may lack the latest grants.
-        self._shared.append((server.uid, server.cnpg.primary_instance))
+        self._shared.append((server.uid, server.cnpg.primary_instance, server.cnpg.parameter_names))
         for key, observed in sorted(server.observed.items()):
             self._by_key[key].append(observed)
             if observed.owner:

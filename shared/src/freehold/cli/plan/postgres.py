@@ -200,7 +200,7 @@ def _deferred_changes(effective: EffectiveSpec, live: Object | None) -> list[str
     if live is None:
         return []
     change = cluster.pending_upgrade(effective, live)
-    contested = parameters.plan_parameters(effective.settings.postgresql_config or {}, live).conflicts
+    contested = parameters.plan_parameters(effective.parameters, live).conflicts
     return [*([str(change)] if change else []), *map(str, contested)]
 
 
@@ -231,7 +231,7 @@ def _parameter_diffs(desired: DesiredObject, live: Object) -> Iterator[ObjectFie
     if desired.resource_type is not CNPG_CLUSTERS:
         return
     desired_parameters = desired.body["spec"].get("postgresql", {}).get("parameters", {})
-    actual = (live.spec.get("postgresql") or {}).get("parameters") or {}
+    actual = parameters.live_parameters(live)
     for name, value in (parameters.plan_parameters(desired_parameters, live).apply or {}).items():
         if actual.get(name) != value:
             yield ObjectFieldDiff(f"spec.postgresql.parameters.{name}", actual.get(name), value)

@@ -283,7 +283,8 @@ class PostgresClusterSpec(ClusterSettings):
     """Other namespaces whose PostgresDatabases may use this cluster. "*" allows all namespaces."""
     allowed_extensions: Annotated[list[Annotated[Extension, Content.TEXT]], Field(max_length=100)] | None = None
     """Additional extensions that PostgresDatabases may request. They are installed by the superuser. PostgreSQL's
-    trusted extensions and pg_stat_statements are always allowed.
+    trusted extensions and pg_stat_statements are always allowed. A second entry such as vector@0.8.0 lets them request
+    that version.
     """
     allowed_adoptions: Annotated[list[AllowedAdoption], Field(max_length=100)] | None = None
     """Databases and roles that PostgresDatabases in other namespaces may adopt. By default they may adopt nothing."""
@@ -381,9 +382,14 @@ and Extensions"). pg_stat_statements does not reveal one role's queries to anoth
 """
 
 
-def extension_denial(spec: PostgresClusterSpec, cluster: Key, extensions: Iterable[str] | None) -> str | None:
-    """Return the reason the cluster does not allow these extensions, or None."""
-    denied = sorted(set(extensions or ()).difference(ALWAYS_ALLOWED_EXTENSIONS, spec.allowed_extensions or ()))
+def extension_denial(spec: PostgresClusterSpec, cluster: Key, entry: DatabaseDefinition) -> str | None:
+    """Return the reason the cluster does not allow the extensions of a database, or None.
+
+    A version needs its own permission, because the superuser would run old scripts that may have known vulnerabilities.
+    """
+    restricted = [each for each in entry.declared_extensions if each.name not in ALWAYS_ALLOWED_EXTENSIONS]
+    needed = {each.name for each in restricted} | {f"{each.name}@{each.version}" for each in restricted if each.version}
+    denied = sorted(needed.difference(spec.allowed_extensions or ()))
     remedy = "remove it, or ask the cluster's owner to add it to spec.allowedExtensions"
     return f"extensions: {cluster} does not allow {', '.join(denied)}; {remedy}" if denied else None
 

@@ -149,6 +149,9 @@ class PoolerConfig(Model):
     """PgBouncer parameters. Only those supported by CloudNativePG are allowed."""
 
 
+_Library = Annotated[Text, StringConstraints(pattern=r"^[A-Za-z0-9_][A-Za-z0-9_.-]*$", max_length=63)]
+
+
 class CnpgConfig(Model):
     """CloudNativePG settings. Clusters cannot override them, and changes apply to all clusters of the class."""
 
@@ -160,6 +163,10 @@ class CnpgConfig(Model):
     """Configuration of the connection poolers. Required if a cluster enables poolers."""
     backup: BackupStorage | None = None
     """Backup destinations. Required if a cluster enables backups."""
+    shared_preload_libraries: Annotated[list[_Library], Field(max_length=20)] | None = None
+    """Libraries that the servers load at startup, such as pg_stat_statements. They must be in the image. A change
+    restarts the servers. If unset, the list in the CloudNativePG Cluster is left as it is; an empty list clears it.
+    """
     storage_class: ObjectName | None = None
     """StorageClass of the data volumes. Defaults to the default StorageClass."""
     wal_storage_class: ObjectName | None = None

@@ -13,7 +13,7 @@ from freehold.api.common import Reference, ResourceRef
 from freehold.api.markers import immutable
 from freehold.api.model import Model
 from freehold.api.resource import READY, Domain, PrinterColumn, Resource, Rule, with_cel_rules
-from freehold.api.text import Content, Names
+from freehold.api.text import Content, Names, Text
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import ClaimedIdentity
 from freehold.custom_kind import AccountReference, CustomKind
@@ -168,6 +168,21 @@ class RoleSecret:
     field: str
 
 
+class ExtensionOptions(Model):
+    """The schema and version of an extension."""
+
+    name: Annotated[Extension, Content.TEXT]
+    """Name of the extension, which must be listed in extensions."""
+    schema_: Annotated[Identifier, Content.TEXT] | None = Field(default=None, alias="schema")
+    """Schema of the extension's objects: public or one of the database's schemas. A change moves a relocatable
+    extension. If unset, a new extension uses its default schema, and an existing one is not moved.
+    """
+    version: Annotated[Text, StringConstraints(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_length=30)] | None = None
+    """Version to install or update to. For an extension from the cluster's allowedExtensions, that list must also have
+    name@version. If unset, a new extension gets its default version, and an existing one is not updated.
+    """
+
+
 class DatabaseDefinition(Model):
     """A database and its roles."""
 
@@ -222,6 +237,10 @@ class DatabaseDefinition(Model):
     """Extensions to install. Allowed are PostgreSQL's trusted extensions, pg_stat_statements and the cluster's
     allowedExtensions. Removing an extension from the list drops it.
     """
+    extension_options: Annotated[list[ExtensionOptions], Field(max_length=100)] | None = Field(
+        default=None, json_schema_extra=list_map_keys("name")
+    )
+    """Schemas and versions of extensions."""
     template: Annotated[ShortString, Names("DATABASE", "use")] | None = immutable()
     """Database to copy on creation. It must have isTemplate set or belong to this resource. Defaults to template0."""
     encoding: ShortText | None = immutable()
@@ -264,6 +283,12 @@ class DatabaseDefinition(Model):
     """Session defaults of all the database's roles, such as statement_timeout. Allowed are the parameters that a role
     can set for itself. Removing a parameter resets it.
     """
+
+    @property
+    def declared_extensions(self) -> tuple[ExtensionOptions, ...]:
+        """All extensions, each with its options."""
+        options = {each.name: each for each in self.extension_options or ()}
+        return tuple(options.get(name) or ExtensionOptions(name=name) for name in self.extensions or ())
 
     @property
     def admin_role(self) -> str:
@@ -370,7 +395,13 @@ def _describe_identity(claimed: ClaimedIdentity) -> str:
 
 
 def _validate(spec: PostgresDatabaseSpec) -> tuple[str, ...]:
-    return (*_reserved_name_errors(spec), *_duplicate_role_errors(spec), *_role_errors(spec), *_secret_errors(spec))
+    return (
+        *_reserved_name_errors(spec),
+        *_duplicate_role_errors(spec),
+        *_role_errors(spec),
+        *_secret_errors(spec),
+        *_extension_errors(spec),
+    )
 
 
 def _reserved_name_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
@@ -384,6 +415,17 @@ def _reserved_name_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
         for schema_index, schema in enumerate(entry.schemas or ()):
             if error := common.schema_name_error(schema):
                 yield f"{field_path}.schemas[{schema_index}]: {error}"
+
+
+def _extension_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
+    for index, entry in enumerate(spec.databases):
+        for position, each in enumerate(entry.extension_options or ()):
+            field_path = f"spec.databases[{index}].extensionOptions[{position}]"
+            if each.name not in (entry.extensions or ()):
+                yield f"{field_path}.name: {each.name} is not listed in extensions; add it there, or remove this item"
+            # The superuser installs extensions, and could write to any schema, including pg_catalog.
+            if each.schema_ not in (None, "public", *(entry.schemas or ())):
+                yield f"{field_path}.schema: {each.schema_} is not listed in schemas; add it there, or use public"
 
 
 def _duplicate_role_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
@@ -431,6 +473,7 @@ DATABASE = CustomKind(
         name_rules=NAME_RULES,
         categories=CATEGORIES,
         selectable=(".spec.clusterRef.name", ".spec.clusterRef.namespace"),
+        labels=(("servicebinding.io/provisioned-service", "true"),),
     ),
     domain=Domain.POSTGRES,
     account=AccountReference(CLUSTERS, referenced_cluster),

@@ -19,6 +19,7 @@ from freehold.postgres.api.cluster_class import (
     VolumeSnapshotConfig,
 )
 from freehold.postgres.api.common import AccessMode
+from freehold.postgres.api.parameters import with_library_parameters
 from freehold.postgres.api.settings import BackupSchedule, ClusterSettings, PoolerSettings, SynchronousReplication
 
 M = TypeVar("M", bound=Model)
@@ -49,6 +50,11 @@ class EffectiveSpec:
     def image(self) -> str:
         """Container image of the instances."""
         return self.settings.postgres_image or f"{versions.DEFAULT_IMAGE}:{self.version}"
+
+    @property
+    def parameters(self) -> dict[str, str]:
+        """PostgreSQL parameters, including those that the preloaded libraries need."""
+        return with_library_parameters(self.settings.postgresql_config or {}, self.cnpg.shared_preload_libraries or ())
 
     @property
     def synchronous(self) -> SynchronousReplication | None:

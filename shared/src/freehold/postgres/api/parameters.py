@@ -7,7 +7,7 @@ a separate field manager so that each key has one writer ("Server-Side Apply" in
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -44,8 +44,30 @@ FIXED_PARAMETERS = frozenset({
 PARAMETER_NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)?")
 _REMEDIES: Mapping[str, str] = {
     "synchronous_standby_names": "set synchronousReplication instead",
-    "shared_preload_libraries": "set a parameter of the extension instead, which makes CloudNativePG load it",
+    "shared_preload_libraries": "set cnpg.sharedPreloadLibraries in the class instead",
 }
+
+_MANAGED_EXTENSIONS: Mapping[str, Mapping[str, str]] = {
+    "pg_stat_statements": {"pg_stat_statements.track": "top"},
+    "pgaudit": {"pgaudit.log": "none"},
+}
+"""Extensions that CloudNativePG manages, each with one parameter at its default value.
+
+If any parameter of such an extension is set, CloudNativePG preloads it and creates it in every database. Otherwise it
+drops the extension from every database, even if it is preloaded (`InstanceReconciler.reconcileExtensions`).
+"""
+
+
+def disabled_extensions(extensions: Iterable[str], parameters: Collection[str]) -> list[str]:
+    """Return those of the extensions that CloudNativePG would drop from a Cluster with these parameters."""
+    prefixes = {name.partition(".")[0] for name in parameters if "." in name}
+    return [each for each in extensions if each in _MANAGED_EXTENSIONS and each not in prefixes]
+
+
+def with_library_parameters(parameters: Mapping[str, str], libraries: Iterable[str]) -> dict[str, str]:
+    """Return the parameters, and those that keep CloudNativePG from dropping the extensions of the libraries."""
+    defaults = (_MANAGED_EXTENSIONS[each] for each in disabled_extensions(libraries, parameters))
+    return {**parameters, **{name: value for each in defaults for name, value in each.items()}}
 
 
 def parameter_errors(parameters: Mapping[str, str], field_path: str) -> tuple[str, ...]:
@@ -86,9 +108,14 @@ class ParameterPlan:
     conflicts: tuple[ParameterConflict, ...]
 
 
+def live_parameters(live: Object) -> Mapping[str, str]:
+    """Return the parameters in the spec of a CloudNativePG Cluster."""
+    return (live.spec.get("postgresql") or {}).get("parameters") or {}
+
+
 def plan_parameters(desired: Mapping[str, str], live: Object) -> ParameterPlan:
     """Plan the change to the Cluster's parameters. Values set by other field managers are not overwritten."""
-    actual = (live.spec.get("postgresql") or {}).get("parameters") or {}
+    actual = live_parameters(live)
     others: dict[str, str] = {}
     ours: set[str] = set()
     for manager, applied, names in _parameter_managers(live):

@@ -25,6 +25,7 @@ from freehold.postgres.cnpg.diff import (
     Image,
     KeyedList,
     Leaf,
+    ListIfSet,
     Map,
     NamedItem,
     PartialMap,
@@ -141,6 +142,7 @@ CLUSTER_FIELDS = Struct(
                 "postgresql": Struct(
                     {
                         "pg_hba": Leaf(),
+                        "shared_preload_libraries": ListIfSet(),
                         "synchronous": Struct(
                             {"method": Leaf(), "number": Leaf(), "dataDurability": Leaf(default="required")},
                             absent=AbsentPolicy.REMOVE,
@@ -241,6 +243,7 @@ def build_cluster(
         enableSuperuserAccess=True,
         postgresql=omit_none(
             pg_hba=settings.pg_hba or None,
+            shared_preload_libraries=cnpg.shared_preload_libraries,
             synchronous=effective.synchronous and _dump(effective.synchronous),
         )
         or None,

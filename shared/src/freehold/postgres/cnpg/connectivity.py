@@ -68,10 +68,15 @@ def ca_secret_name(live: Object) -> str | None:
     return certificates.get("serverCASecret")
 
 
+def has_ready_standby(live: Object) -> bool:
+    """Return True if the Cluster has a ready instance besides the primary."""
+    return int(live.status.get("readyInstances") or 0) > 1
+
+
 def cluster_endpoints(effective: EffectiveSpec, names: ClusterNames, live: Object) -> dict[str, str]:
     """Return the cluster's endpoints as ConfigMap data. An unavailable endpoint has an empty value."""
     # The Cluster status names only the Service for all instances, not the standby-only one.
-    has_standbys = int(live.status.get("readyInstances") or 0) > 1
+    has_standbys = has_ready_standby(live)
     ca = ca_secret_name(live)
     data = {
         "CLUSTER_RW_ENDPOINT": names.host(names.service("rw")),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import quote, unquote
@@ -46,7 +46,9 @@ DATABASE_FIELDS = Struct(
                 "connectionLimit": ResetToDefault(default=-1),
                 "tablespace": ResetToDefault(default="pg_default"),
                 "schemas": KeyedList(Struct({"ensure": Leaf(default="present"), "owner": Leaf()})),
-                "extensions": KeyedList(Struct({"ensure": Leaf(default="present")})),
+                "extensions": KeyedList(
+                    Struct({"ensure": Leaf(default="present"), "schema": Leaf(), "version": Leaf()})
+                ),
             }
         ),
     }
@@ -64,7 +66,8 @@ def build_database(
     granted: bool = False,
 ) -> dict[str, Any]:
     """Build the Database manifest. Granting needs a connection, so `allowConnections: false` waits for `granted`."""
-    extensions, schemas = set(entry.extensions or ()), set(entry.schemas or ())
+    extensions = {each.name: {"schema": each.schema_, "version": each.version} for each in entry.declared_extensions}
+    schemas = {each: {"owner": entry.admin_role} for each in entry.schemas or ()}
     spec = omit_none(
         cluster={"name": cluster},
         name=entry.name,
@@ -87,11 +90,8 @@ def build_database(
         allowConnections=entry.allow_connections if granted else entry.allow_connections or None,
         connectionLimit=entry.connection_limit,
         tablespace=entry.tablespace,
-        schemas=_merge_items(live, "schemas", SCHEMAS_ANNOTATION, schemas, {"owner": entry.admin_role}, lambda _: None)
-        or None,
-        extensions=_merge_items(
-            live, "extensions", EXTENSIONS_ANNOTATION, extensions, {}, _removed_extension_handler(live)
-        )
+        schemas=_merge_items(live, "schemas", SCHEMAS_ANNOTATION, schemas, lambda _: None) or None,
+        extensions=_merge_items(live, "extensions", EXTENSIONS_ANNOTATION, extensions, _removed_extension_handler(live))
         or None,
     )
     # A removed extension stays in the annotation until it is dropped.
@@ -101,7 +101,7 @@ def build_database(
         if each["name"] in _managed_names(live, EXTENSIONS_ANNOTATION)
     }
     annotations = {
-        EXTENSIONS_ANNOTATION: ",".join(sorted(extensions | tracked)),
+        EXTENSIONS_ANNOTATION: ",".join(sorted(extensions.keys() | tracked)),
         SCHEMAS_ANNOTATION: ",".join(quote(each, safe="") for each in sorted(schemas)),
     }
     return build_child_in_namespace(
@@ -118,14 +118,20 @@ def _merge_items(
     live: Object | None,
     field: str,
     annotation: str,
-    desired: Iterable[str],
-    fields: Mapping[str, str],
+    desired: Mapping[str, Mapping[str, str | None]],
     on_removed: Callable[[Mapping[str, Any]], Mapping[str, Any] | None],
 ) -> list[dict[str, Any]]:
-    """Merge the desired items with foreign items. `on_removed` maps or drops our items that are no longer desired."""
+    """Merge the desired items with foreign items.
+
+    `desired` has the fields of each item by name, where None removes a field. `on_removed` maps or drops our items that
+    are no longer desired.
+    """
     existing = {each["name"]: each for each in (live.spec.get(field) if live else None) or ()}
     managed = _managed_names(live, annotation)
-    items = {name: {**existing.get(name, {}), "name": name, "ensure": "present", **fields} for name in desired}
+    items = {
+        name: omit_none(**{**existing.get(name, {}), "name": name, "ensure": "present", **fields})
+        for name, fields in desired.items()
+    }
     for name, each in existing.items():
         if name not in items and (kept := on_removed(each) if name in managed else each) is not None:
             items[name] = dict(kept)

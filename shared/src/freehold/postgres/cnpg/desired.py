@@ -57,10 +57,10 @@ def desired_cluster_objects(
 
 def _with_parameters(body: dict[str, Any], effective: EffectiveSpec) -> dict[str, Any]:
     """Add the PostgreSQL parameters, which the reconciler applies separately, to a Cluster manifest."""
-    parameters = effective.settings.postgresql_config
+    parameters = effective.parameters
     if not parameters:
         return body
-    postgresql = {**body["spec"].get("postgresql", {}), "parameters": dict(parameters)}
+    postgresql = {**body["spec"].get("postgresql", {}), "parameters": parameters}
     return {**body, "spec": {**body["spec"], "postgresql": postgresql}}
 
 

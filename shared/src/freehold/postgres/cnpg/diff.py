@@ -70,6 +70,14 @@ class Leaf:
 
 
 @dataclass(frozen=True, slots=True)
+class ListIfSet:
+    """A list that is replaced as a whole, but only if the desired object has it. An empty list clears it."""
+
+    def patch(self, desired: Any, live: Any) -> Any:
+        return UNCHANGED if desired is None or desired == (live or []) else desired
+
+
+@dataclass(frozen=True, slots=True)
 class Image:
     """A container image. A digest in the live value is ignored unless the desired value has one."""
 

@@ -29,7 +29,7 @@ class PrivilegeScope(StrEnum):
     ROLE = "ROLE"
     """The row only shows that a role exists."""
     EXTENSION = "EXTENSION"
-    """The row only shows that an extension is installed."""
+    """An installed extension, with its schema in `owned_by`, its name in `grantee` and its version in `privilege`."""
 
 
 METRICS_ROLE = "cnpg_metrics_exporter"
@@ -71,7 +71,8 @@ UNION ALL
 SELECT 'ROLE', '', '', rolname, NULL, false, 1
   FROM pg_catalog.pg_roles WHERE rolname = {metrics_role}
 UNION ALL
-SELECT 'EXTENSION', '', '', extname, NULL, false, 1 FROM pg_catalog.pg_extension
+SELECT 'EXTENSION', '', nspname, extname, extversion, false, 1
+  FROM pg_catalog.pg_extension JOIN pg_catalog.pg_namespace AS n ON n.oid = extnamespace
 """
 
 
@@ -130,9 +131,10 @@ class Catalog:
         """Return True if the role exists. The query covers only `METRICS_ROLE`."""
         return any(each.scope == PrivilegeScope.ROLE and each.grantee == role for each in self._rows)
 
-    def has_extension(self, name: str) -> bool:
-        """Return True if the extension is installed."""
-        return any(each.scope == PrivilegeScope.EXTENSION and each.grantee == name for each in self._rows)
+    def has_extension(self, name: str, schema: str | None = None, version: str | None = None) -> bool:
+        """Return True if the extension is installed. None matches any schema or version."""
+        rows = (each for each in self._rows if each.scope == PrivilegeScope.EXTENSION and each.grantee == name)
+        return any(schema in (None, each.owned_by) and version in (None, each.privilege) for each in rows)
 
     def privileges_on_all(self, target: PrivilegeTarget, grantee: str) -> frozenset[str] | None:
         """Return the privileges that a role has on every object of the target, or None if there are no objects."""

@@ -186,6 +186,28 @@ async def test_poolers_are_ready_once_certificate_includes_their_names(running: 
     assert running.ready()
 
 
+@pytest.mark.parametrize(
+    ("pooler", "sqlstate", "reason"),
+    [("orders-pooler-rw", "28P01", "PoolerLoginFailed"), ("orders-pooler-ro", None, "PoolerLoginPending")],
+)
+async def test_cluster_is_ready_only_while_each_pooler_accepts_a_login(
+    full_cluster: PostgresWorld, pooler: str, sqlstate: str | None, reason: str
+) -> None:
+    full_cluster.sql.errors[pooler] = sqlstate
+    await full_cluster.run(RESYNC)
+    assert full_cluster.condition("Ready").startswith(f"False {reason}: cannot log in through {pooler}.dbs.svc")
+    assert full_cluster.condition("Available").startswith("True")
+    full_cluster.sql.errors.clear()
+    await full_cluster.run()
+    assert full_cluster.ready()
+
+
+async def test_hibernated_cluster_converges_without_pooler_login(full_cluster: PostgresWorld) -> None:
+    full_cluster.declare(hibernated=True)
+    await full_cluster.run()
+    assert full_cluster.condition("Converged").startswith("True")
+
+
 async def test_failed_pooler_reason_is_reported(full_cluster: PostgresWorld) -> None:
     full_cluster.edit(POOLERS, "orders-pooler-rw", status={"phase": "failed", "phaseReason": "no such image"})
     await full_cluster.run(0)

@@ -86,3 +86,45 @@ def test_two_extensions_in_one_item_are_rejected() -> None:
     spec_of({"name": "app", "extensions": ["uuid-ossp", "postgis_raster-3"]})
     with pytest.raises(ValidationError, match="extensions"):
         spec_of({"name": "app", "extensions": ["pgcrypto,citext"]})
+
+
+@pytest.mark.parametrize(
+    ("options", "fields"),
+    [
+        ({"name": "citext", "schema": "audit", "version": "1.6"}, []),
+        ({"name": "citext", "schema": "public"}, []),
+        ({"name": "citext", "schema": "pg_catalog"}, ["schema"]),
+        ({"name": "dblink"}, ["name"]),
+    ],
+)
+def test_extension_options_refer_to_declared_extension_and_schema(options: dict[str, str], fields: list[str]) -> None:
+    entry = {"name": "app", "schemas": ["audit"], "extensions": ["citext"], "extensionOptions": [options]}
+    errors = DATABASE.validate(spec_of(entry))
+    assert [each.split(":")[0] for each in errors] == [
+        f"spec.databases[0].extensionOptions[0].{each}" for each in fields
+    ]
+
+
+@pytest.mark.parametrize(
+    ("settings", "problem"),
+    [
+        ({"name": "app-kv-password.rw"}, "are reserved"),
+        ({"name": "taken"}, "already used"),
+        ({"labels": {"cnpg.io/reload": "true"}}, "is reserved"),
+        ({"labels": {"freehold.dev/owner-uid": "other"}}, "is reserved"),
+        ({"labels": {"app.kubernetes.io/managed-by": "me"}}, "is reserved"),
+        ({"labels": {"a b": "c"}}, "not a valid label key"),
+        ({"templates": {"../URL": "text"}}, "not a valid key"),
+        ({"templates": {"password": "text"}}, "standard key"),
+        ({"templates": {"URL": "$(password.__class__)"}}, "unknown variable"),
+        ({"templates": {"A": "text", "B": "$(A)"}}, "unknown variable"),
+        ({"templates": {"URL": "$(host"}}, "without a closing parenthesis"),
+        ({"templates": {"URL": "$($(host))"}}, "without a closing parenthesis"),
+        ({"templates": {"URL": "$(uri)" * 17}}, "17 references"),
+    ],
+)
+def test_invalid_secret_settings_are_rejected(settings: dict[str, Any], problem: str) -> None:
+    valid = {"name": "taken", "labels": {"app.kubernetes.io/name": "shop"}, "templates": {"URL": "$$($(host))"}}
+    (error,) = DATABASE.validate(spec_of({"name": "app", "secrets": {"admin": valid, "rw": settings}}))
+    assert error.startswith(f"spec.databases[0].secrets.rw.{next(iter(settings))}: ")
+    assert problem in error

@@ -131,6 +131,16 @@ def test_extension_is_not_unlisted_based_on_stale_status() -> None:
     assert patch_for(entry(), stale) is None
 
 
+def test_extension_options_are_set_and_unset() -> None:
+    plain = entry(extensions=["citext"])
+    pinned = entry(extensions=["citext"], extensionOptions=[{"name": "citext", "schema": "public", "version": "1.6"}])
+    for before, after, options in ((plain, pinned, {"schema": "public", "version": "1.6"}), (pinned, plain, {})):
+        patch = patch_for(after, stored_database(before))
+        assert patch is not None
+        assert patch["spec"]["extensions"] == [{"name": "citext", "ensure": "present", **options}]
+        assert patch_for(after, stored_database(after)) is None
+
+
 def test_foreign_extension_is_not_dropped_or_changed() -> None:
     foreign = {"name": "vector", "ensure": "present", "version": "0.8"}
     live = stored_database(

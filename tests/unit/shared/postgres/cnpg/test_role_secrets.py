@@ -109,6 +109,56 @@ def test_new_secret_satisfies_rotation_request() -> None:
     assert not is_rotation_due(stored(build_role_secret(SAME_NAMESPACE, RW, "s3cret", OWNER, rotation_token="1")), "1")
 
 
+def application_data(password: str, hosts: Hosts = HOSTS, name: str = "kv", **templates: str) -> dict[str, str]:
+    declared = entry(name=name, secrets={"rw": {"templates": templates}}).role_secrets[1]
+    names = DatabaseNames("team", "app", name, "pg")
+    source = stored(build_role_secret(names, declared, password, OWNER))
+    body = build_application_secret(source, names, declared, hosts, OWNER)
+    return {key: decoded(body, key) for key in body["data"]}
+
+
+def test_application_secret_has_connection_details_for_primary_and_pooler() -> None:
+    assert application_data("a&b c", Hosts("primary", "pooler")) == {
+        "type": "postgresql",
+        "provider": "freehold",
+        "username": "kv_rw",
+        "password": "a&b c",
+        "host": "primary",
+        "port": "5432",
+        "dbname": "kv",
+        "database": "kv",
+        "uri": "postgresql://kv_rw:a%26b%20c@primary:5432/kv?sslmode=require",
+        "jdbc-uri": "jdbc:postgresql://primary:5432/kv?sslmode=require&user=kv_rw&password=a%26b%20c",
+        "pooler-host": "pooler",
+        "pooler-uri": "postgresql://kv_rw:a%26b%20c@pooler:5432/kv?sslmode=require",
+        "pooler-jdbc-uri": "jdbc:postgresql://pooler:5432/kv?sslmode=require&user=kv_rw&password=a%26b%20c",
+    }
+
+
+def test_database_with_name_of_pgbouncer_console_has_no_pooler_keys() -> None:
+    assert "pooler-uri" not in application_data("s3cret", Hosts("primary", "pooler"), "pgbouncer")
+
+
+@pytest.mark.parametrize("hashed", ["md5" + "0" * 32, "SCRAM-SHA-256$4096:c2FsdA==$c3RvcmVk:c2VydmVy"])
+def test_password_hash_is_not_published_as_password(hashed: str) -> None:
+    data = application_data(hashed, KEY="$(password)")
+    assert not {"password", "KEY"} & data.keys()
+    assert data["uri"].startswith("postgresql://kv_rw@")
+
+
+@pytest.mark.parametrize(
+    ("template", "expected"),
+    [
+        ("$(username):$(password-encoded)@$(dbname)", "kv_rw:%24%28host%29%5C1@kv"),
+        ("$(password)", "$(host)\\1"),
+        ("$$(port) $$$(port) $port", "$(port) $5432 $port"),
+        ("{password} {{ .password }} ${password} %(password)s", "{password} {{ .password }} ${password} %(password)s"),
+    ],
+)
+def test_template_is_plain_substitution_in_one_pass(template: str, expected: str) -> None:
+    assert application_data("$(host)\\1", KEY=template)["KEY"] == expected
+
+
 def test_config_map_has_database_and_role_names() -> None:
     body = build_database_config_map(
         entry(readOnlyRole=True), OTHER_NAMESPACE, {"CLUSTER_RW_ENDPOINT": "orders-rw.pg"}, OWNER

@@ -10,6 +10,8 @@ spec:
       image: ghcr.io/cloudnative-pg/postgresql:17
       command: [sleep, infinity]
       env:
+        - name: DATABASE_URL
+          valueFrom: {secretKeyRef: {name: app-catalog-rw, key: uri}}
         - name: PGHOST
           valueFrom: {configMapKeyRef: {name: app-catalog-config, key: CLUSTER_RW_ENDPOINT}}
         - name: PGDATABASE

@@ -461,6 +461,16 @@ spec:
                         - s3Credentials
                         type: object
                     type: object
+                  sharedPreloadLibraries:
+                    items:
+                      maxLength: 63
+                      pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                      type: string
+                    maxItems: 20
+                    type: array
+                    description: Libraries that the servers load at startup, such as pg_stat_statements. They must be in the
+                      image. A change restarts the servers. If unset, the list in the CloudNativePG Cluster is left as it
+                      is; an empty list clears it.
                   storageClass:
                     maxLength: 253
                     minLength: 1

@@ -455,7 +455,8 @@ spec:
                 maxItems: 100
                 type: array
                 description: Additional extensions that PostgresDatabases may request. They are installed by the superuser.
-                  PostgreSQL's trusted extensions and pg_stat_statements are always allowed.
+                  PostgreSQL's trusted extensions and pg_stat_statements are always allowed. A second entry such as vector@0.8.0
+                  lets them request that version.
               allowedAdoptions:
                 items:
                   description: Databases and roles that PostgresDatabases in another namespace may adopt.

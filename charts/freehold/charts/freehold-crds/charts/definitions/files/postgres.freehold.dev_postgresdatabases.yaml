@@ -2,6 +2,8 @@
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  labels:
+    servicebinding.io/provisioned-service: 'true'
   name: postgresdatabases.postgres.freehold.dev
 spec:
   group: postgres.freehold.dev
@@ -154,6 +156,38 @@ spec:
                       type: array
                       description: Extensions to install. Allowed are PostgreSQL's trusted extensions, pg_stat_statements
                         and the cluster's allowedExtensions. Removing an extension from the list drops it.
+                    extensionOptions:
+                      items:
+                        description: The schema and version of an extension.
+                        properties:
+                          name:
+                            description: Name of the extension, which must be listed in extensions.
+                            maxLength: 63
+                            pattern: ^[A-Za-z0-9_][A-Za-z0-9_.@-]*$
+                            type: string
+                          schema:
+                            maxLength: 63
+                            pattern: ^[ -~]+$
+                            type: string
+                            description: 'Schema of the extension''s objects: public or one of the database''s schemas. A
+                              change moves a relocatable extension. If unset, a new extension uses its default schema, and
+                              an existing one is not moved.'
+                          version:
+                            maxLength: 30
+                            pattern: ^[A-Za-z0-9][A-Za-z0-9_.-]*$
+                            type: string
+                            description: Version to install or update to. For an extension from the cluster's allowedExtensions,
+                              that list must also have name@version. If unset, a new extension gets its default version, and
+                              an existing one is not updated.
+                        required:
+                        - name
+                        type: object
+                      maxItems: 100
+                      type: array
+                      description: Schemas and versions of extensions.
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
                     template:
                       maxLength: 1024
                       minLength: 1
@@ -397,7 +431,7 @@ spec:
                               role declares an additional role, which can connect to the database and has its own Secret.
                               The cluster must allow additionalRoles.
                             maxLength: 63
-                            pattern: ^[^\x00-\x1f\x7f]+$
+                            pattern: ^[ -~]+$
                             type: string
                           connectionLimit:
                             maximum: 2147483647
@@ -419,7 +453,7 @@ spec:
                           inRoles:
                             items:
                               maxLength: 63
-                              pattern: ^[^\x00-\x1f\x7f]+$
+                              pattern: ^[ -~]+$
                               type: string
                             maxItems: 12
                             type: array

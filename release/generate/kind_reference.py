@@ -52,6 +52,7 @@ _CLASS_DESTINATIONS: Destinations = {
     "cnpg.connectionPooler.instances": ("Pooler", "spec.instances"),
     "cnpg.connectionPooler.mode": ("Pooler", "spec.pgbouncer.poolMode"),
     "cnpg.connectionPooler.config": ("Pooler", "spec.pgbouncer.parameters"),
+    "cnpg.serviceAccountAnnotations": ("Cluster", "spec.serviceAccountTemplate.metadata.annotations"),
     "cnpg.backup.target": ("ScheduledBackup", "spec.target"),
     "cnpg.backup.volumeSnapshot": ("Cluster", "spec.backup.volumeSnapshot"),
     "cnpg.backup.barmanObjectStore": ("ObjectStore", "spec.configuration"),

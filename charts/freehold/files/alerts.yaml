@@ -33,6 +33,26 @@ groups:
       description: >-
         Created or adopted objects whose resource no longer exists: {{ $value }}. List the claims with
         `kubectl get claims`, then recreate the resources or release the claims.
+  - alert: FreeholdPostgresBackupFailing
+    expr: >-
+      min by (namespace, postgres_cluster)
+      (freehold_postgres_backup_ready{namespace="freehold", reason!="FirstBackupPending"}) == 0
+    for: 15m
+    labels: {severity: critical}
+    annotations:
+      summary: Backups of PostgresCluster {{ $labels.postgres_cluster }} are failing
+      description: >-
+        A backup has failed or is overdue, or WAL is not archived. Check the cluster's BackupReady condition.
+  - alert: FreeholdPostgresBackupMissing
+    expr: >-
+      min by (namespace, postgres_cluster)
+      (freehold_postgres_backup_ready{namespace="freehold", reason="FirstBackupPending"}) == 0
+    for: 2h
+    labels: {severity: warning}
+    annotations:
+      summary: PostgresCluster {{ $labels.postgres_cluster }} has no backup
+      description: >-
+        The first backup of a new, restored or upgraded cluster has not finished for 2 hours. Check its Backups.
   - alert: FreeholdCertificateExpires
     expr: >-
       min by (namespace)

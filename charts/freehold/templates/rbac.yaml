@@ -252,6 +252,18 @@ rules:
   - apiGroups: [postgresql.cnpg.io]
     resources: [clusters/status]
     verbs: [patch]
+  # CloudNativePG records its version on a cluster's Services.
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [get]
+  # Report a restore that fails.
+  - apiGroups: [batch]
+    resources: [jobs]
+    verbs: [get]
+  # Delete expired snapshots.
+  - apiGroups: [snapshot.storage.k8s.io]
+    resources: [volumesnapshots]
+    verbs: [list, delete]
   - apiGroups: [""]
     resources: [secrets, configmaps]
     verbs: [get, list, watch, create, patch, delete]

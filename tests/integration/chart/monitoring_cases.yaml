@@ -22,6 +22,20 @@ alerts:
     quiet:
       freehold_orphaned_claims{kind="Table",pod="a"}: 0+0x180
       freehold_orphaned_claims{kind="Table",pod="b"}: 0+0x180
+  FreeholdPostgresBackupFailing:
+    fires:
+      freehold_postgres_backup_ready{postgres_cluster="shop/orders",reason="ArchivingFailed",pod="a"}: 0+0x180
+      freehold_postgres_backup_ready{postgres_cluster="shop/orders",reason="ArchivingFailed",pod="b"}: 0+0x180
+    quiet:
+      freehold_postgres_backup_ready{postgres_cluster="shop/orders",reason="BackupSucceeded",pod="a"}: 1+0x180
+      freehold_postgres_backup_ready{postgres_cluster="shop/orders",reason="BackupSucceeded",pod="b"}: 1+0x180
+  FreeholdPostgresBackupMissing:
+    fires:
+      freehold_postgres_backup_ready{postgres_cluster="shop/orders",reason="FirstBackupPending",pod="a"}: 0+0x180
+      freehold_postgres_backup_ready{postgres_cluster="shop/orders",reason="FirstBackupPending",pod="b"}: 0+0x180
+    quiet:
+      freehold_postgres_backup_ready{postgres_cluster="shop/orders",reason="BackupSucceeded",pod="a"}: 1+0x180
+      freehold_postgres_backup_ready{postgres_cluster="shop/orders",reason="BackupSucceeded",pod="b"}: 1+0x180
   FreeholdCertificateExpires:
     fires:
       freehold_webhook_certificate_expiry_timestamp_seconds{pod="a"}: 1000000+0x180

@@ -36,7 +36,12 @@ CHILD_PERMISSIONS = {
         *((path.group, path.plural) for path in (*CLUSTER.child_types, *DATABASE.child_types)),
     )
     for verb in (*READ, "create", "patch", "delete")
-} | {("postgresql.cnpg.io", "clusters/status", "patch")}
+} | {
+    ("postgresql.cnpg.io", "clusters/status", "patch"),
+    ("", "services", "get"),
+    ("batch", "jobs", "get"),
+    *(("snapshot.storage.k8s.io", "volumesnapshots", verb) for verb in ("list", "delete")),
+}
 DISCOVERY = {
     *(("", "namespaces", verb) for verb in READ),
     *(("apiextensions.k8s.io", "customresourcedefinitions", verb) for verb in ("list", "watch")),

@@ -26,6 +26,7 @@ NOT_REASONS = {
     *("NotIn", "ObjectStore", "Pending", "Pooler", "PostgresCluster", "PostgresClusterClass"),
     *("PostgresDatabase", "PreferNoSchedule", "Provisioning", "Quantity", "Retain", "ScheduleAnyway"),
     *("ScheduledBackup", "True", "Upgrading", "VolumeSnapshot", "Warning"),
+    *("Job", "Service"),
 }
 """Capitalized literals in the PostgreSQL sources that are kinds, phases or field values, not reasons."""
 

@@ -21,7 +21,7 @@ from freehold.postgres.cnpg import desired
 from freehold.telemetry import logs, tracing
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.secrets import SecretCache
-from freehold_controllers.postgres.cluster import cnpg_cluster, restore, steps
+from freehold_controllers.postgres.cluster import backup_results, cnpg_cluster, restore, steps
 from freehold_controllers.postgres.cluster.context import Provisioner
 from freehold_controllers.postgres.cluster.reconciler import ClusterReconciler
 from freehold_controllers.postgres.cluster_class import ClusterClassReconciler
@@ -45,9 +45,10 @@ CLOUDNATIVEPG = Provisioner(
         cnpg_cluster.SECRETS_READY: steps.reconcile_superuser_secret,
         cnpg_cluster.OBJECT_STORE_READY: steps.reconcile_object_store,
         cnpg_cluster.PROVISIONED: cnpg_cluster.reconcile_cnpg_cluster,
+        cnpg_cluster.PROVISIONER_SUPPORTED: cnpg_cluster.check_operator_version,
         cnpg_cluster.PARAMETERS_APPLIED: cnpg_cluster.apply_parameters,
         steps.POOLER_READY: steps.reconcile_poolers,
-        steps.BACKUP_READY: steps.reconcile_backups,
+        backup_results.BACKUP_READY: steps.reconcile_backups,
         steps.CONFIG_MAPS_READY: steps.reconcile_config_map,
         restore.CREDENTIALS_RESET: restore.sweep_credentials,
         steps.OPERATIONS_STARTED: steps.handle_operations,

@@ -26,6 +26,7 @@ from freehold.postgres.api.children import (
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.metrics import ResourceMetrics
+from freehold_controllers.postgres.metrics import export_backup_metrics
 from freehold_controllers.runtime import watches
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.watches import ReconcileRequest, change_priority
@@ -55,6 +56,7 @@ class EventMapper:
         self._last_seen: dict[Key, Object] = {}
         self._routes: dict[Key, Key | None] = {}
         self._metrics = ResourceMetrics(other_reasons={CLUSTER_CLASSES.kind, CLUSTERS.kind, DATABASES.kind})
+        export_backup_metrics(self._last_seen)
 
     def keys(self) -> set[Key]:
         """Return the reconcile keys of all known objects."""
@@ -95,7 +97,7 @@ class EventMapper:
         before = self._last_seen.get(obj.key)
         tracked_fields = {
             "spec": {"class": obj.spec.get("class")},
-            "status": {"conditions": obj.status.get("conditions")},
+            "status": {name: obj.status.get(name) for name in ("conditions", "backupStatus")},
         }
         self._last_seen[obj.key] = after = Object({**watches.trim_metadata(obj).raw, **tracked_fields})
         self._metrics.on_change(before, after)

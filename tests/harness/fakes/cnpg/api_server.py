@@ -13,13 +13,15 @@ from freehold.api.resource import ResourceType
 from freehold.claims.model import CLAIM
 from freehold.kube.errors import Conflict, NotServed
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, NAMESPACES, Object
+from freehold.postgres.api.children import JOBS, SERVICES, VOLUME_SNAPSHOTS
 from freehold_controllers.postgres.watches import WATCHED_TYPES
 from tests.harness.fakes.cnpg.objects import merge_patch
 from tests.harness.fakes.memory_kube import MemoryKube
 
 Body = dict[str, Any]
 
-_PATHS = {each.plural: each for each in (*WATCHED_TYPES, CLAIM.path, CUSTOM_RESOURCE_DEFINITIONS, NAMESPACES)}
+_UNWATCHED_TYPES = (CLAIM.path, CUSTOM_RESOURCE_DEFINITIONS, NAMESPACES, SERVICES, JOBS, VOLUME_SNAPSHOTS)
+_PATHS = {each.plural: each for each in (*WATCHED_TYPES, *_UNWATCHED_TYPES)}
 _READS = ("get", "list")
 
 

@@ -19,10 +19,12 @@ from freehold.postgres.api.children import (
     CNPG_GROUP,
     OBJECT_STORES,
     POOLERS,
+    SERVICES,
     encode_secret_data,
 )
 from freehold.postgres.cnpg.phases import HEALTHY_PHASE
 from tests.harness.fakes.cnpg.api_server import Body, FakeApiServer
+from tests.harness.fakes.cnpg.backups import FakeBackups
 from tests.harness.fakes.cnpg.instance import Instance, databases_of, finalizer_removal_patch
 from tests.harness.fakes.cnpg.objects import DEFAULTS, merge_patch
 
@@ -53,6 +55,8 @@ class FakeOperator:
         webhook_down: Makes the admission webhook unreachable.
         rejections: Message by type. Admission rejects all objects of these types.
         phase: If set, the operator reports this phase for all Clusters and does not reconcile them.
+        version: The operator's release.
+        backups: The backup controller and the Barman Cloud plugin.
     """
 
     def __init__(self, api: FakeApiServer) -> None:
@@ -60,6 +64,8 @@ class FakeOperator:
         self.webhook_down = False
         self.rejections: dict[ResourceType, str] = {}
         self.phase: str | None = None
+        self.version = "1.30.0"
+        self.backups = FakeBackups(api)
         self._api = api
         self._running: dict[str, _ClusterState] = {}
         api.admit = self._admit
@@ -88,13 +94,27 @@ class FakeOperator:
         if self.frozen:
             return
         for each in clusters.values():
-            self._api.edit(CNPG_CLUSTERS, each, {"status": self._next_status(each)})
+            self._reconcile_service(each)
+            status = {"cloudNativePGOperatorHash": self.version, **self._next_status(each)}
+            if "conditions" in status:
+                status["conditions"] = [*status["conditions"], *self.backups.conditions(each)]
+            self._api.edit(CNPG_CLUSTERS, each, {"status": status})
+        self.backups.tick()
         for uid in self._running.keys() - clusters.keys():
             for each in databases_of(self._api, self._running.pop(uid).last_reconciled):
                 status = {"applied": False, "observedGeneration": 0, "message": "cluster resource has been deleted"}
                 self._api.edit(CNPG_DATABASES, each, finalizer_removal_patch(each) | {"status": status})
         for each in self._api.all(POOLERS):
             self._api.edit(POOLERS, each, {"status": {"instances": each.spec["instances"]}})
+
+    def _reconcile_service(self, cluster: Object) -> None:
+        name, annotations = f"{cluster.name}-rw", {"cnpg.io/operatorVersion": self.version}
+        service = self._api.find(SERVICES, name, cluster.namespace)
+        if service is None or service.annotations != annotations:
+            owners = [{"kind": cluster.kind, "name": cluster.name, "uid": cluster.uid}]
+            self._api.put(
+                SERVICES, name, cluster.namespace, metadata={"annotations": annotations, "ownerReferences": owners}
+            )
 
     def _next_status(self, cluster: Object) -> Body:
         if self.phase is not None:

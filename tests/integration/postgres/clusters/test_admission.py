@@ -51,7 +51,7 @@ def test_fully_configured_cluster_is_admitted_and_never_rewritten(tenant: Cluste
     declare = partial(tenant.apply_cluster, "orders", annotations=requests, **{**FULL, "hibernated": False})
     declare()
     for type_, reason in (
-        ("BackupReady", "BackupConfigured"),
+        ("BackupReady", "FirstBackupPending"),
         ("Provisioned", "ClusterUpToDate"),
         ("OperationsStarted", "NoPendingOperations"),
     ):

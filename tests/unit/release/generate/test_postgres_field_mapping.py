@@ -80,6 +80,7 @@ VALUES: Mapping[str, Mapping[str, Any]] = {
         "cnpg.backup.barmanObjectStore": {**STORE, "destinationPath": "s3://other"},
         "cnpg.backup.barmanObjectStore.retentionPolicy": "7d",
         "cnpg.sharedPreloadLibraries": ["timescaledb"],
+        "cnpg.serviceAccountAnnotations": {"eks.amazonaws.com/role-arn": "backups"},
         "cnpg.storageClass": "fast",
         "cnpg.walStorageClass": "fast",
         "cnpg.affinity": {"nodeSelector": {"disk": "fast"}},

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from freehold.kube.objects import Object
 from freehold.postgres.api import parameters, versions
-from freehold.postgres.api.children import CNPG_CLUSTERS
+from freehold.postgres.api.children import CNPG_CLUSTERS, SERVICES
 from freehold.postgres.api.cluster import MajorUpgradeStatus, ProvisionerWrite
 from freehold.postgres.api.common import ObjectReference
 from freehold.postgres.api.versions import MajorVersionChange
@@ -21,6 +21,7 @@ from freehold_controllers.postgres.cluster.context import ClusterReconcileContex
 PROVISIONED = "Provisioned"
 """Condition type: the CloudNativePG Cluster matches the spec, not counting PostgreSQL parameters."""
 PARAMETERS_APPLIED, OBJECT_STORE_READY, SECRETS_READY = "ParametersApplied", "ObjectStoreReady", "SecretsReady"
+PROVISIONER_SUPPORTED = "ProvisionerSupported"
 
 _EVENTS = {
     OperationResult.CREATED: ("ClusterCreationStarted", "CloudNativePG is creating the cluster"),
@@ -40,11 +41,11 @@ async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
     if ctx.live is None:
         await _require_source(ctx)
         await restore.record_restore(ctx)
-    desired = cluster.build_cluster(ctx.desired, ctx.owner, ctx.superuser_secret, ctx.live)
+    desired = cluster.build_cluster(ctx.desired, ctx.owner, ctx.superuser_secret, ctx.live, ctx.deps.now)
     if not ctx.status.conditions[OBJECT_STORE_READY].is_true and not (ctx.live and cluster.archives_wal(ctx.live)):
         # If a plugin is missing, CloudNativePG stops reconciling the Cluster, including failovers. A foreign
         # ObjectStore would send the data to the wrong place.
-        desired["spec"].pop("plugins", None)
+        cluster.remove_archiver(desired)
     result = await ctx.children.ensure(CNPG_CLUSTERS, desired, cluster.CLUSTER_FIELDS, ctx.ownership_strategy, ctx.live)
     if result.operation is OperationResult.CREATED and ctx.status.before.provisioner_ref:
         message = "the CloudNativePG Cluster was deleted outside Freehold and is being recreated without its data"
@@ -89,6 +90,23 @@ async def _require_source(ctx: ClusterReconcileContext) -> None:
             f"{major}; {remedy}"
         )
         raise ReconcileError("SourceVersionMismatch", message)
+
+
+async def check_operator_version(ctx: ClusterReconcileContext) -> None:
+    """Raise `ReconcileError` if the release of CloudNativePG that runs the cluster is not supported.
+
+    The Cluster does not have the version, but the operator keeps it up to date in an annotation of the Services.
+    """
+    service = await ctx.children.get(SERVICES, ctx.names.service("rw"), ctx.require_owned_cluster().namespace)
+    version = service.annotations.get("cnpg.io/operatorVersion", "") if service else ""
+    supported = versions.is_cnpg_supported(version)
+    if supported is None:
+        message = f"waiting for CloudNativePG to record its version on Service {ctx.names.service('rw')}"
+        raise ReconcileError("WaitingForCNPG", message, waiting=True)
+    if not supported:
+        message = f"{versions.unsupported_cnpg_message(version)}; {versions.CNPG_REMEDY}"
+        raise ReconcileError("ProvisionerUnsupported", message)
+    ctx.status.set_true(PROVISIONER_SUPPORTED, "ProvisionerSupported", f"CloudNativePG {version} is supported")
 
 
 def _record_upgrade(ctx: ClusterReconcileContext, live: Object) -> MajorVersionChange | None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
+from datetime import timedelta
 
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import Key, Object
@@ -31,6 +32,8 @@ class ClusterReconcileContext:
         superuser_secret: Name of the Secret with the superuser password.
         live: The CloudNativePG Cluster, or None if it does not exist.
         changed: True if this reconcile changed the Cluster or its parameters.
+        store: Our ObjectStore, or None if there is none.
+        interval: Delay before the next reconcile, or None to wait for a watch event or the resync.
     """
 
     claim: ClaimHandle
@@ -45,6 +48,8 @@ class ClusterReconcileContext:
         self.effective: EffectiveSpec | None = None
         self.live: Object | None = None
         self.changed = False
+        self.store: Object | None = None
+        self.interval: timedelta | None = None
 
     @property
     def resource(self) -> Object:
@@ -107,6 +112,11 @@ class ClusterReconcileContext:
             await self.claim.record_instance(
                 "adopted" if adopted or older else "created", live.uid, self.deps.manager, live.created
             )
+
+    def requeue_after(self, delay: timedelta) -> None:
+        """Reconcile again just after `delay` at the latest."""
+        delay += timedelta(seconds=1)
+        self.interval = min(delay, self.interval or delay)
 
     def watch(self, kind: str, name: str, namespace: str | None = None) -> None:
         """Enqueue the cluster when an object changes, by default in the same namespace. Call this before the read."""

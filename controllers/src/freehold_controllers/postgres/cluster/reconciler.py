@@ -7,7 +7,6 @@ from a crash between any two steps. A failed step does not block the other steps
 from __future__ import annotations
 
 from collections.abc import Iterable
-from datetime import timedelta
 
 from pydantic import ValidationError
 
@@ -68,7 +67,9 @@ class ClusterReconciler:
         await ctx.status.write()
         if ctx.status.retry:
             raise RetryableError(f"{key} has not converged yet")
-        return Result(interval=health.requeue_after + timedelta(seconds=1) if health and health.requeue_after else None)
+        if health and health.requeue_after:
+            ctx.requeue_after(health.requeue_after)
+        return Result(interval=ctx.interval)
 
     async def _finalize(self, ctx: ClusterReconcileContext) -> ReconcileOutcome:
         if FINALIZER not in ctx.resource.finalizers:

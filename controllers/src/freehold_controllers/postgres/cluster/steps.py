@@ -15,19 +15,20 @@ from freehold.api.resource import ResourceType
 from freehold.kube.errors import AlreadyExists, NotServed
 from freehold.kube.objects import CONFIG_MAPS, CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Object
 from freehold.postgres.api.children import BACKUPS, CNPG_CLUSTERS, OBJECT_STORES, POOLERS, SCHEDULED_BACKUPS
-from freehold.postgres.api.cluster import BackupStatus, ClusterResources, PoolerStatus, ScheduleStatus
+from freehold.postgres.api.cluster import ClusterResources, PoolerStatus
 from freehold.postgres.api.common import SUPERUSER, KeySelector, LocalReference
 from freehold.postgres.cnpg import backups, cluster, connectivity, operations, secrets
 from freehold.postgres.cnpg.backups import BACKUP_BACKENDS
 from freehold.postgres.cnpg.diff import METADATA, Struct
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import child_ownership, translate_write_errors
+from freehold_controllers.postgres.cluster.backup_results import check_backups
 from freehold_controllers.postgres.cluster.cnpg_cluster import OBJECT_STORE_READY, SECRETS_READY
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 from freehold_controllers.postgres.database.cluster_context import get_primary_client
 from freehold_controllers.postgres.database.cnpg import CnpgCluster
 
-POOLER_READY, BACKUP_READY, CONFIG_MAPS_READY = "PoolerReady", "BackupReady", "ConfigMapsReady"
+POOLER_READY, CONFIG_MAPS_READY = "PoolerReady", "ConfigMapsReady"
 """Condition types."""
 
 
@@ -44,13 +45,16 @@ async def reconcile_object_store(ctx: ClusterReconcileContext) -> None:
         ctx.status.set_true(OBJECT_STORE_READY, "ObjectStoreDisabled", message)
         return
     try:
-        await ctx.children.ensure(OBJECT_STORES, desired, backups.OBJECT_STORE_FIELDS, child_ownership(ctx.owner))
+        result = await ctx.children.ensure(
+            OBJECT_STORES, desired, backups.OBJECT_STORE_FIELDS, child_ownership(ctx.owner)
+        )
     except NotServed as error:
         message = (
             f"CRD {OBJECT_STORES.crd_name} is not installed; install the Barman Cloud plugin for CloudNativePG, "
             "or disable backups to object storage"
         )
         raise ReconcileError("ObjectStoreNotInstalled", message) from error
+    ctx.store = result.live
     ctx.status.set_true(OBJECT_STORE_READY, "ObjectStoreConfigured", "the object store is up to date")
 
 
@@ -106,26 +110,12 @@ async def _log_in_through_poolers(ctx: ClusterReconcileContext, live: Object) ->
 
 
 async def reconcile_backups(ctx: ClusterReconcileContext) -> None:
-    """Reconcile the ScheduledBackups, and fail if WAL archiving fails."""
+    """Reconcile the ScheduledBackups, and check the results of the backups."""
     ctx.require_owned_cluster()
     desired = backups.build_schedules(ctx.desired, ctx.owner)
-    backends = {each.schedule_name(ctx.names): each.name for each in BACKUP_BACKENDS}
-    schedules = await _ensure_all(ctx, SCHEDULED_BACKUPS, desired, backups.SCHEDULE_FIELDS, backends)
-    ctx.status.update(
-        backup_status=BackupStatus.model_validate({backends[each.name]: _schedule_status(each) for each in schedules})
-    )
-    if ctx.desired.archive and not ctx.status.conditions[OBJECT_STORE_READY].is_true:
-        raise ReconcileError("ObjectStoreNotReady", "waiting for the object store", waiting=True)
-    if ctx.desired.archive and (failure := cluster.archiving_error(ctx.require_owned_cluster())):
-        message = (
-            f"WAL archiving is failing, so the volumes will fill up ({failure}); check the object storage "
-            f"credentials, and that no other cluster named {ctx.owner.name} has used this archive"
-        )
-        raise ReconcileError("ArchivingFailed", message)
-    if schedules:
-        ctx.status.set_true(BACKUP_READY, "BackupConfigured", "backups are scheduled")
-    else:
-        ctx.status.set_true(BACKUP_READY, "BackupDisabled", "backups are disabled")
+    names = [each.schedule_name(ctx.names) for each in BACKUP_BACKENDS]
+    schedules = await _ensure_all(ctx, SCHEDULED_BACKUPS, desired, backups.SCHEDULE_FIELDS, names)
+    await check_backups(ctx, {each.name: each for each in schedules})
 
 
 async def reconcile_config_map(ctx: ClusterReconcileContext) -> None:
@@ -164,11 +154,6 @@ async def _ensure_all(
     if errors:
         raise ReconcileError.combine(errors)
     return ensured
-
-
-def _schedule_status(live: Object) -> ScheduleStatus:
-    times = {name: live.status.get(name) for name in ("lastScheduleTime", "nextScheduleTime")}
-    return ScheduleStatus.model_validate({"enabled": not live.spec.get("suspend"), **times})
 
 
 OPERATIONS_STARTED = "OperationsStarted"

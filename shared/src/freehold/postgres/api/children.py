@@ -19,6 +19,9 @@ SCHEDULED_BACKUPS = ResourceType(CNPG_GROUP, "v1", "scheduledbackups", "Schedule
 BACKUPS = ResourceType(CNPG_GROUP, "v1", "backups", "Backup")
 CNPG_DATABASES = ResourceType(CNPG_GROUP, "v1", "databases", "Database")
 OBJECT_STORES = ResourceType("barmancloud.cnpg.io", "v1", "objectstores", "ObjectStore")
+VOLUME_SNAPSHOTS = ResourceType("snapshot.storage.k8s.io", "v1", "volumesnapshots", "VolumeSnapshot")
+SERVICES = ResourceType("", "v1", "services", "Service")
+JOBS = ResourceType("batch", "v1", "jobs", "Job")
 
 MANAGED_BY_LABELS: Mapping[str, str] = {"app.kubernetes.io/managed-by": "freehold-postgres"}
 RELOAD_LABEL: Mapping[str, str] = {"cnpg.io/reload": "true"}

@@ -95,11 +95,24 @@ class ClusterResources(AtomicStatus):
     """Secret key with the superuser password."""
 
 
-class ScheduleStatus(AtomicStatus):
-    """Status of a backup schedule."""
+class RecoveryWindow(AtomicStatus):
+    """Times of the backups in one destination."""
+
+    first_recoverability_point: datetime | None = None
+    """Earliest time that can be restored. This is the end of the oldest backup."""
+    last_successful_backup_time: datetime | None = None
+    """Time at which the last successful backup ended."""
+    last_failed_backup_time: datetime | None = None
+    """Time at which a backup last failed."""
+
+
+class BackupMethodStatus(RecoveryWindow):
+    """Schedule and results of one backup method."""
 
     enabled: bool
     """Whether the schedule is active."""
+    server_name: str | None = None
+    """Name of the archive in object storage. To restore from it, use this value in bootstrapFrom."""
     last_schedule_time: datetime | None = None
     """Time at which the last backup was scheduled."""
     next_schedule_time: datetime | None = None
@@ -107,12 +120,18 @@ class ScheduleStatus(AtomicStatus):
 
 
 class BackupStatus(AtomicStatus):
-    """Status of the backup schedules."""
+    """Backups of the current data. Those from before a major upgrade do not count."""
 
-    volume_snapshot: ScheduleStatus | None = None
-    """Schedule of volume snapshot backups."""
-    object_store: ScheduleStatus | None = None
-    """Schedule of backups to object storage."""
+    last_successful_backup_time: datetime | None = None
+    """Time at which the last successful backup of any method ended."""
+    first_recoverability_point: datetime | None = None
+    """Earliest time that any method can restore."""
+    volume_snapshot: BackupMethodStatus | None = None
+    """Volume snapshot backups."""
+    object_store: BackupMethodStatus | None = None
+    """Backups to object storage."""
+    earlier_archives: dict[str, RecoveryWindow] | None = None
+    """The last 10 archives that the cluster no longer writes to, keyed by server name. They are never deleted."""
 
 
 class RestoreSource(AtomicStatus):
@@ -200,7 +219,7 @@ class PostgresClusterStatus(PhasedStatus):
     resources: ClusterResources | None = None
     """References to the connection details of the cluster."""
     backup_status: BackupStatus | None = None
-    """Status of the backup schedules."""
+    """Schedules and results of the backups. Unset if backups are disabled."""
     restore: RestoreStatus | None = None
     """Restore status. Set only if the cluster was created with bootstrapFrom."""
     instances: int | None = None
@@ -343,6 +362,7 @@ CLUSTER = CustomKind(
             PrinterColumn("INSTANCES", ".status.instances", "integer"),
             PrinterColumn("UP", ".status.readyInstances", "integer"),
             PrinterColumn("PRIMARY", ".status.currentPrimary"),
+            PrinterColumn("LAST-BACKUP", ".status.backupStatus.lastSuccessfulBackupTime", "date"),
             PrinterColumn("VERSION", ".status.currentPgVersion", priority=1),
             *LAST_COLUMNS,
         ),

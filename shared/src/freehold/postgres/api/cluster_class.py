@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from pydantic import Field, StringConstraints
+from pydantic import ConfigDict, Field, StringConstraints
 
 from freehold.api.common import ObjectName
 from freehold.api.markers import immutable
 from freehold.api.model import Model
-from freehold.api.resource import Domain, PrinterColumn, Resource, Rule, only_when
+from freehold.api.resource import Domain, PrinterColumn, Resource, Rule, exactly_one, only_when, with_cel_rules
 from freehold.api.text import Content, Text
 from freehold.base.quantity import Quantity
 from freehold.custom_kind import CustomKind
@@ -26,6 +26,8 @@ from freehold.postgres.api.common import (
     StringMap,
 )
 from freehold.postgres.api.settings import Affinity, ClusterSettings, TopologySpread, Version, settings_model_config
+
+RetentionPolicy = Annotated[Text, StringConstraints(pattern=r"^[1-9][0-9]*d$", max_length=8)]
 
 
 class VolumeSnapshotConfig(Model):
@@ -44,15 +46,88 @@ class VolumeSnapshotConfig(Model):
     """Labels added to the snapshots."""
     annotations: StringMap | None = None
     """Annotations added to the snapshots."""
+    retention_policy: RetentionPolicy | None = None
+    """Retention period of snapshots in days, for example `30d`. The last snapshot before that period is kept too. By
+    default snapshots are kept forever.
+    """
+
+
+def _is_true(field: str) -> str:
+    return f"(has(self.{field}) && self.{field})"
 
 
 class S3Credentials(Model):
-    """Credentials for S3-compatible object storage."""
+    """Credentials for S3-compatible object storage: an access key, or the IAM role of the pods."""
 
-    access_key_id: KeySelector
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            Rule(
+                f"{_is_true('inheritFromIAMRole')} ? "
+                "!has(self.accessKeyId) && !has(self.secretAccessKey) && !has(self.region) : "
+                "has(self.accessKeyId) && has(self.secretAccessKey)",
+                "set accessKeyId and secretAccessKey, or set only inheritFromIAMRole to true",
+            )
+        )
+    )
+
+    access_key_id: KeySelector | None = None
     """Secret key that contains the access key ID."""
-    secret_access_key: KeySelector
+    secret_access_key: KeySelector | None = None
     """Secret key that contains the secret access key."""
+    region: KeySelector | None = None
+    """Secret key that contains the name of the region."""
+    inherit_from_iam_role: bool | None = Field(default=None, alias="inheritFromIAMRole")
+    """Uses the IAM role of the pods. See serviceAccountAnnotations."""
+
+
+class AzureCredentials(Model):
+    """Credentials for Azure Blob Storage."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            Rule(
+                "[has(self.connectionString), has(self.storageKey), has(self.storageSasToken), "
+                f"{_is_true('inheritFromAzureAD')}, {_is_true('useDefaultAzureCredentials')}].exists_one(each, each)",
+                "set exactly one of connectionString, storageKey, storageSasToken, inheritFromAzureAD and "
+                "useDefaultAzureCredentials",
+            ),
+            Rule(
+                "has(self.storageAccount) == (has(self.storageKey) || has(self.storageSasToken))",
+                "storageAccount is required with storageKey or storageSasToken, and not allowed otherwise",
+            ),
+        )
+    )
+
+    connection_string: KeySelector | None = None
+    """Secret key that contains a connection string."""
+    storage_account: KeySelector | None = None
+    """Secret key that contains the name of the storage account."""
+    storage_key: KeySelector | None = None
+    """Secret key that contains an access key of the storage account."""
+    storage_sas_token: KeySelector | None = None
+    """Secret key that contains a shared access signature."""
+    inherit_from_azure_ad: bool | None = Field(default=None, alias="inheritFromAzureAD")
+    """Uses the managed identity of the pods."""
+    use_default_azure_credentials: bool | None = None
+    """Uses Azure's default credential chain, which includes workload identity. See serviceAccountAnnotations."""
+
+
+class GoogleCredentials(Model):
+    """Credentials for Google Cloud Storage."""
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            Rule(
+                f"has(self.applicationCredentials) != {_is_true('gkeEnvironment')}",
+                "set either applicationCredentials, or gkeEnvironment to true",
+            )
+        )
+    )
+
+    application_credentials: KeySelector | None = None
+    """Secret key that contains the JSON key of a service account."""
+    gke_environment: bool | None = None
+    """Uses the workload identity of the pods. See serviceAccountAnnotations."""
 
 
 class WalArchive(Model):
@@ -65,17 +140,50 @@ class WalArchive(Model):
 
 
 class BarmanObjectStore(Model):
-    """S3-compatible object storage, accessed through CloudNativePG's Barman Cloud plugin."""
+    """Object storage, accessed through CloudNativePG's Barman Cloud plugin. The Secrets are read from each cluster's
+    namespace.
+    """
+
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(
+            exactly_one("s3Credentials", "azureCredentials", "googleCredentials"),
+            *(
+                Rule(
+                    f"!has(self.{field}) || self.destinationPath.matches('^{scheme}://[^/]')",
+                    f"with {field}, destinationPath must have the form {example}",
+                    "destinationPath",
+                )
+                for field, scheme, example in (
+                    ("s3Credentials", "s3", "s3://bucket/path"),
+                    ("azureCredentials", "https?", "https://account.blob.core.windows.net/container/path"),
+                    ("googleCredentials", "gs", "gs://bucket/path"),
+                )
+            ),
+            Rule(
+                "!has(self.endpointCA) || !has(self.googleCredentials)",
+                "the Barman Cloud plugin ignores endpointCA with googleCredentials; remove it",
+                "endpointCA",
+            ),
+        )
+    )
 
     destination_path: ShortText
-    """Location of the backups, in the form s3://bucket/path. Each cluster uses the subfolder namespace/name."""
+    """Location of the backups: `s3://bucket/path`, `gs://bucket/path`, or the URL of an Azure container and path. Each
+    namespace has a subfolder. After a change, each cluster starts a new archive.
+    """
     endpoint_url: ShortText | None = Field(default=None, alias="endpointURL")
-    """Endpoint URL of the object storage. Defaults to AWS S3."""
-    s3_credentials: S3Credentials
-    """Credentials for the object storage. The Secrets are read from each cluster's namespace."""
+    """Endpoint URL of S3-compatible object storage. Defaults to AWS S3."""
+    endpoint_ca: KeySelector | None = Field(default=None, alias="endpointCA")
+    """Secret key that contains the CA bundle of an S3 or Azure endpoint with a private CA."""
+    s3_credentials: S3Credentials | None = None
+    """Credentials for S3-compatible object storage."""
+    azure_credentials: AzureCredentials | None = None
+    """Credentials for Azure Blob Storage."""
+    google_credentials: GoogleCredentials | None = None
+    """Credentials for Google Cloud Storage."""
     wal: WalArchive | None = None
     """Settings for the write-ahead log (WAL) archive."""
-    retention_policy: Annotated[Text, StringConstraints(pattern=r"^[1-9][0-9]*d$", max_length=8)] | None = None
+    retention_policy: RetentionPolicy | None = None
     """Retention period of backups in days, for example `30d`. By default backups are kept forever."""
 
 
@@ -171,6 +279,10 @@ class CnpgConfig(Model):
     """StorageClass of the data volumes. Defaults to the default StorageClass."""
     wal_storage_class: ObjectName | None = None
     """StorageClass of the write-ahead log (WAL) volumes. Defaults to the default StorageClass."""
+    service_account_annotations: StringMap | None = None
+    """Annotations of each cluster's ServiceAccount, which has the cluster's name. Use them to assign a cloud identity
+    for object storage, for example with `eks.amazonaws.com/role-arn`.
+    """
     affinity: Affinity | None = None
     """Node selection and pod anti-affinity for the instances."""
     topology_spread_constraints: Annotated[list[TopologySpread], Field(max_length=20)] | None = None

@@ -219,11 +219,6 @@ def _source_errors(effective: EffectiveSpec, name: str) -> Iterator[str]:
             "spec.bootstrapFrom: the class has no object storage (cnpg.backup.barmanObjectStore); use a class "
             "with the storage that contains the backups"
         )
-    if source.archive == name and effective.archive:
-        yield (
-            f"spec.bootstrapFrom: {name} would write to the archive that it is restored from; choose another name "
-            "for the new cluster, or set spec.backup.enabled to false"
-        )
     if source.cluster and source.cluster.name == name:
         yield "spec.bootstrapFrom.cluster.name: a cluster cannot be cloned from itself; specify another cluster"
     snapshot = source.volume_snapshot

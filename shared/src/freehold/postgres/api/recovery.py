@@ -76,7 +76,9 @@ class ArchivedServer(Model):
         StringConstraints(pattern="^[A-Za-z0-9][A-Za-z0-9._-]*$", min_length=1, max_length=253),
         Content.KUBERNETES_NAME,
     ]
-    """Name of the cluster that wrote the archive. This is its folder name within the folder of this namespace."""
+    """Name of the archive, from status.backupStatus of the cluster that wrote it. This is its folder name within the
+    folder of this namespace.
+    """
 
 
 class SnapshotSource(Model):

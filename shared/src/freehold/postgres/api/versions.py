@@ -92,3 +92,26 @@ def image_major_version(image: str) -> int | None:
     """Return the PostgreSQL major version that the image's tag starts with, or None."""
     match = _MAJOR.match(image_tag(image))
     return int(match[0]) if match else None
+
+
+_MIN_CNPG_RELEASES = ((1, 28, 4), (1, 29, 2), (1, 30, 0))
+"""First release of each supported series with the fix for CVE-2026-55769. See CloudNativePG's release notes."""
+
+CNPG_REMEDY = "upgrade CloudNativePG to 1.28.4, 1.29.2, 1.30.0 or a later release of its series"
+
+_CNPG_VERSION = re.compile(r"v?([0-9]{1,6})\.([0-9]{1,6})\.([0-9]{1,6})(-(?:rc|dev|alpha|beta))?")
+
+
+def is_cnpg_supported(version: str) -> bool | None:
+    """Return whether a CloudNativePG version or image tag is supported, or None if it is not a version."""
+    match = _CNPG_VERSION.match(version)
+    if match is None:
+        return None
+    release = tuple(int(each) for each in match.groups()[:3])
+    minimum = next((each for each in _MIN_CNPG_RELEASES if release[:2] <= each[:2]), _MIN_CNPG_RELEASES[-1])
+    return release > minimum or (release == minimum and match[4] is None)
+
+
+def unsupported_cnpg_message(version: str) -> str:
+    """Return the reason why a version that `is_cnpg_supported` rejects must not be used."""
+    return f"CloudNativePG {version} is not supported: the owner of a database can become superuser (CVE-2026-55769)"

@@ -1,12 +1,24 @@
-"""Backup methods of a cluster, and the manifests of its ScheduledBackups and ObjectStore."""
+"""Backup methods of a cluster, the name of its archive, and the manifests of its backup objects."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from typing import Any
 
-from freehold.postgres.api.children import OBJECT_STORES, SCHEDULED_BACKUPS, ChildOwner, build_child, omit_none
+from freehold.base.identity import digest
+from freehold.kube.objects import Object
+from freehold.postgres.api.children import (
+    BACKUPS,
+    CNPG_CLUSTERS,
+    OBJECT_STORES,
+    SCHEDULED_BACKUPS,
+    ChildOwner,
+    build_child,
+    omit_none,
+)
 from freehold.postgres.api.common import ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.cnpg.diff import METADATA, AbsentPolicy, Leaf, Struct
@@ -14,65 +26,126 @@ from freehold.postgres.cnpg.diff import METADATA, AbsentPolicy, Leaf, Struct
 ARCHIVE_PLUGIN = "barman-cloud.cloudnative-pg.io"
 """CloudNativePG's plugin for backups in object storage."""
 
+CLUSTER_LABEL = "cnpg.io/cluster"
+"""Label with the name of the Cluster, which CloudNativePG sets on pods and scheduled Backups."""
+
+ARCHIVE_ANNOTATION = "freehold.dev/archive"
+"""Cluster annotation with a hash of the destination, a slash, and the archive's name without the major version."""
+
+_TIME_FORMAT = "%Y%m%d-%H%M%S"
+_ARCHIVE_NAME = re.compile(r"-(?P<time>[0-9]{8}-[0-9]{6})-[a-z0-9]{4}-pg(?P<major>[0-9]{2})$")
+
 
 @dataclass(frozen=True, slots=True)
 class BackupBackend:
-    """Adapter for one backup method, so that other code does not depend on specific methods.
+    """Adapter for one backup method.
 
     Attributes:
         name: Field name in `status.backupStatus`.
         schedule_name: Returns the name of the ScheduledBackup.
         method: Fields that select this method in a Backup or ScheduledBackup.
-        cluster_fields: Returns the Cluster fields that configure the method. Empty if the cluster does not use it.
+        is_enabled: Returns True if a cluster uses the method.
     """
 
     name: str
     schedule_name: Callable[[ClusterNames], str]
     method: Mapping[str, Any]
-    cluster_fields: Callable[[EffectiveSpec, ClusterNames], dict[str, Any]]
+    is_enabled: Callable[[EffectiveSpec], bool]
 
     def backup_spec(self, effective: EffectiveSpec, names: ClusterNames) -> dict[str, Any]:
         """Return the spec of a Backup, which is also part of the spec of a ScheduledBackup."""
         return {"cluster": {"name": names.cluster}, **_target_field(effective), **self.method}
 
 
+SNAPSHOTS = BackupBackend(
+    "volumeSnapshot",
+    lambda names: names.snapshot_backup,
+    {"method": "volumeSnapshot"},
+    lambda effective: effective.snapshots is not None,
+)
+OBJECT_STORAGE = BackupBackend(
+    "objectStore",
+    lambda names: names.archive_backup,
+    {"method": "plugin", "pluginConfiguration": {"name": ARCHIVE_PLUGIN}},
+    lambda effective: effective.archive is not None,
+)
+BACKUP_BACKENDS = (SNAPSHOTS, OBJECT_STORAGE)
+
+
+def enabled_backends(effective: EffectiveSpec) -> tuple[BackupBackend, ...]:
+    """Return the backup methods that a cluster uses."""
+    return tuple(each for each in BACKUP_BACKENDS if each.is_enabled(effective))
+
+
 def _target_field(effective: EffectiveSpec) -> dict[str, Any]:
     return omit_none(target=effective.cnpg.backup and effective.cnpg.backup.target)
 
 
-def _snapshot_fields(effective: EffectiveSpec, _names: ClusterNames) -> dict[str, Any]:
+def build_snapshot_settings(effective: EffectiveSpec) -> dict[str, Any] | None:
+    """Build `spec.backup` of the Cluster, or return None if it takes no snapshots."""
     if effective.snapshots is None:
-        return {}
-    snapshots = effective.snapshots.model_dump(by_alias=True, exclude_none=True)
-    return {"backup": {**_target_field(effective), "volumeSnapshot": snapshots}}
+        return None
+    snapshots = effective.snapshots.model_dump(by_alias=True, exclude_none=True, exclude={"retention_policy"})
+    return {**_target_field(effective), "volumeSnapshot": snapshots}
 
 
-def _archiver_fields(effective: EffectiveSpec, names: ClusterNames) -> dict[str, Any]:
+def select_archive(
+    effective: EffectiveSpec, owner: ChildOwner, live: Object | None, now: datetime | None
+) -> str | None:
+    """Return the value of `ARCHIVE_ANNOTATION`, or None if the cluster does not archive.
+
+    An archive must hold the unbroken WAL of one database system. So a new one starts with each new Cluster, after
+    archiving was turned off, and in a new destination. Without `now`, its name has a placeholder for the time.
+    """
     if effective.archive is None:
-        return {}
-    parameters = {"barmanObjectName": names.object_store}
-    return {"plugins": [{"name": ARCHIVE_PLUGIN, "enabled": True, "isWALArchiver": True, "parameters": parameters}]}
+        return None
+    destination = digest(effective.archive.destination_path.rstrip("/"))[:8]
+    recorded = live.annotations.get(ARCHIVE_ANNOTATION, "") if live and current_archive(live) else ""
+    if recorded.startswith(f"{destination}/{owner.name}-"):
+        return recorded
+    time = now.astimezone(UTC).strftime(_TIME_FORMAT) if now else "DATE-TIME"
+    # The UID separates Kubernetes clusters that apply the same manifests at the same time.
+    return f"{destination}/{owner.name}-{time}-{digest(owner.uid)[:4]}"
 
 
-BACKUP_BACKENDS = (
-    BackupBackend(
-        "volumeSnapshot", lambda names: names.snapshot_backup, {"method": "volumeSnapshot"}, _snapshot_fields
-    ),
-    BackupBackend(
-        "objectStore",
-        lambda names: names.archive_backup,
-        {"method": "plugin", "pluginConfiguration": {"name": ARCHIVE_PLUGIN}},
-        _archiver_fields,
-    ),
-)
+def build_archiver(names: ClusterNames, archive: str, major: int | None) -> dict[str, Any]:
+    """Build the entry in `spec.plugins` from the result of `select_archive` and the major version of the image.
+
+    pg_upgrade creates a new database system, so the archive changes in the same write as the image. See "Backup and WAL
+    Archive Considerations" in CloudNativePG's documentation of upgrades.
+    """
+    parameters = {"barmanObjectName": names.object_store, "serverName": f"{archive.partition('/')[2]}-pg{major}"}
+    return {"name": ARCHIVE_PLUGIN, "enabled": True, "isWALArchiver": True, "parameters": parameters}
 
 
-def enabled_backends(effective: EffectiveSpec, names: ClusterNames) -> tuple[BackupBackend, ...]:
-    """Return the backup methods that a cluster uses."""
-    return tuple(each for each in BACKUP_BACKENDS if each.cluster_fields(effective, names))
+def current_archive(live: Object) -> str | None:
+    """Return the name of the archive that a Cluster writes to, or None. The plugin's default is the Cluster's name."""
+    plugin = next((each for each in live.spec.get("plugins") or () if each.get("name") == ARCHIVE_PLUGIN), None)
+    return None if plugin is None else str((plugin.get("parameters") or {}).get("serverName", live.name))
 
 
-_SELECTOR = Struct({"name": Leaf(), "key": Leaf()})
+def archive_start(server_name: str) -> datetime | None:
+    """Return the time at which an archive was started, or None if Freehold did not name it."""
+    match = _ARCHIVE_NAME.search(server_name)
+    try:
+        return datetime.strptime(match["time"], _TIME_FORMAT).replace(tzinfo=UTC) if match else None
+    except ValueError:
+        return None
+
+
+def archive_major_version(server_name: str) -> int | None:
+    """Return the PostgreSQL major version of an archive, or None if Freehold did not name it."""
+    match = _ARCHIVE_NAME.search(server_name)
+    return int(match["major"]) if match else None
+
+
+_SELECTOR = Struct({"name": Leaf(), "key": Leaf()}, absent=AbsentPolicy.REMOVE)
+
+
+def _credential_fields(selectors: tuple[str, ...], flags: tuple[str, ...]) -> Struct:
+    fields = {**dict.fromkeys(selectors, _SELECTOR), **dict.fromkeys(flags, Leaf(default=False))}
+    return Struct(fields, absent=AbsentPolicy.REMOVE)
+
 
 SCHEDULE_FIELDS = Struct(
     {
@@ -100,7 +173,15 @@ OBJECT_STORE_FIELDS = Struct(
                     {
                         "destinationPath": Leaf(),
                         "endpointURL": Leaf(),
-                        "s3Credentials": Struct({"accessKeyId": _SELECTOR, "secretAccessKey": _SELECTOR}),
+                        "endpointCA": _SELECTOR,
+                        "s3Credentials": _credential_fields(
+                            ("accessKeyId", "secretAccessKey", "region"), ("inheritFromIAMRole",)
+                        ),
+                        "azureCredentials": _credential_fields(
+                            ("connectionString", "storageAccount", "storageKey", "storageSasToken"),
+                            ("inheritFromAzureAD", "useDefaultAzureCredentials"),
+                        ),
+                        "googleCredentials": _credential_fields(("applicationCredentials",), ("gkeEnvironment",)),
                         "wal": Struct({"compression": Leaf(), "encryption": Leaf()}),
                     }
                 ),
@@ -126,8 +207,20 @@ def build_schedules(effective: EffectiveSpec, owner: ChildOwner) -> tuple[dict[s
         build_child(
             SCHEDULED_BACKUPS, each.schedule_name(names), owner, spec=timing | each.backup_spec(effective, names)
         )
-        for each in enabled_backends(effective, names)
+        for each in enabled_backends(effective)
     )
+
+
+def build_backup(
+    backend: BackupBackend, effective: EffectiveSpec, owner: ChildOwner, live: Object, request: str
+) -> dict[str, Any]:
+    """Build a Backup outside the schedule. The same `request` results in the same name."""
+    name = f"{owner.name}-{digest(f'{live.uid} {backend.name} {request}')[:10]}"
+    spec = backend.backup_spec(effective, ClusterNames(owner.namespace, owner.name))
+    backup = build_child(BACKUPS, name, owner, labels={CLUSTER_LABEL: live.name}, spec=spec)
+    # Like scheduled backups, it is deleted or retained with the CloudNativePG Cluster.
+    cluster = {"apiVersion": CNPG_CLUSTERS.api_version, "kind": CNPG_CLUSTERS.kind, "name": live.name, "uid": live.uid}
+    return {**backup, "metadata": {**backup["metadata"], "ownerReferences": [cluster]}}
 
 
 def build_object_store(effective: EffectiveSpec, owner: ChildOwner) -> dict[str, Any] | None:

@@ -7,6 +7,7 @@ updated.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from datetime import datetime
 from typing import Any
 
 from freehold.api.model import Model
@@ -18,7 +19,8 @@ from freehold.postgres.api.common import SUPERUSER, ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.api.recovery import BootstrapFrom, RecoveryTarget, SnapshotSource
 from freehold.postgres.api.versions import MajorVersionChange
-from freehold.postgres.cnpg.backups import ARCHIVE_PLUGIN, BACKUP_BACKENDS
+from freehold.postgres.cnpg import backups
+from freehold.postgres.cnpg.backups import ARCHIVE_ANNOTATION, ARCHIVE_PLUGIN
 from freehold.postgres.cnpg.diff import (
     AbsentPolicy,
     GrowOnly,
@@ -121,7 +123,9 @@ _VOLUME = Struct({"size": GrowOnly(), "storageClass": Leaf()}, absent=AbsentPoli
 
 CLUSTER_FIELDS = Struct(
     {
-        "metadata": Struct({"labels": PartialMap(), "annotations": PartialMap(frozenset({HIBERNATION}))}),
+        "metadata": Struct(
+            {"labels": PartialMap(), "annotations": PartialMap(frozenset({HIBERNATION, ARCHIVE_ANNOTATION}))}
+        ),
         "spec": Struct(
             {
                 "imageName": Image(),
@@ -160,7 +164,8 @@ CLUSTER_FIELDS = Struct(
                     }
                 ),
                 "topologySpreadConstraints": Leaf(prune_empty),
-                "inheritedMetadata": Struct({"annotations": PartialMap(SCRAPE_ANNOTATIONS)}),
+                "inheritedMetadata": Struct({"annotations": PartialMap(SCRAPE_ANNOTATIONS), "labels": PartialMap()}),
+                "serviceAccountTemplate": Struct({"metadata": Struct({"annotations": Map()})}),
                 "backup": Struct(
                     {
                         "target": Leaf(default="prefer-standby"),
@@ -225,14 +230,23 @@ ROLE_FIELDS = Struct(
 
 
 def build_cluster(
-    effective: EffectiveSpec, owner: ChildOwner, superuser_secret: str, live: Object | None = None
+    effective: EffectiveSpec,
+    owner: ChildOwner,
+    superuser_secret: str,
+    live: Object | None = None,
+    now: datetime | None = None,
 ) -> dict[str, Any]:
-    """Build the Cluster manifest. The image of `live` is kept while a major version change is blocked."""
+    """Build the Cluster manifest. The image of `live` is kept while a major version change is blocked.
+
+    `now` is the time in the name of a new archive. Omit it only for a preview.
+    """
     names = ClusterNames(owner.namespace, owner.name)
     settings, cnpg = effective.settings, effective.cnpg
-    hibernated = {HIBERNATION: "on"} if effective.spec.hibernated else None
+    image, archive = _select_image(effective, live), backups.select_archive(effective, owner, live, now)
+    annotations = omit_none(**{HIBERNATION: "on" if effective.spec.hibernated else None, ARCHIVE_ANNOTATION: archive})
+    identity = cnpg.service_account_annotations
     spec = omit_none(
-        imageName=_select_image(effective, live),
+        imageName=image,
         imagePullSecrets=[_dump(each) for each in settings.image_pull_secrets or ()] or None,
         instances=effective.instances,
         primaryUpdateMethod=cnpg.primary_update_method,
@@ -249,14 +263,15 @@ def build_cluster(
         or None,
         affinity=cnpg.affinity and _dump(cnpg.affinity),
         topologySpreadConstraints=[_dump(each) for each in cnpg.topology_spread_constraints or ()] or None,
-        inheritedMetadata=scrape_metadata(INSTANCE_METRICS_PORT) if effective.postgresql_metrics else None,
+        inheritedMetadata=_build_pod_metadata(effective) or None,
+        serviceAccountTemplate={"metadata": {"annotations": dict(identity)}} if identity else None,
+        backup=backups.build_snapshot_settings(effective),
+        plugins=archive and [backups.build_archiver(names, archive, versions.image_major_version(image or ""))],
         certificates={"serverAltDNSNames": sorted(_pooler_hosts(effective, names))} if effective.poolers else None,
         monitoring=_build_monitoring(effective),
         **build_bootstrap(effective, names, superuser_secret),
     )
-    for backend in BACKUP_BACKENDS:
-        spec |= backend.cluster_fields(effective, names)
-    return build_child(CNPG_CLUSTERS, owner.name, owner, annotations=hibernated, spec=spec)
+    return build_child(CNPG_CLUSTERS, owner.name, owner, annotations=annotations, spec=spec)
 
 
 def data_major_version(live: Object) -> int | None:
@@ -293,7 +308,13 @@ def _iter_shrink_errors(desired: Mapping[str, Any], live: Mapping[str, Any]) -> 
 
 def archives_wal(live: Object) -> bool:
     """Return True if the Cluster archives its WAL to object storage."""
-    return any(each.get("name") == ARCHIVE_PLUGIN for each in live.spec.get("plugins") or ())
+    return backups.current_archive(live) is not None
+
+
+def remove_archiver(desired: dict[str, Any]) -> None:
+    """Remove WAL archiving from the result of `build_cluster`."""
+    desired["spec"].pop("plugins", None)
+    desired["metadata"].get("annotations", {}).pop(ARCHIVE_ANNOTATION, None)
 
 
 def archiving_error(live: Object) -> str | None:
@@ -312,6 +333,14 @@ def scrape_metadata(port: int) -> dict[str, Any]:
     """Return pod metadata that enables Prometheus scraping on a port."""
     values = {"scrape": "true", "path": "/metrics", "port": str(port)}
     return {"annotations": {f"prometheus.io/{name}": value for name, value in values.items()}}
+
+
+def _build_pod_metadata(effective: EffectiveSpec) -> dict[str, Any]:
+    metadata = scrape_metadata(INSTANCE_METRICS_PORT) if effective.postgresql_metrics else {}
+    if "azure.workload.identity/client-id" in (effective.cnpg.service_account_annotations or {}):
+        # Azure's webhook gives the identity only to pods with this label.
+        metadata["labels"] = {"azure.workload.identity/use": "true"}
+    return metadata
 
 
 def _select_image(effective: EffectiveSpec, live: Object | None) -> str | None:

@@ -12,11 +12,9 @@ from datetime import datetime
 from typing import Any
 
 from freehold.api.annotations import BACKUP_ANNOTATION, RESTART_ANNOTATION, SWITCHOVER_ANNOTATION
-from freehold.base.identity import digest
 from freehold.base.text import micro_time
 from freehold.kube.objects import Object
-from freehold.postgres.api.children import BACKUPS, CNPG_CLUSTERS, ChildOwner, build_child
-from freehold.postgres.api.common import ClusterNames
+from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.cnpg import backups
 from freehold.postgres.cnpg.phases import HEALTHY_PHASE, RESTARTED_AT
@@ -68,13 +66,5 @@ def switchover_patch(live: Object, instance: str, now: datetime) -> dict[str, An
 
 def build_backups(effective: EffectiveSpec, owner: ChildOwner, live: Object, value: str) -> tuple[dict[str, Any], ...]:
     """Build one on-demand Backup per enabled method, owned by the Cluster. `value` makes the names unique."""
-    names = ClusterNames(owner.namespace, owner.name)
-    cluster = {"apiVersion": CNPG_CLUSTERS.api_version, "kind": CNPG_CLUSTERS.kind, "name": live.name, "uid": live.uid}
-    manifests = []
-    for backend in backups.enabled_backends(effective, names):
-        name = f"{owner.name}-{digest(f'{live.uid} {backend.name} {value}')[:10]}"
-        backup = build_child(BACKUPS, name, owner, spec=backend.backup_spec(effective, names))
-        # Like scheduled backups, these are deleted or retained with the CloudNativePG Cluster.
-        metadata = {**backup["metadata"], "ownerReferences": [cluster]}
-        manifests.append({**backup, "metadata": metadata})
-    return tuple(manifests)
+    enabled = backups.enabled_backends(effective)
+    return tuple(backups.build_backup(each, effective, owner, live, value) for each in enabled)

@@ -63,7 +63,7 @@ class PhaseMapping:
 
 
 _PROVISIONING = PhaseMapping(Phase.PROVISIONING, "CNPGClusterProvisioning")
-_RECOVERY = PhaseMapping(Phase.CONFIGURING, "CNPGClusterRecovery", severity=PhaseSeverity.WARNING)
+_RECOVERY = PhaseMapping(Phase.PENDING, "CNPGClusterRecovery", severity=PhaseSeverity.WARNING)
 _RESTARTING = PhaseMapping(Phase.CONFIGURING, "CNPGRestarting")
 _UPGRADING = PhaseMapping(Phase.CONFIGURING, "CNPGUpgrading")
 
@@ -82,7 +82,7 @@ PHASE_MAPPINGS: Mapping[str, PhaseMapping] = {
     "Creating a new replica": _PROVISIONING,
     "Waiting for the instances to become active": _PROVISIONING,
     "Switchover in progress": PhaseMapping(Phase.CONFIGURING, "CNPGSwitchover"),
-    "Failing over": PhaseMapping(Phase.CONFIGURING, "CNPGFailingOver", Availability.UNAVAILABLE, PhaseSeverity.WARNING),
+    "Failing over": PhaseMapping(Phase.PENDING, "CNPGFailingOver", Availability.UNAVAILABLE, PhaseSeverity.WARNING),
     "Primary instance is being restarted in-place": _RESTARTING,
     "Primary instance is being restarted without a switchover": _RESTARTING,
     "Upgrading cluster": _UPGRADING,

@@ -18,7 +18,8 @@ async def test_schedule_times_are_reported_in_status(full_cluster: PostgresWorld
     full_cluster.edit(SCHEDULED_BACKUPS, "orders-backup", status=times)
     await full_cluster.run(0)
     backup_status = full_cluster.get().status["backupStatus"]
-    assert backup_status == {"volumeSnapshot": {"enabled": True, **times}, "objectStore": {"enabled": True}}
+    assert backup_status["volumeSnapshot"].items() >= {"enabled": True, **times}.items()
+    assert backup_status["objectStore"].keys().isdisjoint(times)
 
 
 async def test_missing_plugin_blocks_only_backups_until_installed(world: PostgresWorld) -> None:
@@ -57,12 +58,13 @@ async def test_object_store_is_kept_while_cluster_archives_to_it(full_cluster: P
 
 
 async def test_backups_are_suspended_during_hibernation(full_cluster: PostgresWorld) -> None:
+    first = len(full_cluster.api.all(BACKUPS))
     annotate(full_cluster, {BACKUP_ANNOTATION: "now"})
     for hibernated in (True, False):
         full_cluster.declare(hibernated=hibernated)
         await full_cluster.run()
         assert {each.spec.get("suspend", False) for each in full_cluster.api.all(SCHEDULED_BACKUPS)} == {hibernated}
-        assert len(full_cluster.api.all(BACKUPS)) == (0 if hibernated else 2)
+        assert len(full_cluster.api.all(BACKUPS)) - first == (0 if hibernated else 2)
 
 
 async def test_restore_waits_for_object_store(world: PostgresWorld) -> None:
@@ -94,6 +96,11 @@ async def test_clone_of_other_major_version_is_rejected(world: PostgresWorld) ->
 
 
 async def test_annotation_requests_run_once(full_cluster: PostgresWorld) -> None:
+    first = {each.name for each in full_cluster.api.all(BACKUPS)}
+
+    def requested() -> list[str]:
+        return [each.name for each in full_cluster.api.all(BACKUPS) if each.name not in first]
+
     annotate(
         full_cluster,
         {
@@ -103,19 +110,19 @@ async def test_annotation_requests_run_once(full_cluster: PostgresWorld) -> None
         },
     )
     await full_cluster.run()
-    live, backups = full_cluster.get(CNPG_CLUSTERS), full_cluster.api.all(BACKUPS)
+    live, backups = full_cluster.get(CNPG_CLUSTERS), requested()
     assert (live.annotations[RESTARTED_AT], live.status["currentPrimary"], len(backups)) == ("1", "orders-2", 2)
     for each in backups:
-        full_cluster.delete(BACKUPS, each.name)
+        full_cluster.delete(BACKUPS, each)
     full_cluster.edit(CNPG_CLUSTERS, metadata={"annotations": {RESTARTED_AT: "by hand"}})
     full_cluster.cnpg.crash_instance(live, "orders-2")
     await full_cluster.run()
-    live, backups = full_cluster.get(CNPG_CLUSTERS), full_cluster.api.all(BACKUPS)
-    assert (live.annotations[RESTARTED_AT], live.status["currentPrimary"], backups) == ("by hand", "orders-1", ())
+    live, backups = full_cluster.get(CNPG_CLUSTERS), requested()
+    assert (live.annotations[RESTARTED_AT], live.status["currentPrimary"], backups) == ("by hand", "orders-1", [])
 
 
 async def test_invalid_request_does_not_block_others(full_cluster: PostgresWorld) -> None:
     annotate(full_cluster, {SWITCHOVER_ANNOTATION: "orders-7", BACKUP_ANNOTATION: "now"})
     await full_cluster.run()
     assert "healthy instances: orders-1, orders-2" in full_cluster.condition("OperationsStarted")
-    assert full_cluster.api.all(BACKUPS)
+    assert [plural for verb, plural, _ in full_cluster.api.writes if verb == "create"] == [BACKUPS.plural] * 2

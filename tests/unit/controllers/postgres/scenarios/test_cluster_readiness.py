@@ -18,7 +18,7 @@ from tests.unit.controllers.postgres.scenarios.clusters import CHILDREN, annotat
 async def test_cluster_goes_from_pending_to_provisioning_to_ready_without_warnings(world: PostgresWorld) -> None:
     declare_full_cluster(world)
     await world.run()
-    assert phases(world) == ["Pending", "Provisioning", "Ready"]
+    assert phases(world) == ["Pending", "Provisioning", "Configuring", "Ready"]
     assert world.warnings == []
     assert world.get().status["provisionerRef"]["uid"] == world.get(CNPG_CLUSTERS).uid
 
@@ -84,7 +84,7 @@ async def test_failover_produces_warning_and_is_not_reported_as_provisioning(run
     await running.run(1)
     assert running.condition("Available").startswith("False CNPGFailingOver")
     await running.run()
-    assert phases(running) == ["Configuring", "Ready"]
+    assert phases(running) == ["Pending", "Ready"]
     assert running.warnings == ["CNPGFailingOver", "CNPGClusterRecovery"]
     assert running.get().status["currentPrimary"] == "orders-2"
 
@@ -229,3 +229,14 @@ async def test_held_major_upgrade_does_not_block_other_changes(world: PostgresWo
     await world.run()
     assert world.ready()
     assert [each["phase"] for each in world.get().status["postgresMajorUpgradeStatus"]] == ["Completed"]
+
+
+async def test_vulnerable_cnpg_release_is_reported_until_it_is_upgraded(running: PostgresWorld) -> None:
+    running.cnpg.version = "1.29.1"
+    await running.run(1)
+    assert running.condition("Ready").startswith("False ProvisionerUnsupported: CloudNativePG 1.29.1")
+    assert "upgrade CloudNativePG to 1.28.4, 1.29.2, 1.30.0" in running.condition("ProvisionerSupported")
+    assert running.warnings == ["ProvisionerUnsupported"]
+    running.cnpg.version = "1.29.2"
+    await running.run(1)
+    assert running.ready()

@@ -66,7 +66,7 @@ def test_full_cluster_maps_every_setting() -> None:
             "name": "barman-cloud.cloudnative-pg.io",
             "enabled": True,
             "isWALArchiver": True,
-            "parameters": {"barmanObjectName": "orders-object-store"},
+            "parameters": {"barmanObjectName": "orders-object-store", "serverName": "orders-DATE-TIME-ujfh-pg17"},
         }
     ]
     assert spec["backup"]["volumeSnapshot"]["className"] == "csi"

@@ -87,7 +87,8 @@ def test_unknown_phase_is_reported_but_not_failure() -> None:
 
 def test_failover_differs_from_cluster_not_yet_created() -> None:
     assert health_of(cluster("Failing over")).reason != health_of(cluster("")).reason
-    assert health_of(cluster("Failing over")).phase is not health_of(cluster("")).phase
+    assert health_of(cluster("Failing over")).severity is not health_of(cluster("")).severity
+    assert health_of(cluster("Failing over")).phase is Phase.PENDING
 
 
 @pytest.mark.parametrize(

@@ -377,13 +377,20 @@ spec:
                             additionalProperties:
                               maxLength: 4096
                               type: string
+                          retentionPolicy:
+                            maxLength: 8
+                            pattern: ^[1-9][0-9]*d$
+                            type: string
+                            description: Retention period of snapshots in days, for example `30d`. The last snapshot before
+                              that period is kept too. By default snapshots are kept forever.
                         type: object
                       barmanObjectStore:
                         description: Backups to object storage. They allow recovery to any point in time after the first backup.
                         properties:
                           destinationPath:
-                            description: Location of the backups, in the form s3://bucket/path. Each cluster uses the subfolder
-                              namespace/name.
+                            description: 'Location of the backups: `s3://bucket/path`, `gs://bucket/path`, or the URL of an
+                              Azure container and path. Each namespace has a subfolder. After a change, each cluster starts
+                              a new archive.'
                             maxLength: 1024
                             minLength: 1
                             type: string
@@ -391,9 +398,27 @@ spec:
                             maxLength: 1024
                             minLength: 1
                             type: string
-                            description: Endpoint URL of the object storage. Defaults to AWS S3.
+                            description: Endpoint URL of S3-compatible object storage. Defaults to AWS S3.
+                          endpointCA:
+                            description: Secret key that contains the CA bundle of an S3 or Azure endpoint with a private
+                              CA.
+                            properties:
+                              name:
+                                description: Name of the object.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              key:
+                                description: Key in the object's data.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            - key
+                            type: object
                           s3Credentials:
-                            description: Credentials for the object storage. The Secrets are read from each cluster's namespace.
+                            description: Credentials for S3-compatible object storage.
                             properties:
                               accessKeyId:
                                 description: Secret key that contains the access key ID.
@@ -429,10 +454,145 @@ spec:
                                 - name
                                 - key
                                 type: object
-                            required:
-                            - accessKeyId
-                            - secretAccessKey
+                              region:
+                                description: Secret key that contains the name of the region.
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  key:
+                                    description: Key in the object's data.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                - key
+                                type: object
+                              inheritFromIAMRole:
+                                type: boolean
+                                description: Uses the IAM role of the pods. See serviceAccountAnnotations.
                             type: object
+                            x-kubernetes-validations:
+                            - message: set accessKeyId and secretAccessKey, or set only inheritFromIAMRole to true
+                              rule: '(has(self.inheritFromIAMRole) && self.inheritFromIAMRole) ? !has(self.accessKeyId) &&
+                                !has(self.secretAccessKey) && !has(self.region) : has(self.accessKeyId) && has(self.secretAccessKey)'
+                          azureCredentials:
+                            description: Credentials for Azure Blob Storage.
+                            properties:
+                              connectionString:
+                                description: Secret key that contains a connection string.
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  key:
+                                    description: Key in the object's data.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                - key
+                                type: object
+                              storageAccount:
+                                description: Secret key that contains the name of the storage account.
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  key:
+                                    description: Key in the object's data.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                - key
+                                type: object
+                              storageKey:
+                                description: Secret key that contains an access key of the storage account.
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  key:
+                                    description: Key in the object's data.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                - key
+                                type: object
+                              storageSasToken:
+                                description: Secret key that contains a shared access signature.
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  key:
+                                    description: Key in the object's data.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                - key
+                                type: object
+                              inheritFromAzureAD:
+                                type: boolean
+                                description: Uses the managed identity of the pods.
+                              useDefaultAzureCredentials:
+                                type: boolean
+                                description: Uses Azure's default credential chain, which includes workload identity. See
+                                  serviceAccountAnnotations.
+                            type: object
+                            x-kubernetes-validations:
+                            - message: set exactly one of connectionString, storageKey, storageSasToken, inheritFromAzureAD
+                                and useDefaultAzureCredentials
+                              rule: '[has(self.connectionString), has(self.storageKey), has(self.storageSasToken), (has(self.inheritFromAzureAD)
+                                && self.inheritFromAzureAD), (has(self.useDefaultAzureCredentials) && self.useDefaultAzureCredentials)].exists_one(each,
+                                each)'
+                            - message: storageAccount is required with storageKey or storageSasToken, and not allowed otherwise
+                              rule: has(self.storageAccount) == (has(self.storageKey) || has(self.storageSasToken))
+                          googleCredentials:
+                            description: Credentials for Google Cloud Storage.
+                            properties:
+                              applicationCredentials:
+                                description: Secret key that contains the JSON key of a service account.
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  key:
+                                    description: Key in the object's data.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                - key
+                                type: object
+                              gkeEnvironment:
+                                type: boolean
+                                description: Uses the workload identity of the pods. See serviceAccountAnnotations.
+                            type: object
+                            x-kubernetes-validations:
+                            - message: set either applicationCredentials, or gkeEnvironment to true
+                              rule: has(self.applicationCredentials) != (has(self.gkeEnvironment) && self.gkeEnvironment)
                           wal:
                             description: Settings for the write-ahead log (WAL) archive.
                             properties:
@@ -458,8 +618,23 @@ spec:
                               forever.
                         required:
                         - destinationPath
-                        - s3Credentials
                         type: object
+                        x-kubernetes-validations:
+                        - message: exactly one of s3Credentials, azureCredentials and googleCredentials must be set
+                          rule: '(has(self.s3Credentials) ? 1 : 0) + (has(self.azureCredentials) ? 1 : 0) + (has(self.googleCredentials)
+                            ? 1 : 0) == 1'
+                        - fieldPath: .destinationPath
+                          message: with s3Credentials, destinationPath must have the form s3://bucket/path
+                          rule: '!has(self.s3Credentials) || self.destinationPath.matches(''^s3://[^/]'')'
+                        - fieldPath: .destinationPath
+                          message: with azureCredentials, destinationPath must have the form https://account.blob.core.windows.net/container/path
+                          rule: '!has(self.azureCredentials) || self.destinationPath.matches(''^https?://[^/]'')'
+                        - fieldPath: .destinationPath
+                          message: with googleCredentials, destinationPath must have the form gs://bucket/path
+                          rule: '!has(self.googleCredentials) || self.destinationPath.matches(''^gs://[^/]'')'
+                        - fieldPath: .endpointCA
+                          message: the Barman Cloud plugin ignores endpointCA with googleCredentials; remove it
+                          rule: '!has(self.endpointCA) || !has(self.googleCredentials)'
                     type: object
                   sharedPreloadLibraries:
                     items:
@@ -481,6 +656,14 @@ spec:
                     minLength: 1
                     type: string
                     description: StorageClass of the write-ahead log (WAL) volumes. Defaults to the default StorageClass.
+                  serviceAccountAnnotations:
+                    maxProperties: 500
+                    type: object
+                    description: Annotations of each cluster's ServiceAccount, which has the cluster's name. Use them to assign
+                      a cloud identity for object storage, for example with `eks.amazonaws.com/role-arn`.
+                    additionalProperties:
+                      maxLength: 4096
+                      type: string
                   affinity:
                     description: Node selection and pod anti-affinity for the instances.
                     properties:

@@ -39,6 +39,9 @@ spec:
     - name: PRIMARY
       jsonPath: .status.currentPrimary
       type: string
+    - name: LAST-BACKUP
+      jsonPath: .status.backupStatus.lastSuccessfulBackupTime
+      type: date
     - name: VERSION
       jsonPath: .status.currentPgVersion
       type: string
@@ -308,8 +311,8 @@ spec:
                         description: WAL archive to replay after restoring the snapshot.
                         properties:
                           serverName:
-                            description: Name of the cluster that wrote the archive. This is its folder name within the folder
-                              of this namespace.
+                            description: Name of the archive, from status.backupStatus of the cluster that wrote it. This
+                              is its folder name within the folder of this namespace.
                             maxLength: 253
                             minLength: 1
                             pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
@@ -324,8 +327,8 @@ spec:
                     description: Restores from backups in the object storage of the class.
                     properties:
                       serverName:
-                        description: Name of the cluster that wrote the archive. This is its folder name within the folder
-                          of this namespace.
+                        description: Name of the archive, from status.backupStatus of the cluster that wrote it. This is its
+                          folder name within the folder of this namespace.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
@@ -811,14 +814,37 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
               backupStatus:
-                description: Status of the backup schedules.
+                description: Schedules and results of the backups. Unset if backups are disabled.
                 properties:
+                  lastSuccessfulBackupTime:
+                    format: date-time
+                    type: string
+                    description: Time at which the last successful backup of any method ended.
+                  firstRecoverabilityPoint:
+                    format: date-time
+                    type: string
+                    description: Earliest time that any method can restore.
                   volumeSnapshot:
-                    description: Schedule of volume snapshot backups.
+                    description: Volume snapshot backups.
                     properties:
+                      firstRecoverabilityPoint:
+                        format: date-time
+                        type: string
+                        description: Earliest time that can be restored. This is the end of the oldest backup.
+                      lastSuccessfulBackupTime:
+                        format: date-time
+                        type: string
+                        description: Time at which the last successful backup ended.
+                      lastFailedBackupTime:
+                        format: date-time
+                        type: string
+                        description: Time at which a backup last failed.
                       enabled:
                         description: Whether the schedule is active.
                         type: boolean
+                      serverName:
+                        type: string
+                        description: Name of the archive in object storage. To restore from it, use this value in bootstrapFrom.
                       lastScheduleTime:
                         format: date-time
                         type: string
@@ -832,11 +858,26 @@ spec:
                     type: object
                     x-kubernetes-map-type: atomic
                   objectStore:
-                    description: Schedule of backups to object storage.
+                    description: Backups to object storage.
                     properties:
+                      firstRecoverabilityPoint:
+                        format: date-time
+                        type: string
+                        description: Earliest time that can be restored. This is the end of the oldest backup.
+                      lastSuccessfulBackupTime:
+                        format: date-time
+                        type: string
+                        description: Time at which the last successful backup ended.
+                      lastFailedBackupTime:
+                        format: date-time
+                        type: string
+                        description: Time at which a backup last failed.
                       enabled:
                         description: Whether the schedule is active.
                         type: boolean
+                      serverName:
+                        type: string
+                        description: Name of the archive in object storage. To restore from it, use this value in bootstrapFrom.
                       lastScheduleTime:
                         format: date-time
                         type: string
@@ -849,6 +890,27 @@ spec:
                     - enabled
                     type: object
                     x-kubernetes-map-type: atomic
+                  earlierArchives:
+                    type: object
+                    description: The last 10 archives that the cluster no longer writes to, keyed by server name. They are
+                      never deleted.
+                    additionalProperties:
+                      description: Times of the backups in one destination.
+                      properties:
+                        firstRecoverabilityPoint:
+                          format: date-time
+                          type: string
+                          description: Earliest time that can be restored. This is the end of the oldest backup.
+                        lastSuccessfulBackupTime:
+                          format: date-time
+                          type: string
+                          description: Time at which the last successful backup ended.
+                        lastFailedBackupTime:
+                          format: date-time
+                          type: string
+                          description: Time at which a backup last failed.
+                      type: object
+                      x-kubernetes-map-type: atomic
                 type: object
                 x-kubernetes-map-type: atomic
               restore:

@@ -51,6 +51,7 @@ nav:
       - guides/confirming-changes.md
       - guides/postgresql.md
       - guides/postgresql-applications.md
+      - guides/postgresql-backups.md
       - guides/gitops.md
       - guides/renaming.md
       - guides/new-cluster.md

@@ -13,6 +13,22 @@ STORE = {
     "s3Credentials": {"accessKeyId": {"name": "s3", "key": "id"}, "secretAccessKey": {"name": "s3", "key": "key"}},
 }
 
+KEY = {"name": "storage", "key": "key"}
+_AZURE, _GCS = ({"destinationPath": each} for each in ("https://a.blob.core.windows.net/backups", "gs://backups"))
+STORES: dict[str, dict[str, Any]] = {
+    "S3 with a private CA": {**STORE, "endpointURL": "https://s3.example", "endpointCA": KEY},
+    "S3 in a region": {**STORE, "s3Credentials": {"accessKeyId": KEY, "secretAccessKey": KEY, "region": KEY}},
+    "IAM role": {**STORE, "s3Credentials": {"inheritFromIAMRole": True}},
+    "Azure connection string": {**_AZURE, "azureCredentials": {"connectionString": KEY}},
+    "Azure key": {**_AZURE, "azureCredentials": {"storageAccount": KEY, "storageKey": KEY}},
+    "Azure signature": {**_AZURE, "azureCredentials": {"storageAccount": KEY, "storageSasToken": KEY}},
+    "Azure managed identity": {**_AZURE, "azureCredentials": {"inheritFromAzureAD": True}},
+    "Azure workload identity": {**_AZURE, "azureCredentials": {"useDefaultAzureCredentials": True}},
+    "Google key": {**_GCS, "googleCredentials": {"applicationCredentials": KEY}},
+    "GKE workload identity": {**_GCS, "googleCredentials": {"gkeEnvironment": True}},
+}
+"""Object storage with each type of credentials."""
+
 NIGHTLY = {"enabled": True, "schedule": "0 2 * * *"}
 
 FULL_CLASS: dict[str, Any] = {

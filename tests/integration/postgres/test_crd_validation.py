@@ -13,11 +13,14 @@ import pytest
 
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.postgres_specs import KEY, STORES
 
 CLASS = "PostgresClusterClass"
 CLUSTER = "PostgresCluster"
 DATABASE = "PostgresDatabase"
 
+STORAGE = ("cnpg", "backup", "barmanObjectStore")
+AZURE, GCS = STORES["Azure connection string"], STORES["GKE workload identity"]
 STORE = {
     "destinationPath": "s3://backups/orders",
     "s3Credentials": {"accessKeyId": {"name": "s3", "key": "id"}, "secretAccessKey": {"name": "s3", "key": "key"}},
@@ -89,6 +92,16 @@ INVALID: Mapping[str, tuple[str, tuple[Any, ...], Any, str]] = {
     "a schedule with seconds": (CLASS, ("config", "backup", "schedule"), "0 0 2 * * *", "should match"),
     "pooler metrics without pooler": (CLASS, ("config", "connectionPooler"), REMOVE, "requires connectionPooler"),
     "pooler mode statement": (CLASS, ("cnpg", "connectionPooler", "mode"), "statement", "Unsupported value"),
+    "no storage credentials": (CLASS, (*STORAGE, "s3Credentials"), REMOVE, "exactly one of s3Credentials"),
+    "half an access key": (CLASS, (*STORAGE, "s3Credentials", "accessKeyId"), REMOVE, "set accessKeyId and"),
+    "an access key and an IAM role": (CLASS, (*STORAGE, "s3Credentials", "inheritFromIAMRole"), True, "or set only"),
+    "another provider's bucket": (CLASS, (*STORAGE, "destinationPath"), "gs://backups", "the form s3://bucket/path"),
+    "no Azure credentials": (CLASS, STORAGE, {**AZURE, "azureCredentials": {}}, "exactly one of connectionString"),
+    "an Azure key without account": (
+        CLASS, STORAGE, {**AZURE, "azureCredentials": {"storageKey": KEY}}, "storageAccount is required"
+    ),
+    "no Google credentials": (CLASS, STORAGE, {**GCS, "googleCredentials": {}}, "either applicationCredentials"),
+    "a private CA for Google": (CLASS, STORAGE, {**GCS, "endpointCA": KEY}, "ignores endpointCA"),
     "a retention in weeks": (CLASS, ("cnpg", "backup", "barmanObjectStore", "retentionPolicy"), "4w", "should match"),
     "zero storage": (CLASS, ("config", "storage"), "0", "storage must be greater than 0"),
     "invalid quantity": (CLASS, ("config", "storage"), "50 Gi", "should match"),
@@ -245,6 +258,12 @@ def test_update_is_accepted_or_rejected(update_errors: str, case: str) -> None:
     assert expected in errors if expected else errors == ""
 
 
+def test_every_type_of_storage_credentials_is_accepted(control_plane: ControlPlane) -> None:
+    specs = (_spec(CLASS, STORAGE, each) for each in STORES.values())
+    manifests = [_manifest(CLASS, _name(number), each) for number, each in enumerate(specs)]
+    assert _dry_run_errors(control_plane, "create", "default", manifests) == ""
+
+
 def test_bootstrap_source_cannot_be_added_to_existing_cluster(control_plane: ControlPlane, namespace: str) -> None:
     manifest = _manifest(CLUSTER, "orders", _spec(CLUSTER, RESTORE, REMOVE))
     control_plane.kubectl("create", "-n", namespace, "-f", "-", input=manifest)
@@ -271,5 +290,5 @@ def test_postgres_category_lists_clusters_and_databases(control_plane: ControlPl
     control_plane.kubectl("create", "-n", namespace, "-f", "-", input="\n---\n".join(manifests))
     listed = control_plane.kubectl("get", "postgres", "-n", namespace).stdout
     headers = [line.split() for line in listed.splitlines() if line.startswith("NAME")]
-    assert ["NAME", "READY", "CLASS", "PHASE", "INSTANCES", "UP", "PRIMARY", "REASON", "AGE"] in headers
+    assert ["NAME", "READY", "CLASS", "PHASE", "INSTANCES", "UP", "PRIMARY", "LAST-BACKUP", "REASON", "AGE"] in headers
     assert ["NAME", "READY", "CLUSTER", "PHASE", "REASON", "AGE"] in headers

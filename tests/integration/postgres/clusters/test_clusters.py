@@ -8,16 +8,12 @@ from __future__ import annotations
 from typing import Any
 
 from freehold.api.annotations import SWITCHOVER_ANNOTATION
-from freehold.api.resource import ResourceType
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
-from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS
+from freehold.postgres.api.children import CNPG_CLUSTERS, JOBS, POOLERS, SERVICES
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.cnpg.phases import HEALTHY_PHASE
 from freehold_devstack.cluster import cnpg
 from tests.integration.postgres.clusters.tenant import ClusterTenant, condition
-
-JOBS = ResourceType("batch", "v1", "jobs", "Job")
-SERVICES = ResourceType("", "v1", "services", "Service")
 
 
 def _parameters(live: Object) -> dict[str, str]:
@@ -139,6 +135,7 @@ def test_switchover_works_with_chart_permissions(tenant: ClusterTenant) -> None:
     tenant.apply_class({"instances": 2})
     tenant.apply_cluster("orders")
     tenant.wait_for(JOBS, "orders-1-initdb")
+    assert cnpg.MODULE.version in tenant.wait_for_reason("orders", "ProvisionerSupported", "ProvisionerSupported")
     # No server runs here, so pause the operator and fake the status of a healthy cluster.
     tenant.patch(CNPG_CLUSTERS, "orders", {"metadata": {"annotations": {"cnpg.io/reconciliationLoop": "disabled"}}})
     tenant.apply_cluster("orders", annotations={SWITCHOVER_ANNOTATION: "orders-2"})

@@ -1,4 +1,4 @@
-"""Tests for the certificate, shard coverage and clock skew checks of `freehold doctor`."""
+"""Tests for the certificate, shard coverage, clock skew and CloudNativePG checks of `freehold doctor`."""
 
 from __future__ import annotations
 
@@ -8,11 +8,13 @@ import pytest
 from cryptography.x509 import load_pem_x509_certificates as parsed
 
 from freehold.api.annotations import ASSIGNMENT_ANNOTATION, CONTROLLER_LABEL
-from freehold.cli.doctor import admission, sharding
+from freehold.cli.doctor import admission, cnpg, sharding
 from freehold.cli.doctor.findings import FindingStatus
+from freehold.cli.doctor.installation import DEPLOYMENTS, VERSION_LABEL, Installation
 from freehold.kube.objects import Object
 from freehold.kube.sharding import SHARD_COUNT, ShardAssignment, ShardOwner
 from freehold_devstack.pki import LocalCA
+from tests.harness.fakes.memory_kube import MemoryKube
 
 NOW = datetime.now(UTC)
 CONTROLLER = "freehold-schema"
@@ -85,3 +87,24 @@ def test_every_skewed_clock_is_reported() -> None:
     ]
     result = sharding.evaluate_clock_skew(leases, NOW, NOW + timedelta(seconds=45))
     assert result.message == "clocks differ from the API server's: b (-90 s), this machine (+45 s)"
+
+
+@pytest.mark.parametrize(
+    ("tag", "label", "status"),
+    [
+        *((each, "1.30.0", FindingStatus.ERROR) for each in ("1.27.9", "1.28.3", "1.29.1", "1.30.0-rc1")),
+        *((each, "", FindingStatus.OK) for each in ("1.28.4", "1.28.10", "1.29.2-ubi9", "1.30.0", "1.31.0")),
+        ("latest", "1.29.0", FindingStatus.ERROR),
+        ("latest", "", FindingStatus.UNKNOWN),
+        (None, "", FindingStatus.WARNING),
+    ],
+)
+async def test_vulnerable_cnpg_release_is_an_error(tag: str | None, label: str, status: FindingStatus) -> None:
+    kube = MemoryKube()
+    if tag:
+        labels = {"app.kubernetes.io/name": "cloudnative-pg", VERSION_LABEL: label}
+        spec = {"template": {"spec": {"containers": [{"image": f"registry.example:5000/cloudnative-pg:{tag}"}]}}}
+        kube.put(DEPLOYMENTS, "operator", "cnpg-system", metadata={"labels": labels}, spec=spec)
+    for component, expected in (("postgres", [status]), ("account", [])):
+        installation = Installation(kube, "freehold-system", "freehold", {component: Object({"metadata": {}})})
+        assert [each.status async for each in cnpg.check_cnpg(installation)] == expected

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from freehold.kube.objects import Object
-from freehold.postgres.api import parameters, versions
+from freehold.postgres.api import parameters, recovery, versions
 from freehold.postgres.api.children import CNPG_CLUSTERS, SERVICES
 from freehold.postgres.api.cluster import MajorUpgradeStatus, ProvisionerWrite
 from freehold.postgres.api.common import ObjectReference
@@ -49,6 +49,9 @@ async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
     result = await ctx.children.ensure(CNPG_CLUSTERS, desired, cluster.CLUSTER_FIELDS, ctx.ownership_strategy, ctx.live)
     if result.operation is OperationResult.CREATED and ctx.status.before.provisioner_ref:
         message = "the CloudNativePG Cluster was deleted outside Freehold and is being recreated without its data"
+        before = ctx.status.before.backup_status
+        if before and before.object_store and before.object_store.server_name:
+            message += f"; its backups are in archive {before.object_store.server_name}"
         ctx.deps.record_event(ctx.resource, "ClusterLost", message, type_="Warning")
     ctx.live, ctx.changed = result.live, result.operation is not OperationResult.UNCHANGED
     await ctx.record_ownership(result.live, adopted=result.operation is OperationResult.ADOPTED)
@@ -58,6 +61,7 @@ async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
         raise ReconcileError("StorageCannotShrink", "; ".join(errors))
     if (upgrade := _record_upgrade(ctx, result.live)) and upgrade.blocker:
         raise ReconcileError(upgrade.blocker.value, str(upgrade))
+    await restore.check_restore_job(ctx, result.live)
     ctx.status.set_true(PROVISIONED, "ClusterUpToDate", "the CloudNativePG Cluster is up to date")
 
 
@@ -68,6 +72,9 @@ async def _require_source(ctx: ClusterReconcileContext) -> None:
         raise ReconcileError(
             "SourceNotAvailable", "waiting for the object store that the cluster is restored from", waiting=True
         )
+    if source and source.archive:
+        _require_major_version(ctx, f"archive {source.archive}", recovery.archive_major_version(source.archive))
+        await restore.require_recoverable_target(ctx, source)
     if source is None or source.cluster is None:
         return
     name = source.cluster.name
@@ -79,17 +86,23 @@ async def _require_source(ctx: ClusterReconcileContext) -> None:
             "when it is"
         )
         raise ReconcileError("SourceNotAvailable", message)
-    if (major := cluster.data_major_version(origin)) != versions.major_version(ctx.desired.version):
-        remedy = (
-            f"set it to {major}"
-            if major and major > versions.major_version(ctx.desired.version)
-            else f"the version cannot be lowered, so clone into another PostgresCluster with version {major}"
-        )
-        message = (
-            f"spec.postgresVersion: {ctx.desired.version} cannot read the data of {name}, which runs PostgreSQL "
-            f"{major}; {remedy}"
-        )
-        raise ReconcileError("SourceVersionMismatch", message)
+    _require_major_version(ctx, name, cluster.data_major_version(origin))
+
+
+def _require_major_version(ctx: ClusterReconcileContext, source: str, major: int | None) -> None:
+    desired = versions.major_version(ctx.desired.version)
+    if major is None or major == desired:
+        return
+    remedy = (
+        f"set it to {major}"
+        if major > desired
+        else f"the version cannot be lowered, so use another PostgresCluster with version {major}"
+    )
+    message = (
+        f"spec.postgresVersion: {ctx.desired.version} cannot read the data of {source}, which runs PostgreSQL "
+        f"{major}; {remedy}"
+    )
+    raise ReconcileError("SourceVersionMismatch", message)
 
 
 async def check_operator_version(ctx: ClusterReconcileContext) -> None:

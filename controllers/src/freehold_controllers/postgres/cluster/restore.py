@@ -1,11 +1,15 @@
-"""Record the source of a restored cluster and revoke the credentials of its restored roles."""
+"""Check and record the restore of a cluster, and revoke the credentials of its restored roles."""
 
 from __future__ import annotations
 
 import asyncio
+from datetime import timedelta
 
+from freehold.kube.objects import Object
+from freehold.postgres.api.children import CNPG_CLUSTERS, JOBS, OBJECT_STORES, controller_of
 from freehold.postgres.api.cluster import RestoreSource, RestoreStatus
-from freehold.postgres.api.recovery import BootstrapFrom
+from freehold.postgres.api.recovery import BootstrapFrom, early_target_error
+from freehold.postgres.cnpg.backup_history import recovery_windows
 from freehold.postgres.sql.statements import (
     LOCK_ROLES,
     LOGIN_ROLES_QUERY,
@@ -16,9 +20,54 @@ from freehold.postgres.sql.statements import (
     is_sweep_due,
     sweep_statements,
 )
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 from freehold_controllers.postgres.database.cluster_context import PrimaryClient, get_primary_client
 from freehold_controllers.postgres.database.cnpg import CnpgCluster
+
+_JOB_POLL_INTERVAL = timedelta(seconds=15)
+"""Jobs are not watched, and the Cluster does not change until the last attempt of a Job has failed."""
+
+_JOB_SUFFIXES = {"objectStorage": "full-recovery", "volumeSnapshot": "snapshot-recovery", "cluster": "pgbasebackup"}
+"""End of the name of the Job that CloudNativePG runs for each source (pkg/specs/jobs.go)."""
+
+
+async def require_recoverable_target(ctx: ClusterReconcileContext, source: BootstrapFrom) -> None:
+    """Raise `ReconcileError` if an ObjectStore of the namespace shows that the target is before the first backup."""
+    if source.object_storage is None or source.recovery_target is None:
+        return
+    for store in await ctx.deps.kube.list_all(OBJECT_STORES, ctx.owner.namespace):
+        window = recovery_windows(store).get(source.object_storage.server_name)
+        if window and (error := early_target_error(source, window.first_recoverability_point)):
+            raise ReconcileError("RecoveryTargetTooEarly", error)
+
+
+async def check_restore_job(ctx: ClusterReconcileContext, live: Object) -> None:
+    """Raise `ReconcileError` if an attempt to restore the first instance has failed and none has succeeded."""
+    source = ctx.resource.spec.get("bootstrapFrom")
+    if not source or live.status.get("currentPrimary"):
+        return
+    ctx.requeue_after(_JOB_POLL_INTERVAL)
+    field = next(each for each in _JOB_SUFFIXES if source.get(each))
+    job = await ctx.children.get(JOBS, f"{live.name}-1-{_JOB_SUFFIXES[field]}", live.namespace)
+    # The Job of a deleted Cluster with the same name remains until it is garbage-collected.
+    if job is None or (controller_of(job) or {}).get("uid") != live.uid:
+        return
+    if job.status.get("failed") and not job.status.get("succeeded"):
+        kubectl = f"kubectl -n {live.namespace}"
+        causes = (
+            "that the bucket is reachable and accepts the credentials of the class, that serverName is the full name "
+            "of an archive, and that any recoveryTarget is between its first backup and its last transaction"
+            if ctx.desired.spec.bootstrap_from and ctx.desired.spec.bootstrap_from.archive
+            else "that the source is complete and has the same major version"
+        )
+        message = (
+            f"spec.bootstrapFrom.{field}: the restore failed, and the source is unchanged; see `{kubectl} logs "
+            f"job/{job.name} --all-containers`. Check {causes}. To start again, run `{kubectl} delete "
+            f"{CNPG_CLUSTERS.crd_name} {live.name}`. To change bootstrapFrom, set clusterDeletionPolicy to Delete and "
+            "recreate the PostgresCluster"
+        )
+        raise ReconcileError("RestoreFailed", message)
 
 
 async def record_restore(ctx: ClusterReconcileContext) -> None:

@@ -16,7 +16,7 @@ from rich.text import Text
 from freehold.api.model import format_validation_error
 from freehold.cli import console
 from freehold.cli.cluster import ContextOption, run_in_cluster
-from freehold.cli.doctor import admission, resources, sharding, tenants
+from freehold.cli.doctor import admission, cnpg, resources, sharding, tenants
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import Installation, check_crds, check_deployments, check_rbac, find_installations
 from freehold.kube.client import KubeClient
@@ -57,6 +57,7 @@ def doctor(
         "policies": admission.check_policies,
         "leases": sharding.check_leases,
         "clock": sharding.check_clocks,
+        "cnpg": cnpg.check_cnpg,
         "providers": resources.check_providers,
         "tenants": tenants.check_tenants,
         "privileges": partial(_check_in_snowflake, provider=provider, name="privileges"),

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Annotated, Literal
 
 from pydantic import ConfigDict, StringConstraints
@@ -27,6 +28,25 @@ _TARGET_FORMATS: Mapping[str, tuple[str, str]] = {
     "xid": ("[0-9]{1,10}", "a transaction ID below 2^32"),
     "name": (r"[^\x00-\x1f\x7f]{1,63}", "a restore point name of at most 63 bytes"),
 }
+
+ARCHIVE_TIME_FORMAT = "%Y%m%d-%H%M%S"
+_ARCHIVE_NAME = re.compile(r"-(?P<time>[0-9]{8}-[0-9]{6})-[a-z0-9]{4}-pg(?P<major>[0-9]{2})$")
+"""End of the name of an archive: its start in UTC, a hash, and the major version."""
+
+
+def archive_start(server_name: str) -> datetime | None:
+    """Return the time at which an archive was started, or None if Freehold did not name it."""
+    match = _ARCHIVE_NAME.search(server_name)
+    try:
+        return datetime.strptime(match["time"], ARCHIVE_TIME_FORMAT).replace(tzinfo=UTC) if match else None
+    except ValueError:
+        return None
+
+
+def archive_major_version(server_name: str) -> int | None:
+    """Return the PostgreSQL major version of an archive, or None if Freehold did not name it."""
+    match = _ARCHIVE_NAME.search(server_name)
+    return int(match["major"]) if match else None
 
 
 class RecoveryTarget(Model):
@@ -145,7 +165,24 @@ class BootstrapFrom(Model):
 
 def bootstrap_source_errors(source: BootstrapFrom) -> tuple[str, ...]:
     """Return the errors in a bootstrap source that the CRD schema cannot detect."""
-    return tuple(_target_errors(source.recovery_target))
+    if errors := tuple(_target_errors(source.recovery_target)):
+        return errors
+    error = early_target_error(source, archive_start(source.archive or ""))
+    return (error,) if error else ()
+
+
+def early_target_error(source: BootstrapFrom, earliest: datetime | None) -> str | None:
+    """Return an error if a valid recovery target is a time before `earliest`, otherwise None."""
+    target = source.recovery_target
+    if earliest is None or target is None or target.type != "time" or not target.value:
+        return None
+    if datetime.fromisoformat(target.postgres_value) >= earliest:
+        return None
+    return (
+        f"spec.bootstrapFrom.recoveryTarget.value: {target.value} is before the first backup in archive "
+        f"{source.archive}, which has nothing before {earliest:%Y-%m-%dT%H:%M:%SZ}; create the PostgresCluster with a "
+        "later time or an earlier archive"
+    )
 
 
 def _target_errors(target: RecoveryTarget | None) -> Iterator[str]:

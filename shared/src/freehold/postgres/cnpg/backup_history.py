@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
 from freehold.kube.objects import Object
-from freehold.postgres.api import versions
+from freehold.postgres.api import recovery, versions
 from freehold.postgres.api.cluster import RecoveryWindow
 from freehold.postgres.cnpg import backups
 from freehold.postgres.cnpg.backups import OBJECT_STORAGE, SNAPSHOTS, BackupBackend
@@ -74,7 +74,7 @@ def backup_history(
     Backups of an earlier Cluster with the same name, of an earlier major version or of an earlier archive are ignored.
     """
     archive = backups.current_archive(live) if backend is OBJECT_STORAGE else None
-    since = max(_created(live), (archive and backups.archive_start(archive)) or _EPOCH)
+    since = max(_created(live), (archive and recovery.archive_start(archive)) or _EPOCH)
     major = versions.image_major_version(live.spec["imageName"])
     current = [
         each

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -21,6 +20,7 @@ from freehold.postgres.api.children import (
 )
 from freehold.postgres.api.common import ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
+from freehold.postgres.api.recovery import ARCHIVE_TIME_FORMAT
 from freehold.postgres.cnpg.diff import METADATA, AbsentPolicy, Leaf, Struct
 
 ARCHIVE_PLUGIN = "barman-cloud.cloudnative-pg.io"
@@ -31,9 +31,6 @@ CLUSTER_LABEL = "cnpg.io/cluster"
 
 ARCHIVE_ANNOTATION = "freehold.dev/archive"
 """Cluster annotation with a hash of the destination, a slash, and the archive's name without the major version."""
-
-_TIME_FORMAT = "%Y%m%d-%H%M%S"
-_ARCHIVE_NAME = re.compile(r"-(?P<time>[0-9]{8}-[0-9]{6})-[a-z0-9]{4}-pg(?P<major>[0-9]{2})$")
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +100,7 @@ def select_archive(
     recorded = live.annotations.get(ARCHIVE_ANNOTATION, "") if live and current_archive(live) else ""
     if recorded.startswith(f"{destination}/{owner.name}-"):
         return recorded
-    time = now.astimezone(UTC).strftime(_TIME_FORMAT) if now else "DATE-TIME"
+    time = now.astimezone(UTC).strftime(ARCHIVE_TIME_FORMAT) if now else "DATE-TIME"
     # The UID separates Kubernetes clusters that apply the same manifests at the same time.
     return f"{destination}/{owner.name}-{time}-{digest(owner.uid)[:4]}"
 
@@ -122,21 +119,6 @@ def current_archive(live: Object) -> str | None:
     """Return the name of the archive that a Cluster writes to, or None. The plugin's default is the Cluster's name."""
     plugin = next((each for each in live.spec.get("plugins") or () if each.get("name") == ARCHIVE_PLUGIN), None)
     return None if plugin is None else str((plugin.get("parameters") or {}).get("serverName", live.name))
-
-
-def archive_start(server_name: str) -> datetime | None:
-    """Return the time at which an archive was started, or None if Freehold did not name it."""
-    match = _ARCHIVE_NAME.search(server_name)
-    try:
-        return datetime.strptime(match["time"], _TIME_FORMAT).replace(tzinfo=UTC) if match else None
-    except ValueError:
-        return None
-
-
-def archive_major_version(server_name: str) -> int | None:
-    """Return the PostgreSQL major version of an archive, or None if Freehold did not name it."""
-    match = _ARCHIVE_NAME.search(server_name)
-    return int(match["major"]) if match else None
 
 
 _SELECTOR = Struct({"name": Leaf(), "key": Leaf()}, absent=AbsentPolicy.REMOVE)

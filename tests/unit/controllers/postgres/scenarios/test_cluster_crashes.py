@@ -1,5 +1,7 @@
 """A crash or conflict at any write of a cluster reconcile does not change the final state."""
 
+import json
+import re
 from collections.abc import Callable, Mapping
 
 import pytest
@@ -59,13 +61,18 @@ async def _start_scenario(scenario: str) -> PostgresWorld:
     return world
 
 
+def _without_times(value: object) -> str:
+    """Return a value as JSON without the time in the name of the archive, which a fault delays."""
+    return re.sub("[0-9]{8}-[0-9]{6}", "TIME", json.dumps(value, sort_keys=True))
+
+
 def _final_state(world: PostgresWorld) -> object:
     """Return the final state without UIDs, for comparison between runs."""
     children = {name: world.get(CHILDREN[name], name) for name in uids(world)}
     proofs = [each.spec["ownership"] for each in world.api.all(CLAIM.path)]
     return {
         "ready": world.find() and world.condition("Ready"),
-        "specs": {name: (each.spec, each.annotations) for name, each in children.items()},
+        "specs": {name: _without_times([each.spec, each.annotations]) for name, each in children.items()},
         "owners": {
             name: [owner["kind"] for owner in each.metadata["ownerReferences"]] for name, each in children.items()
         },

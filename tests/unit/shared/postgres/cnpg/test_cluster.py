@@ -74,7 +74,10 @@ def test_full_cluster_maps_every_setting() -> None:
     names = spec["certificates"]["serverAltDNSNames"]
     assert names == sorted(names)
     assert {"orders-pooler-rw", "orders-pooler-ro.dbs.svc"} <= set(names)
-    assert full()["metadata"]["annotations"] == {"cnpg.io/hibernation": "on"}
+    assert full()["metadata"]["annotations"] == {
+        "cnpg.io/hibernation": "on",
+        "freehold.dev/archive": "iti53wjz/orders-DATE-TIME-ujfh",
+    }
 
 
 def test_parameters_are_left_to_separate_field_manager() -> None:

@@ -50,6 +50,7 @@ nav:
       - guides/tables.md
       - guides/confirming-changes.md
       - guides/postgresql.md
+      - guides/postgresql-isolation.md
       - guides/postgresql-applications.md
       - guides/postgresql-backups.md
       - guides/gitops.md

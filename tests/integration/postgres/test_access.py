@@ -158,9 +158,9 @@ def test_missing_schema_is_awaited(postgres: PostgresServer) -> None:
     access = create_database(postgres)
     later = replace(access, schemas=(*access.schemas, "later"))
     reconcile(postgres, later)
-    assert later.missing_schemas(observe(postgres, later)) == ("later",)
+    assert later.drifted_schemas(observe(postgres, later)) == ("later",)
     postgres.execute(f"CREATE SCHEMA later AUTHORIZATION {access.admin}", database=access.database)
-    assert later.missing_schemas(observe(postgres, later)) == ()
+    assert later.drifted_schemas(observe(postgres, later)) == ()
     assert reconcile(postgres, later)
 
 

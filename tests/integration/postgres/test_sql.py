@@ -90,7 +90,9 @@ async def test_statements_run_in_one_transaction(login: SuperuserLogin) -> None:
 async def test_recreated_database_has_new_oid(login: SuperuserLogin) -> None:
     await run(login, "CREATE DATABASE twice IS_TEMPLATE true ALLOW_CONNECTIONS false")
     first = (await observe(login))["twice"]
-    assert first == CatalogObject(first.oid, "postgres", can_connect=False, template=True)
+    assert first == CatalogObject(
+        first.oid, "postgres", can_connect=False, template=True, default_privileges=True, tablespace="pg_default"
+    )
     for statement in drop_database_statements("twice", template=True):
         await SQL.execute(login, "postgres", [statement])
     await run(login, "CREATE DATABASE twice")

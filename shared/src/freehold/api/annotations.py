@@ -82,6 +82,8 @@ EXTENSIONS_ANNOTATION = "freehold.dev/extensions"
 """Annotation on a CloudNativePG Database with the extensions that Freehold manages. Other items are preserved."""
 SCHEMAS_ANNOTATION = "freehold.dev/schemas"
 """The same for schemas. Both are written together with their lists."""
+ROLE_CHECK_ANNOTATION = "freehold.dev/role-check"
+"""Annotation on a CloudNativePG Cluster. A new value makes CloudNativePG compare its roles with the server."""
 DATABASE_LABEL = "freehold.dev/database"
 """Label on the Secrets of a PostgreSQL database. Its value is a hash of the resource and the database."""
 ROLE_ANNOTATION = "freehold.dev/role"
@@ -139,6 +141,7 @@ KNOWN_ANNOTATIONS = frozenset(
         RETAINED_FROM_ANNOTATION,
         EXTENSIONS_ANNOTATION,
         SCHEMAS_ANNOTATION,
+        ROLE_CHECK_ANNOTATION,
         ROLE_ANNOTATION,
         LABELS_ANNOTATION,
         ROTATED_ANNOTATION,

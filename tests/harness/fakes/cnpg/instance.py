@@ -42,15 +42,20 @@ class Database:
     sessions: set[str] = field(default_factory=set)
     allow_connections: bool = True
     template: bool = False
+    connection_limit: int = -1
+    tablespace: str = "pg_default"
     schemas: set[str] = field(default_factory=lambda: {"public"})
     extensions: set[str] = field(default_factory=set)
     extension_options: dict[str, dict[str, str]] = field(default_factory=dict)
     grants: set[tuple[str, ...]] = field(default_factory=lambda: {PUBLIC_CONNECT})
 
+    def grants_connect(self, role: str) -> bool:
+        """Return whether the role has the CONNECT privilege."""
+        return role == self.owner or bool({PUBLIC_CONNECT, ("DATABASE", "", "", role, "CONNECT")} & self.grants)
+
     def admits(self, role: str) -> bool:
         """Return whether the role may connect."""
-        granted = {PUBLIC_CONNECT, ("DATABASE", "", "", role, "CONNECT")} & self.grants
-        return self.allow_connections and (role == self.owner or bool(granted))
+        return self.allow_connections and self.connection_limit != 0 and self.grants_connect(role)
 
 
 class Instance:
@@ -149,6 +154,8 @@ class Instance:
         database = self.databases[name] = self.databases.get(name) or Database(self.next_oid(), owner)
         database.owner = owner
         database.template = resource.spec.get("isTemplate", database.template)
+        database.connection_limit = resource.spec.get("connectionLimit", database.connection_limit)
+        database.tablespace = resource.spec.get("tablespace", database.tablespace)
         database.allow_connections = resource.spec.get("allowConnections", database.allow_connections)
         status: dict[str, Any] = {"applied": True, "message": None, "observedGeneration": resource.generation}
         for part, existing in (("schemas", database.schemas), ("extensions", database.extensions)):

@@ -5,7 +5,7 @@ Like the real operator, it reports no observed generation and lags: a Cluster st
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from copy import deepcopy
 from dataclasses import dataclass, field
 
@@ -57,6 +57,7 @@ class FakeOperator:
         phase: If set, the operator reports this phase for all Clusters and does not reconcile them.
         version: The operator's release.
         backups: The backup controller and the Barman Cloud plugin.
+        new_instance: Creates the primary of a new Cluster.
     """
 
     def __init__(self, api: FakeApiServer) -> None:
@@ -66,6 +67,7 @@ class FakeOperator:
         self.phase: str | None = None
         self.version = "1.30.0"
         self.backups = FakeBackups(api)
+        self.new_instance: Callable[[], Instance] = Instance
         self._api = api
         self._running: dict[str, _ClusterState] = {}
         api.admit = self._admit
@@ -131,7 +133,7 @@ class FakeOperator:
         return running.pending.pop(0)
 
     def _bootstrap(self, cluster: Object) -> _ClusterState:
-        instance, primary = Instance(), f"{cluster.name}-1"
+        instance, primary = self.new_instance(), f"{cluster.name}-1"
         if "pg_basebackup" in cluster.spec.get("bootstrap", {}):
             source = cluster.spec["externalClusters"][0]["connectionParameters"]["host"].partition("-rw.")[0]
             origin = self._api.find(CNPG_CLUSTERS, source, cluster.namespace)

@@ -8,15 +8,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import astuple, replace
 from typing import Any
 
 from freehold.base.sql import Sql
 from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS
-from freehold.postgres.sql import catalog, privileges, statements
+from freehold.postgres.sql import catalog, copies, privileges, statements
 from freehold_controllers.postgres.sql_client import SqlError, SuperuserLogin
 from tests.harness.fakes.cnpg.api_server import FakeApiServer
-from tests.harness.fakes.cnpg.instance import Database, Instance
+from tests.harness.fakes.cnpg.instance import PUBLIC_CONNECT, Database, Instance
 from tests.harness.fakes.cnpg.operator import FakeOperator
 
 _GRANT = re.compile(
@@ -46,20 +46,19 @@ class FakeSqlClient:
         if query == catalog.OBJECTS_QUERY:
             databases = instance.databases.items()
             return [
-                *(
-                    ("DATABASE", name, each.oid, each.owner, each.allow_connections, each.template)
-                    for name, each in databases
-                ),
+                *(("DATABASE", name, *astuple(_catalog_object(each))) for name, each in databases),
                 *(("ROLE", name, each.oid, "", each.login, False, each.privileged) for name, each in roles),
             ]
-        schemas = re.findall(r"\bE'(\w*)'", query.text)
+        schemas = list(dict.fromkeys(re.findall(r"\bE'(\w*)'", query.text)))
         assert query == catalog.build_privileges_query(schemas[2:])
         return [each for each in _privileges(instance.databases[database]) if each[1] in schemas]
 
     async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
         instance = self._connect(login, database)
         self._api.before_request("sql", CNPG_CLUSTERS.plural, database)
-        for each in statements:
+        # The fake has no tables, so a copy has no contents.
+        is_transfer = statements[-1] == copies.transfer_contents_statements("")[-1]
+        for each in () if is_transfer else statements:
             _execute(instance, instance.databases[database], each.text.replace('"', ""))
         self._api.writes.append(("sql", database, "; ".join(each.text for each in statements)))
 
@@ -86,6 +85,18 @@ class FakeSqlClient:
         return instance
 
 
+def _catalog_object(database: Database) -> catalog.CatalogObject:
+    return catalog.CatalogObject(
+        database.oid,
+        database.owner,
+        database.allow_connections,
+        database.template,
+        connection_limit=database.connection_limit,
+        default_privileges=database.grants == {PUBLIC_CONNECT},
+        tablespace=database.tablespace,
+    )
+
+
 def _privileges(database: Database) -> Iterator[tuple[Any, ...]]:
     yield "DATABASE", "", database.owner, None, None, False, 1
     yield "DATABASE", "", database.owner, database.owner, "CONNECT", True, 1
@@ -93,6 +104,8 @@ def _privileges(database: Database) -> Iterator[tuple[Any, ...]]:
     for each in database.extensions:
         options = database.extension_options.get(each, {})
         yield "EXTENSION", "", options.get("schema", "public"), each, options.get("version", "1.0"), False, 1
+    if not all(map(database.grants_connect, database.sessions)):
+        yield "SESSION", "", "", None, None, False, 1
     grants = [each for each in database.grants if each[1] in ("", *database.schemas)]
     yield from {(scope, schema, creator, None, None, False, 1) for scope, schema, creator, _, _ in grants if creator}
     yield from ((*each, False, 1) for each in grants)
@@ -117,7 +130,7 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
         case ["ALTER", "ROLE", role, "WITH", "NOLOGIN", "PASSWORD", "NULL"]:
             instance.roles[role].login, instance.roles[role].password = False, None
         case _ if statement == privileges.TERMINATE_UNAUTHORIZED_SESSIONS.text:
-            database.sessions = set(filter(database.admits, database.sessions))
+            database.sessions = set(filter(database.grants_connect, database.sessions))
         case _ if statement not in (
             statements.LOCK_ROLES.text,
             statements.TERMINATE_BLOCKERS.text,

@@ -19,6 +19,7 @@ from freehold.postgres.cnpg import ownership
 from freehold.postgres.cnpg.secrets import Hosts
 from freehold.postgres.sql import catalog, statements
 from freehold.postgres.sql.catalog import CatalogObject, CatalogObjects
+from freehold.postgres.sql.privileges import MAINTENANCE_DATABASE
 from freehold.postgres.sql.sqlstates import SqlRemedy, classify_sqlstate
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import ChildClient
@@ -26,9 +27,6 @@ from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.database.cnpg import CnpgCluster, CnpgDatabases
 from freehold_controllers.postgres.sql_client import SqlError, SuperuserLogin
 from freehold_controllers.postgres.status import PostgresStatusWriter
-
-_MAINTENANCE_DATABASE = "postgres"
-"""Database used for statements on roles and other databases."""
 
 _PASSWORD_PROPAGATION_DELAY = timedelta(minutes=2)
 """Time after a Secret change during which the server may still have the old superuser password."""
@@ -49,12 +47,12 @@ class PrimaryClient:
         """Return all databases and roles."""
         return {(class_, name): CatalogObject(*rest) for class_, name, *rest in await self.query(catalog.OBJECTS_QUERY)}
 
-    async def query(self, query: Sql, database: str = _MAINTENANCE_DATABASE) -> Sequence[Sequence[Any]]:
+    async def query(self, query: Sql, database: str = MAINTENANCE_DATABASE) -> Sequence[Sequence[Any]]:
         """Run a query and return its rows."""
         with self._translate_errors():
             return await self.deps.sql.query(self.login, database, query)
 
-    async def execute(self, statements: Sequence[Sql], database: str = _MAINTENANCE_DATABASE) -> None:
+    async def execute(self, statements: Sequence[Sql], database: str = MAINTENANCE_DATABASE) -> None:
         """Run statements atomically."""
         if statements:
             with self._translate_errors():

@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from freehold.api.annotations import OWNER_UID_LABEL
+from freehold.api.annotations import OWNER_UID_LABEL, ROLE_CHECK_ANNOTATION
 from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner, controller_of
@@ -81,6 +81,23 @@ class CnpgCluster:
         reconciled = role in ((status.get("byStatus") or {}).get("reconciled") or ())
         return reconciled and self.listed_secret(role) == secret.name and version == secret.resource_version
 
+    def is_role_changed(self, role: str, transaction_id: int) -> bool:
+        """Return True if the role's last change, with this ID, is not the one that CloudNativePG made."""
+        applied = ((self.live.status.get("managedRolesStatus") or {}).get("passwordStatus") or {}).get(role) or {}
+        return applied.get("transactionID") not in (None, transaction_id)
+
+    async def request_role_check(self, token: str) -> None:
+        """Make CloudNativePG compare its roles with the server, once for each token.
+
+        It does so only when the Cluster changes. Raise `ReconcileError` if the write is denied.
+        """
+        if self.live.annotations.get(ROLE_CHECK_ANNOTATION) != token:
+            patch = {
+                "metadata": {**metadata_patch(self.live)["metadata"], "annotations": {ROLE_CHECK_ANNOTATION: token}}
+            }
+            with translate_write_errors("the managed roles"):
+                self.live = await self.children.patch(CNPG_CLUSTERS, self.live, patch)
+
     def role_facts(self) -> Iterator[tuple[str, object]]:
         """Yield (role, value) for each entry that the Cluster's spec and status have for a role."""
         yield from ((str(each.get("name")), each) for each in self._roles)
@@ -139,6 +156,10 @@ class CnpgDatabases:
         live = self.live.get(names.cnpg_database)
         return live is not None and ownership.is_owned_by(live, owner)
 
+    def requested_owner(self, names: DatabaseNames, owner: ChildOwner) -> str | None:
+        """Return the role that the owner's CloudNativePG Database names as the owner, or None if there is none."""
+        return self.live[names.cnpg_database].spec.get("owner") if self.exists(names, owner) else None
+
     def find_conflict(self, names: DatabaseNames, owner: ChildOwner) -> str | None:
         """Describe a foreign CloudNativePG Database that manages the same database, or return None."""
         same = (each for each in self.live.values() if each.spec["name"] == names.database)
@@ -160,11 +181,11 @@ class CnpgDatabases:
         return ObjectReference(api_version=CNPG_DATABASES.api_version, kind=live.kind, name=live.name, uid=live.uid)
 
     async def ensure(
-        self, entry: DatabaseDefinition, names: DatabaseNames, owner: ChildOwner, *, granted: bool
+        self, entry: DatabaseDefinition, names: DatabaseNames, owner: ChildOwner, *, granted: bool, new: bool
     ) -> DatabaseProgress:
         """Create or update the Database and return its progress. See `build_database` and `ChildClient.ensure`."""
         live = self.live.get(names.cnpg_database)
-        desired = database.build_database(entry, names, self.cluster.name, owner, live, granted=granted)
+        desired = database.build_database(entry, names, self.cluster.name, owner, live, granted=granted, new=new)
         result = await self.children.ensure(
             CNPG_DATABASES, desired, database.DATABASE_FIELDS, child_ownership(owner), live
         )

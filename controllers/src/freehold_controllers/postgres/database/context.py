@@ -13,7 +13,7 @@ from freehold.claims.model import Retention
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.cluster import RoleOwner
-from freehold.postgres.api.common import DATABASES, DatabaseNames
+from freehold.postgres.api.common import DATABASES, SUPERUSER, DatabaseNames
 from freehold.postgres.api.database import (
     DATABASE_CLASS,
     ROLE_CLASS,
@@ -208,7 +208,15 @@ class DatabaseContext:
             self.observed is not None
             and self.claims.ownership_state((ROLE_CLASS, self.observed.owner)) is OwnershipState.OWNED
         )
-        return {self.key: await self.claims.resolve_ownership(self.key, requested=owned), **states}
+        return {
+            self.key: await self.claims.resolve_ownership(self.key, requested=owned or self._is_new_copy()),
+            **states,
+        }
+
+    def _is_new_copy(self) -> bool:
+        """Return True if the database is in the state that we request for a copy. See `initial_owner`."""
+        requested = self.cluster.cnpg_databases.requested_owner(self.names, self.owner)
+        return self.observed is not None and self.observed.is_new and self.observed.owner == requested == SUPERUSER
 
     def _is_role_requested(self, role: str) -> bool:
         """Return True if the Cluster lists the role on behalf of any database of this resource."""

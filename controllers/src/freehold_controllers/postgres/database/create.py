@@ -8,15 +8,18 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from freehold.base.sql import identifier
 from freehold.postgres.api.cluster import adoption_denial, extension_denial
 from freehold.postgres.api.common import LocalReference
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition, RoleStatus
 from freehold.postgres.api.parameters import disabled_extensions
 from freehold.postgres.cnpg import roles, secrets
-from freehold.postgres.sql import catalog
-from freehold.postgres.sql.catalog import Catalog, OwnershipState, PrivilegeRow
-from freehold.postgres.sql.privileges import TERMINATE_UNAUTHORIZED_SESSIONS, DatabaseAccess
+from freehold.postgres.cnpg.database import initial_owner
+from freehold.postgres.sql.catalog import Catalog, CatalogObject, OwnershipState
+from freehold.postgres.sql.copies import transfer_contents_statements
+from freehold.postgres.sql.privileges import DatabaseAccess
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.postgres.database.access import correct_privileges
 from freehold_controllers.postgres.database.claims import CatalogKey
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
 from freehold_controllers.postgres.database.cnpg import TemplateCopy
@@ -109,7 +112,12 @@ async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) 
     if ROLES_READY in database.passed:
         with database.step(DATABASES_READY):
             await _ensure_database(database, entry)
-    if database.status.database_ref is not None:
+        # Any role can change its own password, which must not stop the repair of privileges.
+        with database.step(ROLES_READY):
+            await _restore_changed_roles(database)
+    observed = database.observed
+    opened = observed is None or observed.connection_limit != 0 or entry.connection_limit == 0
+    if database.status.database_ref is not None and opened:
         with database.step(CONFIG_MAPS_READY):
             await reconcile_config_map(database, entry)
 
@@ -226,6 +234,16 @@ def _require_extensions_usable(cluster: ClusterContext, entry: DatabaseDefinitio
         )
 
 
+async def _restore_changed_roles(database: DatabaseContext) -> None:
+    """Have CloudNativePG restore the roles whose password or attributes were changed with SQL."""
+    server = database.cluster.server()
+    changes = {role: server.observed[ROLE_CLASS, role].transaction_id for role in database.secrets}
+    if changed := {role: each for role, each in changes.items() if server.cnpg.is_role_changed(role, each)}:
+        await server.cnpg.request_role_check(str(max(changed.values())))
+        message = f"restoring the password and attributes of {', '.join(changed)}"
+        raise ReconcileError("DriftDetected", message, retryable=True, waiting=True)
+
+
 async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     cnpg_databases, names, owner = database.cluster.cnpg_databases, database.names, database.owner
     _require_extensions_usable(database.cluster, entry)
@@ -233,58 +251,91 @@ async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition)
     if observed is None:
         require_template_allowed(database.parent, entry.template)
         await database.claims.record_create_attempt(database.key)
+    elif observed.connection_limit == 0 and entry.connection_limit is None:
+        # The CloudNativePG Database that set this limit may be gone.
+        entry = entry.model_copy(update={"connection_limit": -1})
     closed = observed is not None and not observed.can_connect and entry.allow_connections is False
+    new = _is_new(database, entry)
     progress = await cnpg_databases.ensure(
-        entry, names, owner, granted=closed or database.status.database_ref is not None
+        entry, names, owner, granted=closed or database.status.database_ref is not None, new=new
     )
     # Wait until CloudNativePG has finished. Grant even if it failed, so that a bad extension does not leave the
     # database open to all roles.
     if observed is not None and (progress.done or progress.failed):
-        drift: list[str] = []
+        drift = [] if new else _setting_drift(entry, observed, granted=database.status.database_ref is not None)
         with database.step(PRIVILEGES_READY):
-            drift = [] if closed else _find_drift(entry, observed.owner, await _ensure_privileges(database, entry))
+            contents = None if closed else await _ensure_privileges(database, entry, new=new)
+            new = False
             database.update_status(database_ref=cnpg_databases.reference(names))
+            if contents:
+                drift += _content_drift(entry, contents)
+                _require_own_tables(database, entry, contents)
         if drift and progress.done:
             # CloudNativePG reconciles each generation only once, so recreate the Database object.
             await cnpg_databases.delete_if_owned(names, owner)
             raise ReconcileError("DriftDetected", f"restoring {', '.join(drift)}", waiting=True)
-        progress = await cnpg_databases.ensure(entry, names, owner, granted=database.status.database_ref is not None)
+        progress = await cnpg_databases.ensure(
+            entry, names, owner, granted=database.status.database_ref is not None, new=new
+        )
     if progress.failed:
         raise ReconcileError("DatabaseReconcileFailed", progress.message)
     if observed is None or not progress.done:
         raise ReconcileError(roles.WAITING_FOR_CNPG, progress.message or "it has not been created yet", waiting=True)
 
 
-async def _ensure_privileges(database: DatabaseContext, entry: DatabaseDefinition) -> Catalog:
+def _is_new(database: DatabaseContext, entry: DatabaseDefinition) -> bool:
+    """Return True until the privileges of a database are first set. The status is not trusted."""
+    observed, proof = database.observed, database.claims.ownership_proof(database.key)
+    if observed is None or initial_owner(entry) == entry.admin_role:
+        return observed is None or observed.is_new
+    # The contents of a copy change their owner, so it must be in a state that no tenant can bring about.
+    return (
+        observed.is_new and observed.owner == initial_owner(entry) and proof is not None and proof.origin == "created"
+    )
+
+
+async def _ensure_privileges(database: DatabaseContext, entry: DatabaseDefinition, *, new: bool) -> Catalog:
     """Correct the privileges and return the resulting catalog."""
-    primary, access = database.cluster.server().primary, DatabaseAccess.from_entry(entry)
-
-    async def read_catalog() -> Catalog:
-        return Catalog(
-            PrivilegeRow(*each)
-            for each in await primary.query(catalog.build_privileges_query(access.schemas), entry.name)
-        )
-
-    observed = await read_catalog()
-    if statements := access.corrective_statements(observed):
-        await primary.execute(statements, entry.name)
-        observed = await read_catalog()
-        if remaining := access.corrective_statements(observed):
-            raise ReconcileError(
-                "PrivilegesGrantFailed", f"this statement had no effect or was reverted immediately: {remaining[0]}"
-            )
-        if database.status.database_ref is not None:
-            database.record_event("PrivilegesRepaired", "; ".join(map(str, statements)))
-    if database.status.database_ref is None:
-        # Until now, every role in the cluster could connect.
-        await primary.execute([TERMINATE_UNAUTHORIZED_SESSIONS], entry.name)
+    primary = database.cluster.server().primary
+    if new and initial_owner(entry) != entry.admin_role:
+        await primary.execute(transfer_contents_statements(entry.admin_role), entry.name)
+    observed, statements = await correct_privileges(primary, DatabaseAccess.from_entry(entry))
+    if statements and database.status.database_ref is not None:
+        database.record_event("PrivilegesRepaired", "; ".join(map(str, statements)))
     return observed
 
 
-def _find_drift(entry: DatabaseDefinition, owner: str, observed: Catalog) -> list[str]:
+_MAX_LISTED_OWNERS = 3
+
+
+def _require_own_tables(database: DatabaseContext, entry: DatabaseDefinition, observed: Catalog) -> None:
+    """Raise `ReconcileError` if a role that is not one of the database's owns tables. They are never taken from it."""
+    foreign = [
+        f"role {role} in schema {schema}" for schema, role in observed.table_owners() if role not in database.roles
+    ]
+    if foreign:
+        raise ReconcileError(
+            "TablesNotOwned",
+            f"{entry.admin_role} cannot alter the tables or views of {', '.join(foreign[:_MAX_LISTED_OWNERS])}; ask a "
+            f"superuser to run ALTER TABLE ... OWNER TO {identifier(entry.admin_role)} for each of them, or to move "
+            "them to a schema that is not declared",
+        )
+
+
+def _setting_drift(entry: DatabaseDefinition, observed: CatalogObject, *, granted: bool) -> list[str]:
+    settings = {
+        "its owner": (entry.admin_role, observed.owner),
+        "connectionLimit": (entry.connection_limit, observed.connection_limit),
+        "allowConnections": (entry.allow_connections if granted else None, observed.can_connect),
+        "isTemplate": (entry.is_template, observed.template),
+        "tablespace": (entry.tablespace, observed.tablespace),
+    }
+    return [f"{name} {declared}" for name, (declared, actual) in settings.items() if declared not in (None, actual)]
+
+
+def _content_drift(entry: DatabaseDefinition, observed: Catalog) -> list[str]:
     return [
-        *([f"its owner {entry.admin_role}"] if owner != entry.admin_role else ()),
-        *(f"schema {each}" for each in DatabaseAccess.from_entry(entry).missing_schemas(observed)),
+        *(f"schema {each}" for each in DatabaseAccess.from_entry(entry).drifted_schemas(observed)),
         *(
             f"extension {each.name}"
             for each in entry.declared_extensions

@@ -42,7 +42,7 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.status import READY
 from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.context import PostgresDependencies
-from freehold_controllers.postgres.database import create, delete
+from freehold_controllers.postgres.database import access, create, delete
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
 from freehold_controllers.postgres.database.context import (
     CLAIMED,
@@ -82,6 +82,8 @@ async def reconcile_databases(
     deps.tracker.start_cluster(key, [each.resource.key for each in resources], deps.now)
     inputs = ClusterInputs(cluster)
     due = _start_due(cluster, resources, inputs)
+    if due:
+        await access.restrict_system_databases(cluster)
     failed: dict[DatabaseResource, ApiError] = {}
     for resource in due:
         with _isolate_errors(resource, failed):

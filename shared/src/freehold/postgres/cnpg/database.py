@@ -10,7 +10,7 @@ from urllib.parse import quote, unquote
 from freehold.api.annotations import EXTENSIONS_ANNOTATION, SCHEMAS_ANNOTATION
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import CNPG_DATABASES, ChildOwner, omit_none
-from freehold.postgres.api.common import DatabaseNames
+from freehold.postgres.api.common import SUPERUSER, DatabaseNames
 from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.cnpg.diff import UNCHANGED, KeyedList, Leaf, PartialMap, Struct
 from freehold.postgres.cnpg.ownership import build_child_in_namespace
@@ -56,6 +56,14 @@ DATABASE_FIELDS = Struct(
 """Managed fields of an existing Database. The other fields that we set are immutable."""
 
 
+def initial_owner(entry: DatabaseDefinition) -> str:
+    """Return the owner of a database until its privileges are set.
+
+    An owner can raise the connection limit, so the superuser owns a copy while it has objects of other roles.
+    """
+    return entry.admin_role if entry.template in (None, DEFAULT_TEMPLATE) else SUPERUSER
+
+
 def build_database(
     entry: DatabaseDefinition,
     names: DatabaseNames,
@@ -64,18 +72,23 @@ def build_database(
     live: Object | None = None,
     *,
     granted: bool = False,
+    new: bool = False,
 ) -> dict[str, Any]:
-    """Build the Database manifest. Granting needs a connection, so `allowConnections: false` waits for `granted`."""
+    """Build the Database manifest. Granting needs a connection, so `allowConnections: false` waits for `granted`.
+
+    A `new` database admits only superusers, because PUBLIC can connect until its privileges are set. See also
+    `initial_owner`.
+    """
     extensions = {each.name: {"schema": each.schema_, "version": each.version} for each in entry.declared_extensions}
     schemas = {each: {"owner": entry.admin_role} for each in entry.schemas or ()}
     spec = omit_none(
         cluster={"name": cluster},
         name=entry.name,
-        owner=entry.admin_role,
+        owner=initial_owner(entry) if new else entry.admin_role,
         ensure="present",
         # Deleting this object must never drop data. The controller runs DROP DATABASE itself.
         databaseReclaimPolicy="retain",
-        # Avoid template1: any role can connect to it, and a database with a session cannot be copied.
+        # Avoid template1: CloudNativePG connects to it, and a database with a session cannot be copied.
         template=entry.template or DEFAULT_TEMPLATE,
         encoding=entry.encoding,
         locale=entry.locale,
@@ -88,7 +101,7 @@ def build_database(
         collationVersion=entry.collation_version,
         isTemplate=entry.is_template,
         allowConnections=entry.allow_connections if granted else entry.allow_connections or None,
-        connectionLimit=entry.connection_limit,
+        connectionLimit=0 if new else entry.connection_limit,
         tablespace=entry.tablespace,
         schemas=_merge_items(live, "schemas", SCHEMAS_ANNOTATION, schemas, lambda _: None) or None,
         extensions=_merge_items(live, "extensions", EXTENSIONS_ANNOTATION, extensions, _removed_extension_handler(live))

@@ -30,10 +30,23 @@ class PrivilegeScope(StrEnum):
     """The row only shows that a role exists."""
     EXTENSION = "EXTENSION"
     """An installed extension, with its schema in `owned_by`, its name in `grantee` and its version in `privilege`."""
+    TABLE_OWNER = "TABLE OWNER"
+    """The row counts the tables and views of one owner in a schema, apart from those of extensions."""
+    SESSION = "SESSION"
+    """The row only shows that a role without CONNECT has a session."""
 
 
 METRICS_ROLE = "cnpg_metrics_exporter"
 """Role that CloudNativePG uses to run metrics queries in their target databases."""
+
+CNPG_ROLES = frozenset({"streaming_replica", "cnpg_pooler_pgbouncer", METRICS_ROLE})
+"""CloudNativePG's own roles, which log in without a password."""
+
+UNAUTHORIZED_SESSIONS: Sql = keywords(
+    "pg_catalog.pg_stat_activity WHERE datname = pg_catalog.current_database() "
+    "AND NOT pg_catalog.has_database_privilege(usesysid, datid, 'CONNECT')"
+)
+"""FROM clause for the sessions of roles that lack CONNECT. PostgreSQL checks it only when a session starts."""
 
 PUBLIC = ""
 """Grantee value for PUBLIC. No role can have an empty name."""
@@ -69,7 +82,15 @@ SELECT scope, schema, owned_by, CASE grantee WHEN 0 THEN '' ELSE pg_catalog.pg_g
   WHERE grantor = owner GROUP BY scope, schema, owned_by, grantee, privilege_type, grantee = owner
 UNION ALL
 SELECT 'ROLE', '', '', rolname, NULL, false, 1
-  FROM pg_catalog.pg_roles WHERE rolname = {metrics_role}
+  FROM pg_catalog.pg_roles WHERE rolname IN ({cnpg_roles})
+UNION ALL
+SELECT 'TABLE OWNER', nspname, pg_catalog.pg_get_userbyid(relowner), NULL, NULL, false, pg_catalog.count(*)
+  FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = relnamespace
+  WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND nspname IN ({schemas}) AND NOT EXISTS (
+    SELECT FROM pg_catalog.pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype = 'e')
+  GROUP BY nspname, relowner
+UNION ALL
+SELECT 'SESSION', '', '', NULL, NULL, false, 1 WHERE EXISTS (SELECT FROM {unauthorized_sessions})
 UNION ALL
 SELECT 'EXTENSION', '', nspname, extname, extversion, false, 1
   FROM pg_catalog.pg_extension JOIN pg_catalog.pg_namespace AS n ON n.oid = extnamespace
@@ -83,7 +104,12 @@ def build_privileges_query(schemas: Iterable[str]) -> Sql:
     """
     # In an E'' string a backslash is always an escape, whatever settings the database owner has preset.
     names = (sql("E{name}", name=literal(each)) for each in ("", "public", *schemas))
-    return sql(_PRIVILEGES_QUERY, schemas=join(names, ", "), metrics_role=literal(METRICS_ROLE))
+    return sql(
+        _PRIVILEGES_QUERY,
+        schemas=join(names, ", "),
+        cnpg_roles=join(map(literal, sorted(CNPG_ROLES)), ", "),
+        unauthorized_sessions=UNAUTHORIZED_SESSIONS,
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,13 +154,22 @@ class Catalog:
         return next((each.owned_by for each in rows), None)
 
     def has_role(self, role: str) -> bool:
-        """Return True if the role exists. The query covers only `METRICS_ROLE`."""
+        """Return True if the role exists. The query covers only `CNPG_ROLES`."""
         return any(each.scope == PrivilegeScope.ROLE and each.grantee == role for each in self._rows)
 
     def has_extension(self, name: str, schema: str | None = None, version: str | None = None) -> bool:
         """Return True if the extension is installed. None matches any schema or version."""
         rows = (each for each in self._rows if each.scope == PrivilegeScope.EXTENSION and each.grantee == name)
         return any(schema in (None, each.owned_by) and version in (None, each.privilege) for each in rows)
+
+    @property
+    def has_unauthorized_sessions(self) -> bool:
+        """True if a role without CONNECT has a session in the database."""
+        return any(each.scope == PrivilegeScope.SESSION for each in self._rows)
+
+    def table_owners(self) -> list[tuple[str, str]]:
+        """Return (schema, role) for each owner of tables or views that are not part of an extension."""
+        return sorted((each.schema, each.owned_by) for each in self._rows if each.scope == PrivilegeScope.TABLE_OWNER)
 
     def privileges_on_all(self, target: PrivilegeTarget, grantee: str) -> frozenset[str] | None:
         """Return the privileges that a role has on every object of the target, or None if there are no objects."""
@@ -163,10 +198,13 @@ class Catalog:
 
 OBJECTS_QUERY: Sql = keywords(
     "SELECT 'DATABASE' AS class, datname AS name, oid::bigint, pg_catalog.pg_get_userbyid(datdba) AS owner, "
-    "datallowconn AS open, datistemplate AS template, false AS privileged FROM pg_catalog.pg_database "
+    "datallowconn AS open, datistemplate AS template, false AS privileged, datconnlimit AS connection_limit, "
+    "datacl IS NULL AS default_privileges, (SELECT spcname::text FROM pg_catalog.pg_tablespace AS t "
+    "WHERE t.oid = dattablespace) AS tablespace, 0 AS transaction_id FROM pg_catalog.pg_database "
     "UNION ALL SELECT 'ROLE', rolname, oid::bigint, '', rolcanlogin, false, "
     "rolsuper OR rolcreaterole OR rolcreatedb OR rolreplication OR rolbypassrls "
-    "OR oid IN (SELECT member FROM pg_catalog.pg_auth_members) FROM pg_catalog.pg_roles"
+    "OR oid IN (SELECT member FROM pg_catalog.pg_auth_members), "
+    "rolconnlimit, false, '', xmin::text::bigint FROM pg_catalog.pg_authid"
 )
 """Returns the namespace class, name and `CatalogObject` columns of every database and role."""
 
@@ -181,6 +219,10 @@ class CatalogObject:
         can_connect: True if a database accepts connections or a role can log in.
         template: True if a database is a template.
         privileged: True if a role has a server-wide attribute such as SUPERUSER or is a member of another role.
+        connection_limit: Maximum number of sessions, or -1. It does not apply to superusers.
+        default_privileges: True until the first GRANT or REVOKE on a database. PUBLIC has CONNECT until then.
+        tablespace: Default tablespace of a database.
+        transaction_id: The transaction that last changed a role or its password.
     """
 
     oid: int
@@ -188,6 +230,15 @@ class CatalogObject:
     can_connect: bool = True
     template: bool = False
     privileged: bool = False
+    connection_limit: int = -1
+    default_privileges: bool = False
+    tablespace: str = ""
+    transaction_id: int = 0
+
+    @property
+    def is_new(self) -> bool:
+        """True if a database is as it was created: closed to all but superusers, and without any grant."""
+        return self.connection_limit == 0 and self.default_privileges
 
     def uid(self, cluster_uid: str) -> str:
         """Return the identifier that a claim stores as proof of ownership."""

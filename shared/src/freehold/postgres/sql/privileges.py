@@ -1,7 +1,7 @@
 """Compare the declared privileges of a database with the catalog and build the statements that correct them.
 
 The owner is unrestricted. The read-write role can read and write data, and keeps additional grants. The read-only role
-is limited to reading. PUBLIC cannot connect.
+is limited to reading. PUBLIC cannot connect, neither to these databases nor to the ones that every server has.
 """
 
 from __future__ import annotations
@@ -12,7 +12,15 @@ from dataclasses import dataclass
 from freehold.base import sql
 from freehold.base.sql import Sql, identifier, keywords
 from freehold.postgres.api.database import DatabaseDefinition
-from freehold.postgres.sql.catalog import METRICS_ROLE, PUBLIC, Catalog, PrivilegeScope, PrivilegeTarget
+from freehold.postgres.sql.catalog import (
+    CNPG_ROLES,
+    METRICS_ROLE,
+    PUBLIC,
+    UNAUTHORIZED_SESSIONS,
+    Catalog,
+    PrivilegeScope,
+    PrivilegeTarget,
+)
 
 _DATABASE_OWNER = "pg_database_owner"
 """Implicit role of the database owner. It owns the schema public (see "Predefined Roles")."""
@@ -37,9 +45,9 @@ class DatabaseAccess:
         """Build the access declaration from a spec entry."""
         return cls(entry.name, entry.admin_role, entry.rw_role, entry.ro_role, tuple(entry.schemas or ()))
 
-    def missing_schemas(self, catalog: Catalog) -> tuple[str, ...]:
-        """Return the declared schemas that do not exist. CloudNativePG creates them."""
-        return tuple(each for each in self.schemas if catalog.schema_owner(each) is None)
+    def drifted_schemas(self, catalog: Catalog) -> tuple[str, ...]:
+        """Return the declared schemas that are missing or have another owner. CloudNativePG corrects both."""
+        return tuple(each for each in self.schemas if catalog.schema_owner(each) != self.admin)
 
     def corrective_statements(self, catalog: Catalog) -> tuple[Sql, ...]:
         """Return the statements that correct the privileges, for one transaction. Empty if there is no drift."""
@@ -49,7 +57,7 @@ class DatabaseAccess:
 
     def _rules(self, catalog: Catalog) -> Iterator[_PrivilegeRule]:
         database = PrivilegeTarget(PrivilegeScope.DATABASE)
-        yield _PrivilegeRule(database, PUBLIC, _NO_PRIVILEGES, allowed=frozenset({"TEMPORARY"}))
+        yield from _public_rules(self.schemas)
         yield _PrivilegeRule(database, self.admin, _CONNECT)
         yield _PrivilegeRule(database, self.rw, _CONNECT)
         if self.ro:
@@ -63,7 +71,6 @@ class DatabaseAccess:
 
     def _schema_rules(self, schema: str, owner: str) -> Iterator[_PrivilegeRule]:
         target = PrivilegeTarget(PrivilegeScope.SCHEMA, schema)
-        yield _PrivilegeRule(target, PUBLIC, _NO_PRIVILEGES, allowed=_USAGE)
         # Before PostgreSQL 15, all roles could create tables in public. Upgraded databases keep that setup.
         if owner not in (self.admin, _DATABASE_OWNER):
             yield _PrivilegeRule(target, self.admin, _USAGE | {"CREATE"})
@@ -86,6 +93,41 @@ class DatabaseAccess:
             yield _PrivilegeRule(
                 PrivilegeTarget(scope, schema, creator), role, privileges, privileges if limited else None
             )
+
+
+MAINTENANCE_DATABASE = "postgres"
+"""Database used for statements on roles and other databases, by Freehold and by CloudNativePG."""
+
+
+@dataclass(frozen=True, slots=True)
+class SystemDatabaseAccess:
+    """The access to a database that initdb creates. Only CloudNativePG's roles need it, in the maintenance database.
+
+    Superusers run statements in these databases, so no tenant may create objects there. By default PUBLIC can connect,
+    and before PostgreSQL 15 it can create objects in public (see "Schemas and Privileges").
+    """
+
+    database: str
+    schemas: tuple[str, ...] = ()
+
+    def corrective_statements(self, catalog: Catalog) -> tuple[Sql, ...]:
+        """Return the statements that correct the privileges, for one transaction. Grants to other roles are kept."""
+        roles = filter(catalog.has_role, sorted(CNPG_ROLES)) if self.database == MAINTENANCE_DATABASE else ()
+        rules = (
+            *_public_rules(self.schemas),
+            *(_PrivilegeRule(PrivilegeTarget(PrivilegeScope.DATABASE), each, _CONNECT) for each in roles),
+        )
+        return tuple(statement for rule in rules for statement in rule.statements(self.database, catalog))
+
+
+SYSTEM_DATABASES = (SystemDatabaseAccess(MAINTENANCE_DATABASE), SystemDatabaseAccess("template1"))
+"""The databases of a new server that accept connections."""
+
+
+def _public_rules(schemas: tuple[str, ...]) -> Iterator[_PrivilegeRule]:
+    yield _PrivilegeRule(PrivilegeTarget(PrivilegeScope.DATABASE), PUBLIC, _NO_PRIVILEGES, frozenset({"TEMPORARY"}))
+    for schema in ("public", *schemas):
+        yield _PrivilegeRule(PrivilegeTarget(PrivilegeScope.SCHEMA, schema), PUBLIC, _NO_PRIVILEGES, allowed=_USAGE)
 
 
 _FUTURE_OBJECT_TYPES = {PrivilegeScope.FUTURE_TABLES: "TABLES", PrivilegeScope.FUTURE_SEQUENCES: "SEQUENCES"}
@@ -134,12 +176,10 @@ class _PrivilegeRule:
         )
 
 
-TERMINATE_UNAUTHORIZED_SESSIONS: Sql = keywords(
-    "SELECT pg_catalog.pg_terminate_backend(pid, 1000) FROM pg_catalog.pg_stat_activity "
-    "WHERE datname = pg_catalog.current_database() "
-    "AND NOT pg_catalog.has_database_privilege(usesysid, datid, 'CONNECT')"
+TERMINATE_UNAUTHORIZED_SESSIONS: Sql = sql.sql(
+    "SELECT pg_catalog.pg_terminate_backend(pid, 1000) FROM {sessions}", sessions=UNAUTHORIZED_SESSIONS
 )
-"""Terminates the sessions of roles that lack CONNECT. PostgreSQL checks it only when a session starts."""
+"""Terminates the sessions of roles that lack CONNECT."""
 
 
 def revoke_connect_statement(role: str, database: str) -> Sql:

@@ -19,7 +19,7 @@ from freehold.base.sql import Sql, identifier, keywords
 from freehold.claims.model import Retention
 from freehold.postgres.api.cluster import CredentialSweep, ManagedRolesStatus, RoleOwner
 from freehold.postgres.api.common import SUPERUSER
-from freehold.postgres.sql.catalog import METRICS_ROLE
+from freehold.postgres.sql.catalog import CNPG_ROLES
 
 
 def should_retain(policy: str | None) -> bool:
@@ -56,9 +56,6 @@ def drop_role_statement(role: str) -> Sql:
     """Return the DROP ROLE statement. It fails while any object depends on the role."""
     return sql.sql("DROP ROLE {role}", role=identifier(role))
 
-
-CNPG_ROLES = frozenset({"streaming_replica", "cnpg_pooler_pgbouncer", METRICS_ROLE})
-"""CloudNativePG's own roles, which log in without a password."""
 
 LOGIN_ROLES_QUERY: Sql = keywords(
     "SELECT rolname, rolpassword IS NOT NULL AS password FROM pg_catalog.pg_authid "

@@ -64,6 +64,9 @@ class Application:
     def secret(self, part: str = "rw", database: str = "kv") -> dict[str, str]:
         return credentials(self.world.api, self.namespace, {"name": f"{self.name}-{database}-{part}"})
 
+    def has_config_map(self, database: str = "kv") -> bool:
+        return self.world.find(CONFIG_MAPS, f"{self.name}-{database}-config", self.namespace) is not None
+
     def can_log_in(self, part: str = "rw", database: str = "kv") -> bool:
         """Return whether the Secret in the application's namespace can log in to the database."""
         secret, instance = self.secret(part, database), self.world.instance(self.cluster)

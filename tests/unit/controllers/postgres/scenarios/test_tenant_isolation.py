@@ -18,12 +18,12 @@ async def test_privileged_role_blocks_whole_adoption(running: PostgresWorld) -> 
     instance, app = running.instance(), Application(running)
     instance.roles["dba"] = Role(1, password="theirs", privileged=True)
     instance.databases["kv"] = Database(2, "postgres")
-    before = deepcopy((instance.databases, instance.roles))
+    before = deepcopy((instance.databases["kv"], instance.roles))
     app.declare(rwRoleName="dba", adoptionPolicy="adopt", deletionPolicy="Delete")
     await running.run(SETTLE_SECONDS)
     assert app.condition().startswith("False PrivilegedRole")
     await app.delete_and_wait()
-    assert (instance.databases, instance.roles) == before
+    assert (instance.databases["kv"], instance.roles) == before
 
 
 async def test_session_in_template1_does_not_block_database_creation(running: PostgresWorld) -> None:
@@ -32,15 +32,23 @@ async def test_session_in_template1_does_not_block_database_creation(running: Po
 
 
 async def test_sessions_opened_before_public_connect_is_revoked_are_terminated(running: PostgresWorld) -> None:
-    app = Application(running)
+    database = running.instance().databases["kv"] = Database(1, "postgres", {"neighbour", "kv_rw"})
+    await Application(running).provision(adoptionPolicy="adopt")
+    assert database.sessions == {"kv_rw"}
+
+
+async def test_no_role_is_created_until_system_databases_are_restricted(running: PostgresWorld) -> None:
+    instance, app = running.instance(), Application(running)
+    instance.databases["template1"] = Database(1, "postgres", template=True)
+    running.sql.errors["template1"] = "53300"
     app.declare()
-    await running.run(1)
-    running.cnpg.tick()
-    database = running.instance().databases["kv"]
-    assert database.admits("neighbour")
-    database.sessions = {"neighbour", "kv_rw"}
     await running.run(SETTLE_SECONDS)
-    assert (app.ready, database.sessions) == (True, {"kv_rw"})
+    assert app.condition().startswith("False ServerUnavailable")
+    assert "kv_rw" not in instance.roles
+    running.sql.errors.clear()
+    await running.run(15)
+    assert app.ready
+    assert [name for name, each in instance.databases.items() if each.admits("kv_rw")] == ["kv"]
 
 
 async def test_disabled_role_loses_its_sessions(app: Application) -> None:

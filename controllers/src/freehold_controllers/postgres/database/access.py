@@ -1,0 +1,57 @@
+"""Read and correct the privileges of a database, and of the databases that every server has."""
+
+from __future__ import annotations
+
+from freehold.base.sql import Sql
+from freehold.postgres.api.database import DATABASE_CLASS
+from freehold.postgres.sql.catalog import Catalog, PrivilegeRow, build_privileges_query
+from freehold.postgres.sql.privileges import (
+    SYSTEM_DATABASES,
+    TERMINATE_UNAUTHORIZED_SESSIONS,
+    DatabaseAccess,
+    SystemDatabaseAccess,
+)
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.postgres.database.cluster_context import ClusterContext, PrimaryClient, ReachableServer
+
+
+async def restrict_system_databases(cluster: ClusterContext) -> None:
+    """Revoke the access of PUBLIC to postgres and template1.
+
+    If that fails, the server counts as unreachable, so that no role is created.
+    """
+    server = cluster.state
+    if not isinstance(server, ReachableServer) or cluster.paused:
+        return
+    try:
+        for access in SYSTEM_DATABASES:
+            observed = server.observed.get((DATABASE_CLASS, access.database))
+            if observed is not None and observed.can_connect:
+                await correct_privileges(server.primary, access)
+    except ReconcileError as error:
+        cluster.state = error
+
+
+async def correct_privileges(
+    primary: PrimaryClient, access: DatabaseAccess | SystemDatabaseAccess
+) -> tuple[Catalog, tuple[Sql, ...]]:
+    """Correct the privileges, and terminate the sessions of roles that may not connect.
+
+    Return the resulting catalog and the corrections. Raise `ReconcileError` if a difference remains.
+    """
+
+    async def read_catalog() -> Catalog:
+        rows = await primary.query(build_privileges_query(access.schemas), access.database)
+        return Catalog(PrivilegeRow(*each) for each in rows)
+
+    observed = await read_catalog()
+    if statements := access.corrective_statements(observed):
+        await primary.execute(statements, access.database)
+        observed = await read_catalog()
+    if observed.has_unauthorized_sessions:
+        await primary.execute([TERMINATE_UNAUTHORIZED_SESSIONS], access.database)
+    if remaining := access.corrective_statements(observed):
+        raise ReconcileError(
+            "PrivilegesGrantFailed", f"this statement had no effect or was reverted immediately: {remaining[0]}"
+        )
+    return observed, statements

@@ -1,0 +1,172 @@
+"""A `PostgresWorld` whose primary is a real PostgreSQL server, reached with the controller's own SQL client.
+
+Only CloudNativePG is fake. It sends the statements of CloudNativePG 1.30 (internal/management/controller), and at the
+same times: for a Database once per generation, and for the roles when the Cluster or a password Secret changes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from typing import Any
+
+import psycopg
+
+from freehold.base.sql import Sql, identifier, literal
+from freehold.kube.objects import SECRETS, Object
+from freehold.postgres.api.children import CNPG_CLUSTERS
+from freehold.postgres.sql.catalog import METRICS_ROLE
+from freehold_controllers.postgres.sql_client import PsycopgClient, SuperuserLogin
+from freehold_devstack.base.ports import free_ports
+from freehold_devstack.pki import LocalCA
+from tests.harness.fakes.cnpg.api_server import FakeApiServer
+from tests.harness.fakes.cnpg.instance import Instance, credentials, databases_of
+from tests.harness.fakes.cnpg.world import PostgresWorld
+from tests.harness.processes.postgres import PostgresServer, run_postgres
+
+_DATABASE_OPTIONS = {
+    "allowConnections": "ALLOW_CONNECTIONS",
+    "connectionLimit": "CONNECTION LIMIT",
+    "isTemplate": "IS_TEMPLATE",
+}
+_ROLE_FLAGS = {"login": "LOGIN", "createdb": "CREATEDB", "replication": "REPLICATION", "superuser": "SUPERUSER"}
+
+
+@dataclass(frozen=True, slots=True)
+class RealPrimary:
+    """A server with CloudNativePG's own roles, and the superuser's login over TLS."""
+
+    server: PostgresServer
+    login: SuperuserLogin
+
+    def connect(self, role: str = "postgres", database: str = "postgres", password: str = "") -> psycopg.Connection:
+        """Open a session in autocommit mode. Without a password it uses the Unix socket, which needs none."""
+        host = self.login.host if password else str(self.server.folder)
+        return psycopg.connect(
+            host=host, port=self.server.port, user=role, dbname=database, password=password, autocommit=True
+        )
+
+    def run(self, *statements: str, role: str = "postgres", database: str = "postgres") -> list[tuple[Any, ...]]:
+        """Run each statement separately, and return the rows of the last one."""
+        with self.connect(role, database) as connection:
+            cursors = [connection.execute(each.encode()) for each in statements]
+            return cursors[-1].fetchall() if cursors and cursors[-1].description else []
+
+    def databases(self) -> list[str]:
+        """Return the names of all databases."""
+        return [name for (name,) in self.run("SELECT datname FROM pg_database ORDER BY 1")]
+
+    async def start_world(self, **spec: Any) -> PostgresWorld:
+        """Return a world with a ready cluster on this server. Objects of earlier worlds count as foreign."""
+        world = PostgresWorld()
+        world.sql = _RedirectedClient(self.login)  # type: ignore[assignment]
+        world.cnpg.new_instance = lambda: _InstanceManager(self)
+        world.start()
+        world.declare_class()
+        world.declare(**spec)
+        await world.run(15)
+        assert world.ready(), world.condition("Ready")
+        return world
+
+
+@contextmanager
+def run_primary(major: int) -> Iterator[RealPrimary]:
+    """Run a server for the duration of the context."""
+    authority, port = LocalCA(), free_ports(1)[0]
+    with run_postgres((port, authority.issue("server", names=["localhost"])), major) as server:
+        server.execute(
+            "ALTER ROLE postgres PASSWORD 'right'",
+            "CREATE ROLE streaming_replica LOGIN REPLICATION",
+            f"CREATE ROLE {METRICS_ROLE} LOGIN IN ROLE pg_monitor",
+        )
+        yield RealPrimary(server, SuperuserLogin("localhost", "right", authority.pair.certificate.decode(), port))
+
+
+class _RedirectedClient(PsycopgClient):
+    def __init__(self, login: SuperuserLogin) -> None:
+        super().__init__(fence=lambda: None)
+        self._login = login
+
+    async def query(self, login: SuperuserLogin, database: str, query: Sql) -> Sequence[Sequence[Any]]:
+        return await super().query(self._redirect(login), database, query)
+
+    async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
+        await super().execute(self._redirect(login), database, statements)
+
+    def _redirect(self, login: SuperuserLogin) -> SuperuserLogin:
+        return replace(login, **{name: getattr(self._login, name) for name in ("host", "port", "password", "ca")})
+
+
+class _InstanceManager(Instance):
+    """Applies roles and Databases to the real server. The inherited catalog is not used."""
+
+    def __init__(self, primary: RealPrimary) -> None:
+        super().__init__()
+        self._primary = primary
+        self._last_trigger: object = None
+
+    def _reconcile_roles(self, api: FakeApiServer, cluster: Object, roles: list[Mapping[str, Any]]) -> None:
+        names = {each["name"]: each.get("passwordSecret", {}).get("name", "") for each in roles}
+        secrets = {role: api.find(SECRETS, name, cluster.namespace) for role, name in names.items()}
+        versions = {role: each.resource_version for role, each in secrets.items() if each}
+        if self._last_trigger == (trigger := (cluster.generation, cluster.annotations, versions)):
+            return
+        self._last_trigger = trigger
+        errors = {each["name"]: self._reconcile_role(api, cluster.namespace, each) for each in roles}
+        changes = dict(self._primary.run("SELECT rolname, xmin::text::bigint FROM pg_authid"))
+        earlier = cluster.status.get("managedRolesStatus", {}).get("cannotReconcile", {})
+        status = {
+            "passwordStatus": {
+                role: {"resourceVersion": version, "transactionID": changes[role]}
+                for role, version in versions.items()
+                if not errors[role]
+            },
+            "byStatus": {
+                "reconciled": [name for name, error in errors.items() if not error],
+                "pending-reconciliation": [name for name, error in errors.items() if error],
+            },
+            "cannotReconcile": dict.fromkeys(earlier) | {name: [error] for name, error in errors.items() if error},
+        }
+        api.edit(CNPG_CLUSTERS, cluster, {"status": {"managedRolesStatus": status}})
+
+    def _reconcile_role(self, api: FakeApiServer, namespace: str, item: Mapping[str, Any]) -> str | None:
+        role = identifier(item["name"])
+        if item["ensure"] == "absent":
+            return self._attempt(f"DROP ROLE IF EXISTS {role}")
+        [(exists,)] = self._primary.run(f"SELECT to_regrole({literal(role.text)})")
+        flags = " ".join(flag if item.get(field) else f"NO{flag}" for field, flag in _ROLE_FLAGS.items())
+        password = literal(credentials(api, namespace, item["passwordSecret"])["password"])
+        return self._attempt(f"{'ALTER' if exists else 'CREATE'} ROLE {role} {flags} PASSWORD {password}")
+
+    def _reconcile_database(self, api: FakeApiServer, cluster: Object, resource: Object) -> dict[str, Any]:
+        spec = resource.spec
+        assert [each.spec["name"] for each in databases_of(api, cluster)].count(spec["name"]) == 1
+        name, owner = identifier(spec["name"]), identifier(spec["owner"])
+        options = " ".join(f"{option} {spec[field]}" for field, option in _DATABASE_OPTIONS.items() if field in spec)
+        if spec["name"] in self._primary.databases():
+            error = self._attempt(f"ALTER DATABASE {name} {options}", f"ALTER DATABASE {name} OWNER TO {owner}")
+        else:
+            error = self._attempt(
+                f"CREATE DATABASE {name} OWNER {owner} TEMPLATE {identifier(spec['template'])} {options}"
+            )
+        if contents := list(_content_statements(spec)):
+            error = error or self._attempt(*contents, database=spec["name"])
+        observed = {} if error else {"observedGeneration": resource.generation}
+        return {"status": {"applied": not error, "message": error, **observed}}
+
+    def _attempt(self, *statements: str, database: str = "postgres") -> str | None:
+        try:
+            self._primary.run(*statements, database=database)
+        except psycopg.Error as error:
+            return str(error)
+        return None
+
+
+def _content_statements(spec: Mapping[str, Any]) -> Iterator[str]:
+    for each in spec.get("schemas", ()):
+        yield f"CREATE SCHEMA IF NOT EXISTS {identifier(each['name'])}"
+        yield f"ALTER SCHEMA {identifier(each['name'])} OWNER TO {identifier(each['owner'])}"
+    for each in spec.get("extensions", ()):
+        verb = "DROP EXTENSION IF EXISTS" if each["ensure"] == "absent" else "CREATE EXTENSION IF NOT EXISTS"
+        yield f"{verb} {identifier(each['name'])}"

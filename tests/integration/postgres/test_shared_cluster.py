@@ -1,0 +1,249 @@
+"""The real reconciler on a real server that tenants share: isolation, copies, removal and drift."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+import psycopg
+import pytest
+
+from freehold.postgres.api.children import CNPG_DATABASES
+from freehold.postgres.sql.catalog import METRICS_ROLE
+from tests.harness.fakes.cnpg.real_server import RealPrimary, run_primary
+from tests.harness.fakes.cnpg.world import PostgresWorld
+from tests.harness.processes.postgres import SUCCESS
+from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
+
+DENIED = "42501"
+
+
+@pytest.fixture(scope="module")
+def primary(major: int) -> Iterator[RealPrimary]:
+    with run_primary(major) as started:
+        yield started
+
+
+@pytest.fixture
+async def world(primary: RealPrimary) -> PostgresWorld:
+    return await primary.start_world(allowedNamespaces=["*"])
+
+
+@dataclass
+class Tenant:
+    """A namespace with one PostgresDatabase. The namespace and the database have the same name."""
+
+    primary: RealPrimary
+    app: Application
+
+    @classmethod
+    def of(cls, primary: RealPrimary, world: PostgresWorld) -> Tenant:
+        return cls(primary, Application(world, namespace=f"t{secrets.token_hex(4)}"))
+
+    @property
+    def name(self) -> str:
+        return self.app.namespace
+
+    async def provision(self, **fields: Any) -> Tenant:
+        await self.app.provision(self.name, **fields)
+        return self
+
+    async def resync(self) -> None:
+        self.app.world.start()
+        await self.app.world.run(SETTLE_SECONDS)
+
+    def run(self, *statements: str, role: str = "admin") -> list[tuple[Any, ...]]:
+        return self.primary.run(*statements, role=f"{self.name}_{role}", database=self.name)
+
+    def log_in(self, role: str = "rw") -> psycopg.Connection:
+        secret = self.app.secret(role, self.name)
+        return self.primary.connect(secret["username"], self.name, secret["password"])
+
+    def databases(self, role: str = "admin") -> list[str]:
+        """Return the databases in which the role can open a session."""
+        return [each for each in self.primary.databases() if can_connect(self.primary, f"{self.name}_{role}", each)]
+
+
+@pytest.fixture
+async def tenant(primary: RealPrimary, world: PostgresWorld) -> Tenant:
+    return await Tenant.of(primary, world).provision(schemas=["audit"], readOnlyRole=True)
+
+
+@pytest.fixture
+def neighbor(primary: RealPrimary, world: PostgresWorld) -> Tenant:
+    return Tenant.of(primary, world)
+
+
+def can_connect(primary: RealPrimary, role: str, database: str) -> bool:
+    try:
+        primary.connect(role, database).close()
+    except psycopg.OperationalError:
+        return False
+    return True
+
+
+def is_terminated(session: psycopg.Connection) -> bool:
+    try:
+        session.execute("SELECT 1")
+    except psycopg.OperationalError:
+        return True
+    return False
+
+
+async def test_tenant_reaches_neither_superuser_nor_neighbor(tenant: Tenant, neighbor: Tenant) -> None:
+    await neighbor.provision()
+    other, session = neighbor.name, neighbor.log_in()
+    statements = (
+        *(f"SET ROLE {each}" for each in ("postgres", f"{other}_admin", "pg_read_all_data")),
+        *(f"ALTER ROLE {each} PASSWORD 'known'" for each in ("postgres", f"{other}_rw")),
+        f"GRANT {other}_rw TO CURRENT_USER",
+        f"ALTER DATABASE {other} CONNECTION LIMIT 0",
+        f"CREATE DATABASE stolen TEMPLATE {other}",
+        "CREATE ROLE helper",
+        "ALTER ROLE CURRENT_USER REPLICATION",
+        "TABLE pg_authid",
+        "SELECT pg_read_file('PG_VERSION')",
+        "SELECT lo_import('PG_VERSION')",
+        "COPY (SELECT) TO PROGRAM 'true'",
+        "CREATE EXTENSION dblink",
+        "CREATE TABLE pg_catalog.planted ()",
+        f"SELECT pg_terminate_backend({session.info.backend_pid})",
+    )
+    with session:
+        for role in ("admin", "rw", "ro"):
+            assert tenant.databases(role) == [tenant.name]
+            states = tenant.primary.server.attempt(*statements, database=tenant.name, role=f"{tenant.name}_{role}")
+            assert states == dict.fromkeys(statements, DENIED)
+
+
+@pytest.mark.parametrize("database", ["postgres", "template1"])
+async def test_system_database_stays_closed_to_tenants(tenant: Tenant, database: str) -> None:
+    primary, role = tenant.primary, f"{tenant.name}_rw"
+    opened = (f"GRANT ALL ON DATABASE {database} TO PUBLIC", "GRANT CREATE ON SCHEMA public TO PUBLIC")
+    primary.run(*opened, database=database)
+    with primary.connect(role, database) as session:
+        await tenant.resync()
+        assert is_terminated(session)
+    privileges = (
+        f"SELECT has_database_privilege('{role}', '{database}', 'CONNECT, CREATE'), "
+        f"has_schema_privilege('{role}', 'public', 'CREATE')"
+    )
+    assert primary.run(privileges, database=database) == [(False, False)]
+    assert all(can_connect(primary, each, "postgres") for each in ("streaming_replica", METRICS_ROLE))
+
+
+async def test_new_database_is_never_open_to_a_neighbor(tenant: Tenant, neighbor: Tenant) -> None:
+    world = neighbor.app.world
+    neighbor.app.declare(neighbor.name)
+    for _ in range(SETTLE_SECONDS):
+        await world.run(0)
+        if neighbor.app.has_config_map(neighbor.name):
+            neighbor.log_in().close()
+        world.cnpg.tick()
+        assert not can_connect(tenant.primary, f"{tenant.name}_rw", neighbor.name)
+    assert neighbor.app.ready
+
+
+TEMPLATE_CONTENTS = (
+    "CREATE EXTENSION citext",
+    "CREATE TYPE mood AS ENUM ('good')",
+    "CREATE TABLE audit.items (id serial, mood mood)",
+    "INSERT INTO audit.items DEFAULT VALUES",
+    "CREATE FUNCTION who() RETURNS name SECURITY DEFINER LANGUAGE sql AS 'SELECT current_user'",
+    "GRANT EXECUTE ON FUNCTION who TO {name}_rw",
+    "GRANT USAGE ON TYPE mood TO {name}_rw",
+    "GRANT REFERENCES (id) ON audit.items TO {name}_ro",
+    "SELECT lo_create(7)",
+    "GRANT SELECT ON LARGE OBJECT 7 TO {name}_ro",
+    "ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC",
+    "ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO PUBLIC, {name}_ro",
+)
+
+
+async def test_copy_belongs_to_its_owner_and_does_not_depend_on_the_template(tenant: Tenant, neighbor: Tenant) -> None:
+    tenant.run(*(each.format(name=tenant.name) for each in TEMPLATE_CONTENTS))
+    await tenant.provision(schemas=["audit"], readOnlyRole=True, isTemplate=True)
+    template = "SELECT datdba, datacl::text FROM pg_database WHERE datname = current_database()"
+    before = tenant.run(template)
+    await neighbor.provision(template=tenant.name, schemas=["audit"], adminRoleName=f"{neighbor.name}_$$'")
+    assert neighbor.run("ALTER TABLE audit.items ADD note text", "SELECT who()", role="$$'") == [
+        (f"{neighbor.name}_$$'",)
+    ]
+    assert neighbor.run("SELECT id FROM audit.items", role="rw") == [(1,)]
+    assert (tenant.run(template), tenant.run("SELECT who()")) == (before, [(f"{tenant.name}_admin",)])
+    await tenant.app.delete_and_wait()
+
+
+async def test_owner_cannot_open_a_copy_that_has_objects_of_other_roles(tenant: Tenant, neighbor: Tenant) -> None:
+    await tenant.provision(isTemplate=True)
+    world, admin = tenant.app.world, f"{neighbor.name}_admin"
+    neighbor.app.declare(neighbor.name, template=tenant.name)
+    await world.run(1)
+    world.cnpg.tick()
+    opening = f"ALTER DATABASE {neighbor.name} CONNECTION LIMIT -1"
+    tenant.run(f"GRANT CONNECT ON DATABASE {tenant.name} TO {admin}")
+    assert tenant.primary.server.attempt(opening, database=tenant.name, role=admin) == {opening: DENIED}
+    assert not can_connect(tenant.primary, admin, neighbor.name)
+    tenant.run(f"REVOKE CONNECT ON DATABASE {tenant.name} FROM {admin}")
+    await neighbor.app.delete_and_wait()
+    assert neighbor.name not in tenant.primary.databases()
+
+
+async def test_adopted_database_reports_the_owner_of_its_tables(primary: RealPrimary, neighbor: Tenant) -> None:
+    name, app = neighbor.name, neighbor.app
+    primary.run(f"CREATE ROLE {name}_legacy", f"CREATE DATABASE {name}")
+    contents = ("CREATE EXTENSION pg_buffercache", "CREATE TABLE t ()", f"ALTER TABLE t OWNER TO {name}_legacy")
+    primary.run(*contents, database=name)
+    app.world.declare(allowedAdoptions=[{"namespace": name, "databases": [name]}])
+    app.declare(name, adoptionPolicy="adopt")
+    await app.world.run(SETTLE_SECONDS)
+    assert app.condition().startswith("False TablesNotOwned")
+    assert f"of role {name}_legacy in schema public;" in app.condition()
+    assert neighbor.run("TABLE t", role="rw") == []
+    primary.run(f"ALTER TABLE t OWNER TO {name}_admin", database=name)
+    await neighbor.resync()
+    assert app.ready
+
+
+async def test_settings_that_cloudnativepg_applies_once_are_restored(tenant: Tenant) -> None:
+    await tenant.provision(schemas=["audit"], connectionLimit=20, isTemplate=False, allowConnections=True)
+    name, world = tenant.name, tenant.app.world
+    state = (
+        "SELECT datconnlimit, datistemplate, datdba, nspowner FROM pg_database, pg_namespace "
+        "WHERE datname = current_database() AND nspname = 'audit'"
+    )
+    before = tenant.run(state)
+    for drift in (
+        f"ALTER DATABASE {name} CONNECTION LIMIT -1",
+        f"ALTER DATABASE {name} IS_TEMPLATE true",
+        f"ALTER DATABASE {name} ALLOW_CONNECTIONS false",
+        f"ALTER SCHEMA audit OWNER TO {name}_rw",
+    ):
+        tenant.primary.run(drift, database=name if "SCHEMA" in drift else "postgres")
+        await tenant.resync()
+        assert (tenant.app.ready, tenant.run(state)) == (True, before), drift
+    world.clear_history()
+    await tenant.resync()
+    assert world.api.writes == []
+
+
+async def test_database_is_opened_if_its_request_is_deleted_before_that(neighbor: Tenant) -> None:
+    world = neighbor.app.world
+    neighbor.app.declare(neighbor.name)
+    await world.run(2)
+    assert not can_connect(neighbor.primary, f"{neighbor.name}_rw", neighbor.name)
+    (request,) = world.api.all(CNPG_DATABASES)
+    world.api.erase(CNPG_DATABASES, request)
+    await world.run(SETTLE_SECONDS)
+    assert neighbor.primary.server.attempt("SELECT", database=neighbor.name, role=f"{neighbor.name}_rw") == {
+        "SELECT": SUCCESS
+    }
+
+
+async def test_password_that_a_role_changes_is_restored(tenant: Tenant) -> None:
+    tenant.run("ALTER ROLE CURRENT_USER PASSWORD 'mine'", role="rw")
+    await tenant.resync()
+    assert tenant.app.ready
+    tenant.log_in().close()

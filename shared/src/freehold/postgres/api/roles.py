@@ -20,6 +20,7 @@ RoleOption = Literal["additionalRoles", "inRoles", "createdb", "replication"]
 
 SERVER_WIDE_OPTIONS: frozenset[RoleOption] = frozenset({"createdb", "replication"})
 """Options that reach beyond one database. REPLICATION can read every database, and CREATEDB can take any free name.
+That includes names that add options to CloudNativePG's superuser connections (see `database_name_error`).
 
 Only roles from the cluster's namespace get them, because that namespace has the superuser password anyway.
 """

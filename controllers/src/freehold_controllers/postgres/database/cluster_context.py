@@ -61,7 +61,7 @@ class PrimaryClient:
     async def ping(self) -> None:
         """Log in and run a query that changes nothing. The host may be a pooler."""
         with self._translate_errors():
-            await self.deps.sql.ping(self.login, _MAINTENANCE_DATABASE)
+            await self.deps.sql.ping(self.login, MAINTENANCE_DATABASE)
 
     @contextmanager
     def _translate_errors(self) -> Iterator[None]:

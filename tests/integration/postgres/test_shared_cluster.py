@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import secrets
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -247,3 +248,29 @@ async def test_password_that_a_role_changes_is_restored(tenant: Tenant) -> None:
     await tenant.resync()
     assert tenant.app.ready
     tenant.log_in().close()
+
+
+async def test_grant_that_meets_a_migration_is_repeated(tenant: Tenant) -> None:
+    tenant.run("CREATE TABLE t ()", f"REVOKE ALL ON t FROM {tenant.name}_rw")
+    tenant.app.world.start()
+    with tenant.log_in("admin") as migration, migration.transaction():
+        migration.execute("ALTER TABLE t ADD id int")
+        reconcile = asyncio.create_task(tenant.app.world.run(0))
+        waiting = "SELECT count(*) FROM pg_locks WHERE NOT granted"
+        while not reconcile.done() and migration.execute(waiting).fetchone() == (0,):
+            await asyncio.wait([reconcile], timeout=0.02)
+        assert not reconcile.done()
+    await reconcile
+    assert (tenant.app.ready, tenant.run("TABLE t", role="rw")) == (True, [])
+
+
+async def test_oversized_catalog_is_reported(tenant: Tenant) -> None:
+    flood = (
+        "ALTER VIEW pg_catalog.pg_roles RENAME TO pg_real_roles",
+        "CREATE VIEW pg_catalog.pg_roles AS SELECT r.* FROM pg_real_roles AS r, generate_series(1, 1500000)",
+    )
+    tenant.primary.run("SET allow_system_table_mods = on", *flood, database=tenant.name)
+    tenant.app.world.start()
+    await tenant.app.world.run(0)
+    assert tenant.app.condition().startswith("False ServerError")
+    assert "the response exceeds" in tenant.app.condition()

@@ -21,8 +21,9 @@ from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.cnpg import secrets
 from freehold.postgres.sql import catalog
 from freehold.postgres.sql.catalog import Catalog, CatalogObject, PrivilegeRow
+from freehold.postgres.sql.sqlstates import MAX_RESPONSE_BYTES, MAX_SCRAM_ITERATIONS, RESPONSE_LIMIT_EXCEEDED
 from freehold.postgres.sql.statements import drop_database_statements
-from freehold_controllers.postgres import main
+from freehold_controllers.postgres import main, sql_client
 from freehold_controllers.postgres.cluster.restore import sweep_roles
 from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.database.cluster_context import PrimaryClient
@@ -57,7 +58,9 @@ async def observe(login: SuperuserLogin) -> dict[str, CatalogObject]:
 
 
 @pytest.mark.parametrize(
-    "other", [{"host": "127.0.0.1"}, {"ca": LocalCA().pair.certificate.decode()}], ids=["name", "authority"]
+    "other",
+    [{"host": "127.0.0.1"}, {"ca": LocalCA().pair.certificate.decode()}, {"ca": "none"}],
+    ids=["name", "authority", "invalid"],
 )
 async def test_server_with_wrong_certificate_is_rejected(login: SuperuserLogin, other: dict[str, Any]) -> None:
     with pytest.raises(SqlError, match="08001"):
@@ -164,6 +167,49 @@ async def test_database_settings_of_owner_do_not_affect_superuser_session(login:
     await run(login, "SET ROLE tenant", *(f"ALTER DATABASE trap SET {each}" for each in presets))
     query = keywords("SELECT current_user, current_schema, current_setting('transaction_read_only')")
     assert await SQL.query(login, "trap", query) == [("postgres", "pg_catalog", "off")]
+
+
+@pytest.mark.parametrize(
+    "query",
+    [
+        "SELECT FROM generate_series(1, 60000)",
+        "SELECT repeat('x', 20000000)",
+        "SELECT repeat('x', 100000) FROM generate_series(1, 200)",
+        "DO $$ BEGIN RAISE '%', repeat('x', 5000000); END $$",
+        "DO $$ BEGIN LOOP RAISE INFO '%', repeat('x', 100000); END LOOP; END $$",
+    ],
+    ids=["rows", "one value", "many values", "error", "notices"],
+)
+async def test_large_response_is_not_read(login: SuperuserLogin, query: str) -> None:
+    with pytest.raises(SqlError, match=RESPONSE_LIMIT_EXCEEDED):
+        await SQL.query(login, "postgres", keywords(query))
+
+
+async def test_response_below_the_limit_is_read(login: SuperuserLogin) -> None:
+    length = MAX_RESPONSE_BYTES - 10_000
+    assert await SQL.query(login, "postgres", keywords(f"SELECT repeat('x', {length})")) == [("x" * length,)]
+
+
+async def test_server_that_ignores_cancel_requests_is_disconnected(
+    login: SuperuserLogin, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sql_client, "_MAX_CONNECTION_SECONDS", 1)
+    endless = "DO $$ BEGIN LOOP BEGIN PERFORM pg_sleep(60); EXCEPTION WHEN query_canceled THEN END; END LOOP; END $$"
+    with pytest.raises(SqlError) as error:
+        await run(login, endless)
+    assert error.value.sqlstate is None
+
+
+async def test_login_with_too_many_scram_iterations_is_not_attempted(login: SuperuserLogin) -> None:
+    address = f"postgresql://postgres:{login.password}@localhost:{login.port}/postgres"
+    async with await psycopg.AsyncConnection.connect(address, autocommit=True) as owner:
+        change = f"SET scram_iterations = {MAX_SCRAM_ITERATIONS + 1}; ALTER ROLE postgres PASSWORD 'right'"
+        await owner.execute(change.encode())
+        try:
+            with pytest.raises(SqlError, match=RESPONSE_LIMIT_EXCEEDED):
+                await run(login, "SELECT 1")
+        finally:
+            await owner.execute("RESET scram_iterations; ALTER ROLE postgres PASSWORD 'right'")
 
 
 async def clean_up_roles(login: SuperuserLogin) -> None:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
-import os
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
@@ -15,15 +13,19 @@ from freehold.base.sql import Sql
 from freehold.postgres.api.common import SUPERUSER
 from freehold.postgres.cnpg.connectivity import POSTGRES_PORT
 from freehold.postgres.sql import sqlstates
+from freehold_controllers.postgres.sql_relay import LOOPBACK, Relay
 
-_CONNECT_TIMEOUT_SECONDS, _TCP_TIMEOUT_SECONDS = 5, 10
-"""Connect timeout, and time without TCP acknowledgments after which a connection counts as dead."""
+_CONNECT_TIMEOUT_SECONDS = 5
+
+_MAX_ATTEMPTS = 3
+"""Attempts of a transaction that conflicts with another one, such as a migration."""
 
 _SESSION_SETTINGS = {
     # A database owner can preset these for all sessions, and could use that to run code as the superuser.
     "search_path": "pg_catalog,pg_temp",
     "role": "none",
     "default_transaction_read_only": "off",
+    "client_min_messages": "error",
     # Keep one tenant's open transaction from blocking the others for long.
     "lock_timeout": "2s",
     "statement_timeout": "60s",
@@ -84,7 +86,17 @@ class PsycopgClient:
             return await (await connection.execute(query.text.encode())).fetchall()
 
     async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
-        """Run statements atomically."""
+        """Run statements atomically, and repeat them after a conflict."""
+        for attempt in range(1, _MAX_ATTEMPTS + 1):
+            try:
+                await self._execute_once(login, database, statements)
+            except SqlError as error:
+                if attempt == _MAX_ATTEMPTS or not sqlstates.is_conflict(error.sqlstate):
+                    raise
+            else:
+                return
+
+    async def _execute_once(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
         async with _connection(login, database) as connection:
             self._fence()
             # A single query string runs as one transaction (see "Multiple Statements in a Simple Query").
@@ -101,37 +113,33 @@ class PsycopgClient:
 async def _connection(
     login: SuperuserLogin, database: str, *, pooled: bool = False
 ) -> AsyncIterator[psycopg.AsyncConnection]:
-    seconds = _MAX_PING_SECONDS if pooled else _MAX_CONNECTION_SECONDS
+    relay = Relay(login.host, login.port, login.ca)
     try:
-        async with asyncio.timeout(seconds), await _connect(login, database, pooled=pooled) as connection:
+        async with (
+            relay.listen(_MAX_PING_SECONDS if pooled else _MAX_CONNECTION_SECONDS) as port,
+            await _connect(login, port, database, pooled=pooled) as connection,
+        ):
             yield connection
     except psycopg.Error as error:
-        raise SqlError(error.sqlstate or sqlstates.infer_sqlstate(str(error))) from None
-    except TimeoutError:
-        raise SqlError(None) from None
+        reported = error.sqlstate and sqlstates.refine_sqlstate(error.sqlstate, error.diag.message_primary or "")
+        raise SqlError(relay.sqlstate or reported or sqlstates.infer_sqlstate(str(error))) from None
 
 
-async def _connect(login: SuperuserLogin, database: str, *, pooled: bool) -> psycopg.AsyncConnection:
-    # libpq reads the CA only from a file, and the container's file system is read-only.
-    with os.fdopen(os.memfd_create("ca.crt"), "wb", buffering=0) as ca_file:
-        ca_file.write(login.ca.encode())
-        return await psycopg.AsyncConnection.connect(
-            host=login.host,
-            port=login.port,
-            dbname=database,
-            user=SUPERUSER,
-            password=login.password,
-            sslmode="verify-full",
-            sslrootcert=f"/proc/self/fd/{ca_file.fileno()}",
-            gssencmode="disable",
-            # A standby's catalog may lag and make an existing database appear missing.
-            target_session_attrs="any" if pooled else "primary",
-            connect_timeout=_CONNECT_TIMEOUT_SECONDS,
-            keepalives_idle=_CONNECT_TIMEOUT_SECONDS,
-            keepalives_interval=1,
-            tcp_user_timeout=_TCP_TIMEOUT_SECONDS * 1000,
-            application_name="freehold",
-            client_encoding="UTF8",
-            options="" if pooled else " ".join(f"-c {name}={value}" for name, value in _SESSION_SETTINGS.items()),
-            autocommit=True,
-        )
+async def _connect(login: SuperuserLogin, relay_port: int, database: str, *, pooled: bool) -> psycopg.AsyncConnection:
+    return await psycopg.AsyncConnection.connect(
+        host=LOOPBACK,
+        port=relay_port,
+        dbname=database,
+        user=SUPERUSER,
+        password=login.password,
+        # The relay encrypts the connection and verifies the server's certificate.
+        sslmode="disable",
+        gssencmode="disable",
+        # A standby's catalog may lag and make an existing database appear missing.
+        target_session_attrs="any" if pooled else "primary",
+        connect_timeout=_CONNECT_TIMEOUT_SECONDS,
+        application_name="freehold",
+        client_encoding="UTF8",
+        options="" if pooled else " ".join(f"-c {name}={value}" for name, value in _SESSION_SETTINGS.items()),
+        autocommit=True,
+    )

@@ -26,8 +26,22 @@ class SqlFailure:
     message: str
 
 
+UNTRUSTED_SERVER, RESPONSE_LIMIT_EXCEEDED, CONFLICT = "08001", "54000", "40001"
+"""Codes that the client also assigns itself."""
+
+MAX_RESPONSE_BYTES, MAX_RESPONSE_MESSAGES, MAX_SCRAM_ITERATIONS = 4 * 2**20, 50_000, 100_000
+"""Limits for one connection. Each row is a message. A database or role takes one row of 100 to 200 bytes."""
+
 _BY_SQLSTATE: Mapping[str, tuple[SqlRemedy, str]] = {
-    "08001": (SqlRemedy.RETRY, "the server's TLS certificate does not match the cluster, so nothing was sent"),
+    RESPONSE_LIMIT_EXCEEDED: (
+        SqlRemedy.USER_ACTION,
+        (
+            f"the response exceeds {MAX_RESPONSE_MESSAGES:,} rows, {MAX_RESPONSE_BYTES // 2**20} MiB or "
+            f"{MAX_SCRAM_ITERATIONS:,} SCRAM iterations; remove unused roles and grants, undo changes to pg_catalog, "
+            "or lower scram_iterations"
+        ),
+    ),
+    UNTRUSTED_SERVER: (SqlRemedy.RETRY, "the server's TLS certificate does not match the cluster, so nothing was sent"),
     "2BP01": (SqlRemedy.USER_ACTION, "other objects depend on it; drop them, or set deletionPolicy to Retain"),
     "3D000": (SqlRemedy.RETRY, "the database does not exist yet"),
     "3F000": (SqlRemedy.RETRY, "a schema does not exist yet"),
@@ -60,8 +74,6 @@ _CONNECTION_SQLSTATES: Mapping[str, str] = {
     "too many clients": "53300",
     "hot standby": "25006",
     "does not exist": "3D000",
-    "certificate": "08001",
-    "does not support SSL": "08001",
 }
 """SQLSTATE by message fragment. libpq reports no code for a failed connection."""
 
@@ -73,6 +85,20 @@ _NO_RESPONSE_MESSAGE = "the server did not respond"
 def infer_sqlstate(message: str) -> str | None:
     """Infer the SQLSTATE from libpq's connection error. None means that the server did not respond."""
     return next((sqlstate for fragment, sqlstate in _CONNECTION_SQLSTATES.items() if fragment in message), None)
+
+
+_CONFLICT_MESSAGES = ("tuple concurrently ", "cache lookup failed for ", "could not open relation with OID ")
+"""Internal errors of a GRANT that meets concurrent DDL, because it does not lock its objects. Never translated."""
+
+
+def refine_sqlstate(sqlstate: str, message: str) -> str:
+    """Return `CONFLICT` for an internal error that a concurrent transaction causes, and otherwise `sqlstate`."""
+    return CONFLICT if sqlstate == "XX000" and message.startswith(_CONFLICT_MESSAGES) else sqlstate
+
+
+def is_conflict(sqlstate: str | None) -> bool:
+    """Return True if the transaction was rolled back because of another one, and can be repeated at once."""
+    return sqlstate in (CONFLICT, "40P01")
 
 
 def classify_sqlstate(sqlstate: str | None, *, password_pending: bool) -> SqlFailure:

@@ -137,12 +137,69 @@ spec:
                     properties:
                       barmanObjectStore:
                         properties:
+                          azureCredentials:
+                            properties:
+                              connectionString:
+                                properties:
+                                  key: {maxLength: 253, minLength: 1, type: string}
+                                  name: {maxLength: 253, minLength: 1, type: string}
+                                required: [name, key]
+                                type: object
+                              inheritFromAzureAD: {type: boolean}
+                              storageAccount:
+                                properties:
+                                  key: {maxLength: 253, minLength: 1, type: string}
+                                  name: {maxLength: 253, minLength: 1, type: string}
+                                required: [name, key]
+                                type: object
+                              storageKey:
+                                properties:
+                                  key: {maxLength: 253, minLength: 1, type: string}
+                                  name: {maxLength: 253, minLength: 1, type: string}
+                                required: [name, key]
+                                type: object
+                              storageSasToken:
+                                properties:
+                                  key: {maxLength: 253, minLength: 1, type: string}
+                                  name: {maxLength: 253, minLength: 1, type: string}
+                                required: [name, key]
+                                type: object
+                              useDefaultAzureCredentials: {type: boolean}
+                            type: object
+                            x-kubernetes-validations:
+                            - {rule: '[has(self.connectionString), has(self.storageKey), has(self.storageSasToken), (has(self.inheritFromAzureAD) && self.inheritFromAzureAD), (has(self.useDefaultAzureCredentials) && self.useDefaultAzureCredentials)].exists_one(each, each)'}
+                            - {rule: has(self.storageAccount) == (has(self.storageKey) || has(self.storageSasToken))}
                           destinationPath: {maxLength: 1024, minLength: 1, type: string}
+                          endpointCA:
+                            properties:
+                              key: {maxLength: 253, minLength: 1, type: string}
+                              name: {maxLength: 253, minLength: 1, type: string}
+                            required: [name, key]
+                            type: object
                           endpointURL: {maxLength: 1024, minLength: 1, type: string}
+                          googleCredentials:
+                            properties:
+                              applicationCredentials:
+                                properties:
+                                  key: {maxLength: 253, minLength: 1, type: string}
+                                  name: {maxLength: 253, minLength: 1, type: string}
+                                required: [name, key]
+                                type: object
+                              gkeEnvironment: {type: boolean}
+                            type: object
+                            x-kubernetes-validations:
+                            - {rule: has(self.applicationCredentials) != (has(self.gkeEnvironment) && self.gkeEnvironment)}
                           retentionPolicy: {maxLength: 8, pattern: '^[1-9][0-9]*d$', type: string}
                           s3Credentials:
                             properties:
                               accessKeyId:
+                                properties:
+                                  key: {maxLength: 253, minLength: 1, type: string}
+                                  name: {maxLength: 253, minLength: 1, type: string}
+                                required: [name, key]
+                                type: object
+                              inheritFromIAMRole: {type: boolean}
+                              region:
                                 properties:
                                   key: {maxLength: 253, minLength: 1, type: string}
                                   name: {maxLength: 253, minLength: 1, type: string}
@@ -154,8 +211,9 @@ spec:
                                   name: {maxLength: 253, minLength: 1, type: string}
                                 required: [name, key]
                                 type: object
-                            required: [accessKeyId, secretAccessKey]
                             type: object
+                            x-kubernetes-validations:
+                            - {rule: '(has(self.inheritFromIAMRole) && self.inheritFromIAMRole) ? !has(self.accessKeyId) && !has(self.secretAccessKey) && !has(self.region) : has(self.accessKeyId) && has(self.secretAccessKey)'}
                           wal:
                             properties:
                               compression:
@@ -165,8 +223,14 @@ spec:
                                 enum: [AES256, 'aws:kms']
                                 type: string
                             type: object
-                        required: [destinationPath, s3Credentials]
+                        required: [destinationPath]
                         type: object
+                        x-kubernetes-validations:
+                        - {rule: '(has(self.s3Credentials) ? 1 : 0) + (has(self.azureCredentials) ? 1 : 0) + (has(self.googleCredentials) ? 1 : 0) == 1'}
+                        - {rule: '!has(self.s3Credentials) || self.destinationPath.matches(''^s3://[^/]'')'}
+                        - {rule: '!has(self.azureCredentials) || self.destinationPath.matches(''^https?://[^/]'')'}
+                        - {rule: '!has(self.googleCredentials) || self.destinationPath.matches(''^gs://[^/]'')'}
+                        - {rule: '!has(self.endpointCA) || !has(self.googleCredentials)'}
                       target:
                         default: prefer-standby
                         enum: [primary, prefer-standby]
@@ -183,6 +247,7 @@ spec:
                             maxProperties: 500
                             type: object
                           online: {default: true, type: boolean}
+                          retentionPolicy: {maxLength: 8, pattern: '^[1-9][0-9]*d$', type: string}
                           snapshotOwnerReference:
                             default: none
                             enum: [none, cluster]
@@ -206,6 +271,14 @@ spec:
                     default: restart
                     enum: [restart, switchover]
                     type: string
+                  serviceAccountAnnotations:
+                    additionalProperties: {maxLength: 4096, type: string}
+                    maxProperties: 500
+                    type: object
+                  sharedPreloadLibraries:
+                    items: {maxLength: 63, pattern: '^[A-Za-z0-9_][A-Za-z0-9_.-]*$', type: string}
+                    maxItems: 20
+                    type: array
                   storageClass: {maxLength: 253, minLength: 1, type: string}
                   topologySpreadConstraints:
                     items:

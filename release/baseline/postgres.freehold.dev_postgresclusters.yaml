@@ -47,6 +47,12 @@ spec:
                 items: {maxLength: 253, minLength: 1, type: string}
                 maxItems: 1000
                 type: array
+              allowedRoleOptions:
+                items:
+                  enum: [additionalRoles, inRoles, createdb, replication]
+                  type: string
+                maxItems: 4
+                type: array
               backup:
                 properties:
                   enabled: {type: boolean}
@@ -220,19 +226,38 @@ spec:
             properties:
               backupStatus:
                 properties:
+                  earlierArchives:
+                    additionalProperties:
+                      properties:
+                        firstRecoverabilityPoint: {format: date-time, type: string}
+                        lastFailedBackupTime: {format: date-time, type: string}
+                        lastSuccessfulBackupTime: {format: date-time, type: string}
+                      type: object
+                      x-kubernetes-map-type: atomic
+                    type: object
+                  firstRecoverabilityPoint: {format: date-time, type: string}
+                  lastSuccessfulBackupTime: {format: date-time, type: string}
                   objectStore:
                     properties:
                       enabled: {type: boolean}
+                      firstRecoverabilityPoint: {format: date-time, type: string}
+                      lastFailedBackupTime: {format: date-time, type: string}
                       lastScheduleTime: {format: date-time, type: string}
+                      lastSuccessfulBackupTime: {format: date-time, type: string}
                       nextScheduleTime: {format: date-time, type: string}
+                      serverName: {type: string}
                     required: [enabled]
                     type: object
                     x-kubernetes-map-type: atomic
                   volumeSnapshot:
                     properties:
                       enabled: {type: boolean}
+                      firstRecoverabilityPoint: {format: date-time, type: string}
+                      lastFailedBackupTime: {format: date-time, type: string}
                       lastScheduleTime: {format: date-time, type: string}
+                      lastSuccessfulBackupTime: {format: date-time, type: string}
                       nextScheduleTime: {format: date-time, type: string}
+                      serverName: {type: string}
                     required: [enabled]
                     type: object
                     x-kubernetes-map-type: atomic

@@ -58,6 +58,18 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - {rule: self == oldSelf}
+                    extensionOptions:
+                      items:
+                        properties:
+                          name: {maxLength: 63, pattern: '^[A-Za-z0-9_][A-Za-z0-9_.@-]*$', type: string}
+                          schema: {maxLength: 63, pattern: '^[ -~]+$', type: string}
+                          version: {maxLength: 30, pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]*$', type: string}
+                        required: [name]
+                        type: object
+                      maxItems: 100
+                      type: array
+                      x-kubernetes-list-map-keys: [name]
+                      x-kubernetes-list-type: map
                     extensions:
                       items: {maxLength: 63, pattern: '^[A-Za-z0-9_][A-Za-z0-9_.@-]*$', type: string}
                       maxItems: 100
@@ -100,6 +112,10 @@ spec:
                       x-kubernetes-validations:
                       - {rule: self == oldSelf}
                     name: {maxLength: 63, pattern: '^[ -~]+$', type: string}
+                    parameters:
+                      additionalProperties: {maxLength: 1024, pattern: '^[^\x00-\x1f]*$', type: string}
+                      maxProperties: 20
+                      type: object
                     passwordConfig:
                       properties:
                         externalAdminSecretRef:
@@ -124,6 +140,39 @@ spec:
                       - {rule: self == oldSelf}
                     readOnlyRole: {default: false, type: boolean}
                     roRoleName: {maxLength: 63, pattern: '^[ -~]+$', type: string}
+                    roles:
+                      items:
+                        properties:
+                          connectionLimit: {format: int64, maximum: 2147483647, minimum: 1, type: integer}
+                          createdb: {default: false, type: boolean}
+                          inRoles:
+                            items: {maxLength: 63, pattern: '^[ -~]+$', type: string}
+                            maxItems: 12
+                            type: array
+                          name: {maxLength: 63, pattern: '^[ -~]+$', type: string}
+                          parameters:
+                            additionalProperties: {maxLength: 1024, pattern: '^[^\x00-\x1f]*$', type: string}
+                            maxProperties: 20
+                            type: object
+                          replication: {default: false, type: boolean}
+                          secret:
+                            properties:
+                              labels:
+                                additionalProperties: {maxLength: 63, pattern: '^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$', type: string}
+                                maxProperties: 20
+                                type: object
+                              name: {maxLength: 253, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$', type: string}
+                              templates:
+                                additionalProperties: {maxLength: 1024, minLength: 1, type: string}
+                                maxProperties: 10
+                                type: object
+                            type: object
+                        required: [name]
+                        type: object
+                      maxItems: 10
+                      type: array
+                      x-kubernetes-list-map-keys: [name]
+                      x-kubernetes-list-type: map
                     rwRoleName: {maxLength: 63, pattern: '^[ -~]+$', type: string}
                     schemas:
                       items: {maxLength: 63, pattern: '^[ -~]+$', type: string}
@@ -257,7 +306,15 @@ spec:
                       type: string
                     message: {type: string}
                     name: {type: string}
+                    parameters:
+                      additionalProperties:
+                        items: {type: string}
+                        type: array
+                      type: object
                     ready: {type: boolean}
+                    revoking:
+                      items: {type: string}
+                      type: array
                     roUserSecretRef:
                       properties:
                         key: {maxLength: 253, minLength: 1, type: string}
@@ -267,6 +324,7 @@ spec:
                     roles:
                       items:
                         properties:
+                          additional: {type: boolean}
                           exists: {type: boolean}
                           name: {type: string}
                           secretRef:

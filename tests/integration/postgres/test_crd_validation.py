@@ -260,7 +260,7 @@ def test_update_is_accepted_or_rejected(update_errors: str, case: str) -> None:
 
 def test_every_type_of_storage_credentials_is_accepted(control_plane: ControlPlane) -> None:
     specs = (_spec(CLASS, STORAGE, each) for each in STORES.values())
-    manifests = [_manifest(CLASS, _name(number), each) for number, each in enumerate(specs)]
+    manifests = [_manifest(CLASS, f"storage-{number}", each) for number, each in enumerate(specs)]
     assert _dry_run_errors(control_plane, "create", "default", manifests) == ""
 
 

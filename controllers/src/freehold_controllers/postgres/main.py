@@ -17,11 +17,11 @@ from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.kube.probes import Endpoints
 from freehold.postgres.api.children import CNPG_CLUSTERS
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
-from freehold.postgres.cnpg import desired
+from freehold.postgres.cnpg import backup_history, desired
 from freehold.telemetry import logs, tracing
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.secrets import SecretCache
-from freehold_controllers.postgres.cluster import backup_results, cnpg_cluster, restore, steps
+from freehold_controllers.postgres.cluster import cnpg_cluster, restore, steps
 from freehold_controllers.postgres.cluster.context import Provisioner
 from freehold_controllers.postgres.cluster.reconciler import ClusterReconciler
 from freehold_controllers.postgres.cluster_class import ClusterClassReconciler
@@ -48,7 +48,7 @@ CLOUDNATIVEPG = Provisioner(
         cnpg_cluster.PROVISIONER_SUPPORTED: cnpg_cluster.check_operator_version,
         cnpg_cluster.PARAMETERS_APPLIED: cnpg_cluster.apply_parameters,
         steps.POOLER_READY: steps.reconcile_poolers,
-        backup_results.BACKUP_READY: steps.reconcile_backups,
+        backup_history.BACKUP_READY: steps.reconcile_backups,
         steps.CONFIG_MAPS_READY: steps.reconcile_config_map,
         restore.CREDENTIALS_RESET: restore.sweep_credentials,
         steps.OPERATIONS_STARTED: steps.handle_operations,

@@ -7,9 +7,9 @@ from datetime import datetime
 
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.common import CLUSTERS
+from freehold.postgres.cnpg.backup_history import BACKUP_READY
 from freehold.postgres.cnpg.backups import BACKUP_BACKENDS
 from freehold.telemetry.metrics import CallbackGauge
-from freehold_controllers.postgres.cluster.backup_results import BACKUP_READY
 
 _READY = CallbackGauge(
     "freehold_postgres_backup_ready",

@@ -13,6 +13,7 @@ from freehold.cli.doctor.findings import FindingStatus
 from freehold.cli.doctor.installation import DEPLOYMENTS, VERSION_LABEL, Installation
 from freehold.kube.objects import Object
 from freehold.kube.sharding import SHARD_COUNT, ShardAssignment, ShardOwner
+from freehold.postgres.api.common import CLUSTERS
 from freehold_devstack.pki import LocalCA
 from tests.harness.fakes.memory_kube import MemoryKube
 
@@ -101,10 +102,20 @@ def test_every_skewed_clock_is_reported() -> None:
 )
 async def test_vulnerable_cnpg_release_is_an_error(tag: str | None, label: str, status: FindingStatus) -> None:
     kube = MemoryKube()
+    kube.put(CLUSTERS, "orders", "shop")
     if tag:
         labels = {"app.kubernetes.io/name": "cloudnative-pg", VERSION_LABEL: label}
         spec = {"template": {"spec": {"containers": [{"image": f"registry.example:5000/cloudnative-pg:{tag}"}]}}}
         kube.put(DEPLOYMENTS, "operator", "cnpg-system", metadata={"labels": labels}, spec=spec)
     for component, expected in (("postgres", [status]), ("account", [])):
-        installation = Installation(kube, "freehold-system", "freehold", {component: Object({"metadata": {}})})
-        assert [each.status async for each in cnpg.check_cnpg(installation)] == expected
+        assert await _cnpg_statuses(kube, component) == expected
+
+
+async def test_cnpg_is_not_required_before_the_first_cluster() -> None:
+    assert await _cnpg_statuses(MemoryKube(), "postgres") == [FindingStatus.OK]
+
+
+async def _cnpg_statuses(kube: MemoryKube, component: str) -> list[FindingStatus]:
+    deployment = Object({"metadata": {}, "spec": {"template": {"spec": {"containers": [{}]}}}})
+    installation = Installation(kube, "freehold-system", "freehold", {component: deployment})
+    return [each.status async for each in cnpg.check_cnpg(installation)]

@@ -12,15 +12,12 @@ from freehold.kube.objects import Object
 from freehold.postgres.api.children import BACKUPS, VOLUME_SNAPSHOTS
 from freehold.postgres.api.cluster import BackupMethodStatus, BackupStatus
 from freehold.postgres.cnpg import backup_history, backups, cluster
-from freehold.postgres.cnpg.backup_history import BACKUP_NAME_LABEL, OVERDUE_AFTER, BackupHistory
+from freehold.postgres.cnpg.backup_history import BACKUP_NAME_LABEL, BACKUP_READY, OVERDUE_AFTER, BackupHistory
 from freehold.postgres.cnpg.backups import CLUSTER_LABEL, OBJECT_STORAGE, BackupBackend
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import translate_write_errors
 from freehold_controllers.postgres.cluster.cnpg_cluster import OBJECT_STORE_READY, observe_cnpg_cluster
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
-
-BACKUP_READY = "BackupReady"
-"""Condition type: each backup method has a successful backup of the current data, and its last backup succeeded."""
 
 _MAX_ERROR_LENGTH = 300
 _MAX_EARLIER_ARCHIVES = 10

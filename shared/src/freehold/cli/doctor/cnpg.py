@@ -7,6 +7,7 @@ from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import DEPLOYMENTS, VERSION_LABEL, Installation
 from freehold.kube.objects import Object
 from freehold.postgres.api import versions
+from freehold.postgres.api.common import CLUSTERS
 
 _OPERATOR_SELECTOR = "app.kubernetes.io/name=cloudnative-pg"
 """Label of the operator's Deployment in CloudNativePG's manifest and in its Helm chart."""
@@ -17,9 +18,11 @@ async def check_cnpg(installation: Installation) -> Findings:
     if Domain.POSTGRES not in installation.domains:
         return
     operators = await installation.kube.list_all(DEPLOYMENTS, label_selector=_OPERATOR_SELECTOR)
-    if not operators:
-        message = f"no Deployment has the label {_OPERATOR_SELECTOR}"
+    if not operators and await installation.list_resources(CLUSTERS):
+        message = f"PostgresClusters exist, but no Deployment has the label {_OPERATOR_SELECTOR}"
         yield Finding(FindingStatus.WARNING, message, "install CloudNativePG")
+    elif not operators:
+        yield Finding(FindingStatus.OK, "CloudNativePG is not installed, and no PostgresCluster needs it yet")
     for each in operators:
         yield _evaluate_operator(each)
 

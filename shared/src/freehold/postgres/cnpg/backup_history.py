@@ -17,6 +17,9 @@ from freehold.postgres.api.cluster import RecoveryWindow
 from freehold.postgres.cnpg import backups
 from freehold.postgres.cnpg.backups import OBJECT_STORAGE, SNAPSHOTS, BackupBackend
 
+BACKUP_READY = "BackupReady"
+"""Condition type: each backup method has a successful backup of the current data, and its last backup succeeded."""
+
 FIRST_RETRY_DELAY = timedelta(minutes=1)
 """Delay before a failed backup is retried. It doubles with each consecutive failure."""
 

@@ -21,7 +21,7 @@ from freehold.postgres.api.children import (
 from freehold.postgres.api.common import ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.api.recovery import ARCHIVE_TIME_FORMAT
-from freehold.postgres.cnpg.diff import METADATA, AbsentPolicy, Leaf, Struct
+from freehold.postgres.cnpg.diff import METADATA, AbsentPolicy, DiffNode, Leaf, Struct
 
 ARCHIVE_PLUGIN = "barman-cloud.cloudnative-pg.io"
 """CloudNativePG's plugin for backups in object storage."""
@@ -125,7 +125,7 @@ _SELECTOR = Struct({"name": Leaf(), "key": Leaf()}, absent=AbsentPolicy.REMOVE)
 
 
 def _credential_fields(selectors: tuple[str, ...], flags: tuple[str, ...]) -> Struct:
-    fields = {**dict.fromkeys(selectors, _SELECTOR), **dict.fromkeys(flags, Leaf(default=False))}
+    fields: dict[str, DiffNode] = {**dict.fromkeys(selectors, _SELECTOR), **dict.fromkeys(flags, Leaf(default=False))}
     return Struct(fields, absent=AbsentPolicy.REMOVE)
 
 

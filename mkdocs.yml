@@ -53,6 +53,7 @@ nav:
       - guides/postgresql-isolation.md
       - guides/postgresql-applications.md
       - guides/postgresql-backups.md
+      - guides/postgresql-roles.md
       - guides/gitops.md
       - guides/renaming.md
       - guides/new-cluster.md
@@ -221,6 +222,7 @@ nav:
       - reference/conditions.md
       - reference/reasons.md
       - reference/postgresql-reasons.md
+      - reference/postgresql-statements.md
       - reference/errors.md
       - reference/metrics.md
       - reference/decisions.md

@@ -6,12 +6,13 @@ import asyncio
 import secrets
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, get_args
 
 import psycopg
 import pytest
 
 from freehold.postgres.api.children import CNPG_DATABASES
+from freehold.postgres.api.roles import RoleOption
 from freehold.postgres.sql.catalog import METRICS_ROLE
 from tests.harness.fakes.cnpg.real_server import RealPrimary, run_primary
 from tests.harness.fakes.cnpg.world import PostgresWorld
@@ -19,6 +20,8 @@ from tests.harness.processes.postgres import SUCCESS
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
 
 DENIED = "42501"
+RETRY_SECONDS = 15
+"""Enough for one retry. A change of memberships alone is not reported in the status of the Cluster."""
 
 
 @pytest.fixture(scope="module")
@@ -29,7 +32,7 @@ def primary(major: int) -> Iterator[RealPrimary]:
 
 @pytest.fixture
 async def world(primary: RealPrimary) -> PostgresWorld:
-    return await primary.start_world(allowedNamespaces=["*"])
+    return await primary.start_world(allowedNamespaces=["*"], allowedRoleOptions=[*get_args(RoleOption)])
 
 
 @dataclass
@@ -274,3 +277,48 @@ async def test_oversized_catalog_is_reported(tenant: Tenant) -> None:
     await tenant.app.world.run(0)
     assert tenant.app.condition().startswith("False ServerError")
     assert "the response exceeds" in tenant.app.condition()
+
+
+async def test_additional_role_has_only_its_declared_access(tenant: Tenant) -> None:
+    name, key = f"{tenant.name}_etl", f"role.{tenant.name}.etl"
+    role = {"name": name, "inRoles": [f"{tenant.name}_admin"], "connectionLimit": 2}
+    tenant.app.declare(tenant.name, roles=[role])
+    await tenant.app.world.run(RETRY_SECONDS)
+    assert tenant.databases("etl") == [tenant.name]
+    tenant.primary.run(f"GRANT pg_read_all_data TO {name}")
+    tenant.app.world.start()
+    await tenant.app.world.run(RETRY_SECONDS)
+    assert tenant.app.ready
+    query = (
+        "SELECT rolconnlimit, rolreplication, rolcreatedb, pg_has_role('pg_read_all_data', 'MEMBER') "
+        "FROM pg_roles WHERE rolname = current_user"
+    )
+    with tenant.log_in(key) as session, tenant.log_in() as other:
+        assert session.execute(query).fetchall() == [(2, False, False, False)]
+        session.execute(f"SET ROLE {tenant.name}_admin".encode())
+        tenant.app.declare(tenant.name, roles=[{**role, "inRoles": [], "replication": True, "createdb": True}])
+        await tenant.app.world.run(RETRY_SECONDS)
+        assert tenant.app.condition().startswith("False RoleOptionNotAllowed")
+        assert (is_terminated(session), is_terminated(other)) == (True, False)
+    assert tenant.run(query, role="etl") == [(2, False, False, False)]
+    await tenant.provision()
+    assert (name,) not in tenant.primary.run("SELECT rolname FROM pg_roles")
+
+
+async def test_parameters_follow_the_spec_but_never_override_a_superuser(tenant: Tenant) -> None:
+    alter = f"ALTER ROLE {tenant.name}_rw IN DATABASE {tenant.name} SET"
+    role = {"name": f"{tenant.name}_rw", "parameters": {"WORK_MEM": "2MB"}}
+    await tenant.provision(parameters={"work_mem": "1MB", "default_transaction_read_only": "on"}, roles=[role])
+    tenant.primary.run(f"{alter} work_mem = '9MB'", f"{alter} log_statement = 'ddl'", f"{alter} jit = off")
+    await tenant.resync()
+    assert [tenant.run("SHOW work_mem", role=each) for each in ("admin", "rw")] == [[("1MB",)], [("2MB",)]]
+    for name, value, problem in (("log_statement", "none", "cannot set it for itself"), ("sort_mem", "64", "name")):
+        tenant.app.declare(tenant.name, parameters={name: value})
+        await tenant.app.world.run(SETTLE_SECONDS)
+        assert tenant.app.condition().startswith(
+            f"False ParametersRejected: {tenant.name}: parameters: cannot set {name}"
+        )
+        assert problem in tenant.app.condition()
+    await tenant.provision()
+    stored = tenant.run("SELECT name FROM pg_settings WHERE source = 'database user' ORDER BY 1", role="rw")
+    assert stored == [("jit",), ("log_statement",)]

@@ -102,11 +102,14 @@ async def test_recreated_database_has_new_oid(login: SuperuserLogin) -> None:
     assert (await observe(login))["twice"].oid != first.oid
 
 
-async def test_roles_with_attributes_or_memberships_are_privileged(login: SuperuserLogin) -> None:
+async def test_roles_with_attributes_or_memberships_cannot_pass_for_plain_roles(login: SuperuserLogin) -> None:
     attributes = ("SUPERUSER", "CREATEROLE", "CREATEDB", "REPLICATION", "BYPASSRLS", "IN ROLE pg_read_all_data")
     await run(login, *(f'CREATE ROLE "{each}" {each}' for each in (*attributes, "LOGIN")))
     observed = await observe(login)
-    assert tuple(each for each in (*attributes, "LOGIN") if observed[each].privileged) == attributes
+    privileged = [each for each in (*attributes, "LOGIN") if observed[each].privileged]
+    declarable = [each for each in (*attributes, "LOGIN") if observed[each].attributes.options]
+    assert privileged == ["SUPERUSER", "CREATEROLE", "BYPASSRLS"]
+    assert declarable == ["CREATEDB", "REPLICATION", "IN ROLE pg_read_all_data"]
 
 
 async def test_catalog_reports_schemas_and_extensions(login: SuperuserLogin) -> None:

@@ -13,6 +13,7 @@ from typing import Any
 
 from freehold.kube.objects import SECRETS, Object
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES
+from freehold.postgres.api.roles import RoleAttributes
 from tests.harness.fakes.cnpg.api_server import FakeApiServer
 
 FINALIZER = "cnpg.io/deleteDatabase"
@@ -31,6 +32,7 @@ class Role:
     login: bool = True
     password: str | None = None
     privileged: bool = False
+    attributes: RoleAttributes = field(default_factory=RoleAttributes)
 
 
 @dataclass
@@ -65,6 +67,7 @@ class Instance:
         self.roles = {"postgres": Role(10), "streaming_replica": Role(11)}
         self.databases = {"postgres": Database(5, "postgres")}
         self._oid = 16383
+        self._last_trigger: object = None
         self._retries: dict[tuple[str, int, bool], datetime] = {}
 
     def next_oid(self) -> int:
@@ -87,7 +90,12 @@ class Instance:
             self.roles["postgres"].password = superuser["password"]
         # CloudNativePG leaves the status unchanged if the list is empty.
         if roles := cluster.spec.get("managed", {}).get("roles"):
-            self._reconcile_roles(api, cluster, roles)
+            # It has no timer for roles. Only a change to the Cluster or to a password Secret starts a check.
+            versions = _secret_versions(api, cluster, roles)
+            trigger = (cluster.uid, cluster.generation, cluster.annotations, versions)
+            if self._last_trigger != trigger:
+                self._last_trigger = trigger
+                self._reconcile_roles(api, cluster, roles, versions)
         for database in databases_of(api, cluster):
             attempt = (database.uid, database.generation, database.deleting)
             due = database.deleting or database.status.get("observedGeneration") != database.generation
@@ -99,21 +107,23 @@ class Instance:
                     self._drop(database) if database.deleting else self._reconcile_database(api, cluster, database),
                 )
 
-    def _reconcile_roles(self, api: FakeApiServer, cluster: Object, roles: list[Mapping[str, Any]]) -> None:
-        # Roles to be dropped are first reported as pending.
-        if to_drop := [each["name"] for each in roles if each["ensure"] == "absent" and each["name"] in self.roles]:
-            pending = {"byStatus": {"pending-reconciliation": to_drop}}
+    def _reconcile_roles(
+        self, api: FakeApiServer, cluster: Object, roles: list[Mapping[str, Any]], versions: Mapping[str, str]
+    ) -> None:
+        # Roles to be dropped or altered are first reported as pending.
+        if changing := [
+            each["name"]
+            for each in roles
+            if (role := self.roles.get(each["name"]))
+            and (each["ensure"] == "absent" or role.attributes != _attributes(each))
+        ]:
+            pending = {"byStatus": {"pending-reconciliation": changing}}
             api.edit(CNPG_CLUSTERS, cluster, {"status": {"managedRolesStatus": pending}})
         errors = {each["name"]: self._reconcile_role(api, cluster.namespace, each) for each in roles}
         earlier = cluster.status.get("managedRolesStatus", {}).get("cannotReconcile", {})
         reserved = {"postgres", "streaming_replica"}
-        secrets = {each["name"]: each.get("passwordSecret", {}).get("name", "") for each in roles}
         status = {
-            "passwordStatus": {
-                role: {"resourceVersion": secret.resource_version}
-                for role, name in secrets.items()
-                if not errors[role] and (secret := api.find(SECRETS, name, cluster.namespace))
-            },
+            "passwordStatus": {role: {"resourceVersion": each} for role, each in versions.items() if not errors[role]},
             "byStatus": {
                 "reconciled": [name for name, error in errors.items() if not error],
                 "pending-reconciliation": [name for name, error in errors.items() if error],
@@ -137,6 +147,7 @@ class Instance:
             return f"the password secret of role {name} is missing, or has another username"
         role = self.roles[name] = self.roles.get(name) or Role(self.next_oid())
         role.login, role.password = item.get("login", False), secret.get("password", role.password)
+        role.attributes = _attributes(item)
         return None
 
     def _reconcile_database(self, api: FakeApiServer, cluster: Object, resource: Object) -> dict[str, Any]:
@@ -176,6 +187,17 @@ class Instance:
                 return {}
             del self.databases[name]
         return finalizer_removal_patch(resource)
+
+
+def _attributes(item: Mapping[str, Any]) -> RoleAttributes:
+    flags = item.get("createdb", False), item.get("replication", False)
+    return RoleAttributes(item["connectionLimit"], *flags, frozenset(item.get("inRoles", ())))
+
+
+def _secret_versions(api: FakeApiServer, cluster: Object, roles: list[Mapping[str, Any]]) -> dict[str, str]:
+    names = {each["name"]: each.get("passwordSecret", {}).get("name", "") for each in roles}
+    secrets = {role: api.find(SECRETS, name, cluster.namespace) for role, name in names.items()}
+    return {role: each.resource_version for role, each in secrets.items() if each}
 
 
 def finalizer_removal_patch(database: Object) -> dict[str, Any]:

@@ -14,7 +14,7 @@ from typing import Any
 import psycopg
 
 from freehold.base.sql import Sql, identifier, literal
-from freehold.kube.objects import SECRETS, Object
+from freehold.kube.objects import Object
 from freehold.postgres.api.children import CNPG_CLUSTERS
 from freehold.postgres.sql.catalog import METRICS_ROLE
 from freehold_controllers.postgres.sql_client import PsycopgClient, SuperuserLogin
@@ -104,15 +104,10 @@ class _InstanceManager(Instance):
     def __init__(self, primary: RealPrimary) -> None:
         super().__init__()
         self._primary = primary
-        self._last_trigger: object = None
 
-    def _reconcile_roles(self, api: FakeApiServer, cluster: Object, roles: list[Mapping[str, Any]]) -> None:
-        names = {each["name"]: each.get("passwordSecret", {}).get("name", "") for each in roles}
-        secrets = {role: api.find(SECRETS, name, cluster.namespace) for role, name in names.items()}
-        versions = {role: each.resource_version for role, each in secrets.items() if each}
-        if self._last_trigger == (trigger := (cluster.generation, cluster.annotations, versions)):
-            return
-        self._last_trigger = trigger
+    def _reconcile_roles(
+        self, api: FakeApiServer, cluster: Object, roles: list[Mapping[str, Any]], versions: Mapping[str, str]
+    ) -> None:
         errors = {each["name"]: self._reconcile_role(api, cluster.namespace, each) for each in roles}
         changes = dict(self._primary.run("SELECT rolname, xmin::text::bigint FROM pg_authid"))
         earlier = cluster.status.get("managedRolesStatus", {}).get("cannotReconcile", {})
@@ -137,7 +132,15 @@ class _InstanceManager(Instance):
         [(exists,)] = self._primary.run(f"SELECT to_regrole({literal(role.text)})")
         flags = " ".join(flag if item.get(field) else f"NO{flag}" for field, flag in _ROLE_FLAGS.items())
         password = literal(credentials(api, namespace, item["passwordSecret"])["password"])
-        return self._attempt(f"{'ALTER' if exists else 'CREATE'} ROLE {role} {flags} PASSWORD {password}")
+        options = f"{flags} CONNECTION LIMIT {item['connectionLimit']} PASSWORD {password}"
+        memberships = self._primary.run("SELECT pg_get_userbyid(roleid), pg_get_userbyid(member) FROM pg_auth_members")
+        held = {parent for parent, member in memberships if member == item["name"]}
+        declared = set(item.get("inRoles", ()))
+        return self._attempt(
+            f"{'ALTER' if exists else 'CREATE'} ROLE {role} {options}",
+            *(f"GRANT {identifier(each)} TO {role}" for each in declared - held),
+            *(f"REVOKE {identifier(each)} FROM {role}" for each in held - declared),
+        )
 
     def _reconcile_database(self, api: FakeApiServer, cluster: Object, resource: Object) -> dict[str, Any]:
         spec = resource.spec

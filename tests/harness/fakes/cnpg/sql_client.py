@@ -16,7 +16,7 @@ from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS
 from freehold.postgres.sql import catalog, copies, privileges, statements
 from freehold_controllers.postgres.sql_client import SqlError, SuperuserLogin
 from tests.harness.fakes.cnpg.api_server import FakeApiServer
-from tests.harness.fakes.cnpg.instance import PUBLIC_CONNECT, Database, Instance
+from tests.harness.fakes.cnpg.instance import PUBLIC_CONNECT, Database, Instance, Role
 from tests.harness.fakes.cnpg.operator import FakeOperator
 
 _GRANT = re.compile(
@@ -47,7 +47,7 @@ class FakeSqlClient:
             databases = instance.databases.items()
             return [
                 *(("DATABASE", name, *astuple(_catalog_object(each))) for name, each in databases),
-                *(("ROLE", name, each.oid, "", each.login, False, each.privileged) for name, each in roles),
+                *(("ROLE", name, *astuple(_catalog_role(each))) for name, each in roles),
             ]
         schemas = list(dict.fromkeys(re.findall(r"\bE'(\w*)'", query.text)))
         assert query == catalog.build_privileges_query(schemas[2:])
@@ -97,6 +97,18 @@ def _catalog_object(database: Database) -> catalog.CatalogObject:
     )
 
 
+def _catalog_role(role: Role) -> catalog.CatalogObject:
+    return catalog.CatalogObject(
+        role.oid,
+        can_connect=role.login,
+        privileged=role.privileged,
+        connection_limit=role.attributes.connection_limit,
+        createdb=role.attributes.createdb,
+        replication=role.attributes.replication,
+        in_roles=sorted(role.attributes.in_roles),
+    )
+
+
 def _privileges(database: Database) -> Iterator[tuple[Any, ...]]:
     yield "DATABASE", "", database.owner, None, None, False, 1
     yield "DATABASE", "", database.owner, database.owner, "CONNECT", True, 1
@@ -129,14 +141,20 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
             database.grants = {each for each in database.grants if role not in each}
         case ["ALTER", "ROLE", role, "WITH", "NOLOGIN", "PASSWORD", "NULL"]:
             instance.roles[role].login, instance.roles[role].password = False, None
-        case _ if statement == privileges.TERMINATE_UNAUTHORIZED_SESSIONS.text:
-            database.sessions = set(filter(database.grants_connect, database.sessions))
-        case _ if statement not in (
-            statements.LOCK_ROLES.text,
-            statements.TERMINATE_BLOCKERS.text,
-            statements.TERMINATE_NOLOGIN_SESSIONS.text,
-        ):
+        case ["SELECT", *_]:
+            _terminate_sessions(instance, database, statement)
+        case _ if statement != statements.LOCK_ROLES.text:
             _grant(database, statement)
+
+
+def _terminate_sessions(instance: Instance, database: Database, statement: str) -> None:
+    if statement == privileges.TERMINATE_UNAUTHORIZED_SESSIONS.text:
+        database.sessions = set(filter(database.grants_connect, database.sessions))
+    elif statement not in (statements.TERMINATE_BLOCKERS.text, statements.TERMINATE_NOLOGIN_SESSIONS.text):
+        roles = re.findall(r"E'(\w+)'", statement)
+        assert statement == statements.terminate_sessions_statement(roles).text
+        for each in instance.databases.values():
+            each.sessions -= set(roles)
 
 
 def _grant(database: Database, statement: str) -> None:

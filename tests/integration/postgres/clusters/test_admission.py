@@ -15,6 +15,7 @@ from freehold.postgres.api.children import BACKUPS, SCHEDULED_BACKUPS, ChildOwne
 from freehold.postgres.api.cluster import RoleOwner
 from freehold.postgres.api.common import CLUSTERS, DATABASES, MAX_NAME_LENGTH, ClusterNames, DatabaseNames
 from freehold.postgres.api.database import DatabaseDefinition
+from freehold.postgres.api.roles import RoleAttributes
 from freehold.postgres.cnpg import desired, roles
 from freehold.postgres.cnpg.diff import build_merge_patch
 from tests.harness.postgres_specs import FULL, FULL_CLASS, FULL_CNPG, NIGHTLY, STORE, effective
@@ -120,6 +121,7 @@ def test_roles_are_admitted_and_defaults_need_no_second_patch(tenant: ClusterTen
     owner = RoleOwner(namespace=tenant.namespace, name="app", uid="u-2")
     intents = (
         roles.RoleIntent("kv_rw", "app-kv-rw"),
+        roles.RoleIntent("etl", "app-kv-etl", attributes=RoleAttributes(3, True, True, frozenset({"kv_rw"}))),
         roles.RoleIntent("kv_ro", "app-kv-ro", exists=False),
     )
     claimant = roles.RoleRequester(owner, datetime.now(UTC), intents)
@@ -127,7 +129,7 @@ def test_roles_are_admitted_and_defaults_need_no_second_patch(tenant: ClusterTen
     desired = _cluster(tenant)
     desired.body["spec"]["managed"] = {"roles": list(merged.items)}
     stored = _assert_admitted(tenant, desired)
-    assert [each["connectionLimit"] for each in stored.spec["managed"]["roles"]] == [-1, -1]
+    assert [each["connectionLimit"] for each in stored.spec["managed"]["roles"]] == [3, -1, -1]
     assert merged.build_patch(stored) is None
 
 

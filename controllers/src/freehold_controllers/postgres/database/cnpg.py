@@ -19,10 +19,18 @@ from freehold.postgres.api.cluster import ManagedRolesStatus
 from freehold.postgres.api.common import DATABASES, ClusterNames, DatabaseNames, ObjectReference
 from freehold.postgres.api.database import DatabaseDefinition
 from freehold.postgres.api.parameters import live_parameters
+from freehold.postgres.api.roles import RoleAttributes
 from freehold.postgres.cnpg import connectivity, database, ownership, phases
 from freehold.postgres.cnpg.database import DatabaseProgress
 from freehold.postgres.cnpg.ownership import metadata_patch
-from freehold.postgres.cnpg.roles import MergedRoles, RoleRequester, RoleState, build_roles_status, merge_roles
+from freehold.postgres.cnpg.roles import (
+    MergedRoles,
+    RoleRequester,
+    RoleState,
+    build_roles_status,
+    item_attributes,
+    merge_roles,
+)
 from freehold_controllers.postgres.children import ChildClient, child_ownership, translate_write_errors
 from freehold_controllers.postgres.context import PostgresDependencies
 
@@ -74,12 +82,28 @@ class CnpgCluster:
         item = next((each for each in self._roles if each.get("name") == role), None)
         return None if item is None else str((item.get("passwordSecret") or {}).get("name", ""))
 
+    def listed_attributes(self, role: str) -> RoleAttributes:
+        """Return a role's attributes in the list, which are the defaults if the role is not listed."""
+        return item_attributes(next((each for each in self._roles if each.get("name") == role), {}))
+
     def is_role_applied(self, role: str, secret: Object) -> bool:
         """Return True if CloudNativePG has reconciled the role with the current version of its Secret."""
+        by_status = (self.live.status.get("managedRolesStatus") or {}).get("byStatus") or {}
+        return role in (by_status.get("reconciled") or ()) and self._is_password_applied(role, secret)
+
+    def is_role_idle(self, role: str, secret: Object) -> bool:
+        """Return True if CloudNativePG has set the role's password and reports no error.
+
+        It then does nothing until the Cluster changes, even if the role was dropped, or is still reported as pending
+        after a change of its memberships.
+        """
+        failed = (self.live.status.get("managedRolesStatus") or {}).get("cannotReconcile") or {}
+        return not failed.get(role) and self._is_password_applied(role, secret)
+
+    def _is_password_applied(self, role: str, secret: Object) -> bool:
         status = self.live.status.get("managedRolesStatus") or {}
         version = ((status.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
-        reconciled = role in ((status.get("byStatus") or {}).get("reconciled") or ())
-        return reconciled and self.listed_secret(role) == secret.name and version == secret.resource_version
+        return self.listed_secret(role) == secret.name and version == secret.resource_version
 
     def is_role_changed(self, role: str, transaction_id: int) -> bool:
         """Return True if the role's last change, with this ID, is not the one that CloudNativePG made."""

@@ -203,7 +203,7 @@ class DatabaseContext:
             each: await self.claims.resolve_ownership(each, requested=self._is_role_requested(each[1]))
             for each in roles
         }
-        # Our roles lack CREATEDB, so a database that they own was created for them.
+        # Our roles lack CREATEDB until their database is owned, so a database that they own was created for them.
         owned = (
             self.observed is not None
             and self.claims.ownership_state((ROLE_CLASS, self.observed.owner)) is OwnershipState.OWNED

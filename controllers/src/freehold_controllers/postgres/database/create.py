@@ -10,8 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from freehold.base.sql import identifier
 from freehold.postgres.api.cluster import adoption_denial, extension_denial
-from freehold.postgres.api.common import LocalReference
-from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition, RoleStatus
+from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition
 from freehold.postgres.api.parameters import disabled_extensions
 from freehold.postgres.cnpg import roles, secrets
 from freehold.postgres.cnpg.database import initial_owner
@@ -32,6 +31,14 @@ from freehold_controllers.postgres.database.context import (
     SECRETS_READY,
     DatabaseContext,
     DatabaseResource,
+)
+from freehold_controllers.postgres.database.roles import (
+    allowed_options,
+    reconcile_parameters,
+    request_role,
+    request_role_check,
+    require_attributes_applied,
+    require_options_allowed,
 )
 from freehold_controllers.postgres.database.secrets import reconcile_config_map, reconcile_secrets
 
@@ -95,9 +102,7 @@ async def prepare_database(database: DatabaseContext, entry: DatabaseDefinition)
             await reconcile_secrets(database, entry)
     if reachable and not database.errors:
         for role, secret in database.secrets.items():
-            if database.claims.ownership_state((ROLE_CLASS, role)) is not OwnershipState.OWNED:
-                await database.claims.record_create_attempt((ROLE_CLASS, role))
-            database.request_roles(RoleStatus(name=role, secret_ref=LocalReference(name=secret.name), exists=True))
+            await request_role(database, entry, role, secret.name)
 
 
 async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
@@ -108,13 +113,17 @@ async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) 
     if SECRETS_READY not in database.passed or not isinstance(database.cluster.state, ReachableServer):
         return
     with database.step(ROLES_READY):
-        _require_roles_ready(database)
+        require_options_allowed(database, entry)
+        await _require_roles_ready(database)
     if ROLES_READY in database.passed:
         with database.step(DATABASES_READY):
             await _ensure_database(database, entry)
         # Any role can change its own password, which must not stop the repair of privileges.
         with database.step(ROLES_READY):
+            await reconcile_parameters(database, entry)
+        with database.step(ROLES_READY):
             await _restore_changed_roles(database)
+            await require_attributes_applied(database)
     observed = database.observed
     opened = observed is None or observed.connection_limit != 0 or entry.connection_limit == 0
     if database.status.database_ref is not None and opened:
@@ -189,23 +198,24 @@ def _require_unlisted(
 def _require_unprivileged(
     database: DatabaseContext, entry: DatabaseDefinition, states: Mapping[CatalogKey, OwnershipState]
 ) -> None:
-    """Reject the adoption of privileged roles.
+    """Reject the adoption of roles with privileges that are not both declared and allowed.
 
     CloudNativePG would lock out an administrator. It also sets the new password before it revokes memberships.
     """
     for field, role in entry.role_fields.items():
-        if (
-            states[ROLE_CLASS, role] in _UNOWNED_REASONS
-            and database.cluster.server().observed[ROLE_CLASS, role].privileged
-        ):
+        if states[ROLE_CLASS, role] not in _UNOWNED_REASONS:
+            continue
+        observed = database.cluster.server().observed[ROLE_CLASS, role]
+        declared = entry.role_attributes(role).restricted_to(allowed_options(database), entry.role_fields.values())
+        if observed.privileged or observed.attributes.exceeds(declared):
             problem = (
-                "already exists and cannot be adopted, because it has server-wide privileges or is a member of "
-                "another role"
+                "already exists and cannot be adopted, because it has server-wide privileges or memberships that "
+                "are not declared or not allowed"
             )
             raise ReconcileError("PrivilegedRole", f"{field}: {role} {problem}; choose another name, or revoke them")
 
 
-def _require_roles_ready(database: DatabaseContext) -> None:
+async def _require_roles_ready(database: DatabaseContext) -> None:
     server = database.cluster.server()
     pending = [
         role
@@ -215,6 +225,8 @@ def _require_roles_ready(database: DatabaseContext) -> None:
     ]
     if not pending:
         return
+    if any(server.cnpg.is_role_idle(role, database.secrets[role]) for role in pending):
+        await request_role_check(database)
     readiness = roles.role_readiness(database.parent.role_owner, pending, server.status.current.managed_roles_status)
     message = f"CloudNativePG is setting the password of {', '.join(pending)}" if readiness.ready else readiness.message
     reason = roles.WAITING_FOR_CNPG if readiness.ready else readiness.reason

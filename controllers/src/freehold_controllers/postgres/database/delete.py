@@ -15,6 +15,7 @@ from freehold.postgres.sql.catalog import OwnershipState
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database import secrets
 from freehold_controllers.postgres.database.context import DatabaseContext
+from freehold_controllers.postgres.database.roles import former_standard_roles
 
 
 async def prepare_removal(database: DatabaseContext) -> None:
@@ -64,6 +65,11 @@ async def retire_roles(database: DatabaseContext, entry: DatabaseDefinition) -> 
                 database.request_roles(without=[role])
         elif database.roles[role].exists and await _evict_role(database, entry, role):
             _request_role_drop(database, [role])
+    for role in former_standard_roles(database, entry):
+        if not await _evict_role(database, entry, role):
+            message = f"role {role} will lose its former privileges when it no longer owns a database"
+            raise ReconcileError("Deleting", message, retryable=True, waiting=True)
+        database.request_roles(database.roles[role].model_copy(update={"additional": True}))
 
 
 async def delete_unused_secret(database: DatabaseContext, entry: DatabaseDefinition) -> None:
@@ -103,6 +109,9 @@ async def _evict_role(database: DatabaseContext, entry: DatabaseDefinition, role
     server = database.cluster.server()
     if database.observed is None or not _owns_role(database, role):
         return True
+    # Until its memberships are revoked and the sessions have ended, a role can connect and create objects.
+    if database.status.revoking:
+        return False
     # REASSIGN OWNED also transfers databases, including foreign ones.
     if not _owns_role(database, entry.admin_role) or any(each.owner == role for each in server.observed.values()):
         return False

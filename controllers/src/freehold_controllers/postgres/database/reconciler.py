@@ -10,7 +10,9 @@ crash. A failure of one resource or database does not block the others.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
+from dataclasses import replace
+from functools import partial
 
 from pydantic import ValidationError
 
@@ -22,7 +24,7 @@ from freehold.api.model import format_validation_error
 from freehold.claims import rules
 from freehold.kube.errors import ApiError, Forbidden, Invalid
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
-from freehold.postgres.api.cluster import PostgresClusterSpec
+from freehold.postgres.api.cluster import PostgresClusterSpec, allowed_role_options
 from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.postgres.api.database import (
     DATABASE,
@@ -42,7 +44,7 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.status import READY
 from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.context import PostgresDependencies
-from freehold_controllers.postgres.database import access, create, delete
+from freehold_controllers.postgres.database import access, create, delete, roles
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
 from freehold_controllers.postgres.database.context import (
     CLAIMED,
@@ -187,6 +189,8 @@ async def _prepare(resource: DatabaseResource) -> None:
     for database in resource.databases:
         if database.entry:
             await create.prepare_database(database, database.entry)
+            with database.step(CLEANED_UP):
+                await roles.end_revoked_sessions(database)
         with database.step(CLEANED_UP):
             if database.entry is None:
                 await delete.prepare_removal(database)
@@ -211,8 +215,8 @@ async def _admission_error(resource: DatabaseResource, spec: PostgresDatabaseSpe
     """Return the error of the admission checks that blocks the whole resource, or None."""
     subject = Subject(DATABASE, resource.resource, spec, parents={resource.cluster.key: resource.cluster.resource})
     finding = spec_error(subject) or await reference_error(subject)
-    # A forbidden extension blocks only its own database, which reports it.
-    if finding is None or finding.reason == "ExtensionNotAllowed":
+    # A forbidden extension or role option blocks only its own database, which reports it.
+    if finding is None or finding.reason in ("ExtensionNotAllowed", "RoleOptionNotAllowed"):
         return None
     return ReconcileError(finding.reason or "InvalidConfiguration", finding.message)
 
@@ -311,6 +315,8 @@ async def _sync_roles(server: ReachableServer, requesters: Sequence[RoleRequeste
         missing=requested - existing,
         existing=existing,
     )
+    with suppress(ValidationError):
+        state = replace(state, allowed_options=partial(allowed_role_options, server.spec, writer.resource.key))
     merged = cnpg.merge_roles(requesters, state)
     status = cnpg.roles_status(merged)
     # A listed role without an owner counts as foreign, so add owners before the write and remove them after.
@@ -342,7 +348,8 @@ def _role_intents(resource: DatabaseResource) -> Iterator[RoleIntent]:
         )
         if accepted and (role.secret_ref or not role.exists):
             secret = role.secret_ref.name if role.secret_ref else ""
-            yield RoleIntent(role.name, secret, role.exists, owned=ownership is OwnershipState.OWNED)
+            attributes = roles.requested_attributes(resource, role.name)
+            yield RoleIntent(role.name, secret, role.exists, ownership is OwnershipState.OWNED, attributes)
 
 
 _SUCCESS_REASONS = {

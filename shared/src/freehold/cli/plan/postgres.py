@@ -24,12 +24,14 @@ from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildO
 from freehold.postgres.api.cluster import PostgresClusterSpec, cluster_identity
 from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES, ClusterNames, DatabaseNames
-from freehold.postgres.api.database import PostgresDatabaseSpec, referenced_cluster
+from freehold.postgres.api.database import DatabaseDefinition, PostgresDatabaseSpec, referenced_cluster
 from freehold.postgres.api.effective import EffectiveSpec, merge_with_class
+from freehold.postgres.api.roles import RoleAttributes
 from freehold.postgres.cnpg import cluster, ownership, secrets
 from freehold.postgres.cnpg.desired import DesiredObject, desired_cluster_objects, desired_database, undesired_children
 from freehold.postgres.cnpg.diff import build_merge_patch
 from freehold.postgres.cnpg.ownership import Ownership, OwnershipCheck
+from freehold.postgres.cnpg.roles import item_attributes
 from freehold.postgres.sql import statements
 
 PLANNED_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
@@ -142,19 +144,18 @@ class _PostgresPlanner:
             referenced_cluster(spec, resource.namespace),
         )
         provisioned = await self._get_child(CNPG_CLUSTERS, cluster.namespace, cluster.name)
-        existing_roles = {each["name"] for each in _managed_roles(provisioned)}
+        listed = {each["name"]: item_attributes(each) for each in _managed_roles(provisioned)}
+        before = self._stored.get(resource.key)
+        stored = {each.name: each for each in before.parsed(PostgresDatabaseSpec).databases} if before else {}
         for entry in spec.databases:
             names = DatabaseNames(resource.namespace, resource.name, entry.name, cluster.namespace)
             existing = await self._get_child(CNPG_DATABASES, cluster.namespace, names.cnpg_database)
             desired = desired_database(entry, names, cluster.name, owner, existing)
             adopts = entry.adoption_policy == "adopt"
             check = ownership.check_child_ownership(existing, owner, adopt=adopts) if existing else None
-            role_notes = (
-                f"role {role} will be created" for role in entry.role_fields.values() if role not in existing_roles
-            )
+            role_notes = _role_changes(entry, stored.get(entry.name), listed)
             yield _with_notes(_plan_child(resource.key, desired, existing, check), role_notes)
-        before = self._stored.get(resource.key)
-        for entry in before.parsed(PostgresDatabaseSpec).databases if before else ():
+        for entry in stored.values():
             if entry.name not in {each.name for each in spec.databases}:
                 yield _plan_removal(resource.key, f"database {entry.name}", entry.deletion_policy)
 
@@ -202,6 +203,23 @@ def _deferred_changes(effective: EffectiveSpec, live: Object | None) -> list[str
     change = cluster.pending_upgrade(effective, live)
     contested = parameters.plan_parameters(effective.parameters, live).conflicts
     return [*([str(change)] if change else []), *map(str, contested)]
+
+
+def _role_changes(
+    entry: DatabaseDefinition, stored: DatabaseDefinition | None, listed: Mapping[str, RoleAttributes]
+) -> Iterator[str]:
+    """Describe the changes to a database's roles. Parameters are compared with the stored spec, not with the server."""
+    for role in entry.role_fields.values():
+        if role not in listed:
+            yield f"role {role} will be created"
+        if (attributes := entry.role_attributes(role)) != listed.get(role, RoleAttributes()):
+            yield f"role {role} will have {attributes}"
+        old, new = stored.role_parameters(role) if stored else {}, entry.role_parameters(role)
+        if changed := sorted({name for name, _ in old.items() ^ new.items()}):
+            yield f"parameters of role {role} will change: {', '.join(changed)}"
+    for role in stored.role_fields.values() if stored else ():
+        if role not in entry.role_fields.values():
+            yield f"role {role} will be removed, and its objects reassigned to {entry.admin_role}"
 
 
 def _managed_roles(cluster: Object | None) -> Iterable[Mapping[str, Any]]:

@@ -45,6 +45,15 @@ class RoleAttributes:
     replication: bool = False
     in_roles: frozenset[str] = frozenset()
 
+    def __str__(self) -> str:
+        parts = (
+            self.connection_limit != -1 and f"CONNECTION LIMIT {self.connection_limit}",
+            self.createdb and "CREATEDB",
+            self.replication and "REPLICATION",
+            self.in_roles and f"IN ROLE {', '.join(sorted(self.in_roles))}",
+        )
+        return " ".join(each for each in parts if isinstance(each, str)) or "no attributes or memberships"
+
     @property
     def options(self) -> frozenset[RoleOption]:
         """The options that these attributes need."""

@@ -7,7 +7,7 @@ is assigned only to a resource that has proof of ownership.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
@@ -15,6 +15,7 @@ from typing import Any
 from freehold.kube.objects import Object
 from freehold.postgres.api import common
 from freehold.postgres.api.cluster import ManagedRolesStatus, RoleConflict, RoleOwner
+from freehold.postgres.api.roles import RoleAttributes, RoleOption
 from freehold.postgres.cnpg.cluster import ROLE_FIELDS
 from freehold.postgres.cnpg.diff import build_merge_patch
 
@@ -35,6 +36,7 @@ class RoleIntent:
     secret: str
     exists: bool = True
     owned: bool = False
+    attributes: RoleAttributes = field(default_factory=RoleAttributes)
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,6 +68,7 @@ class RoleState:
         deleted_uids: UIDs of resources that the API server confirmed as deleted. A cache miss is not enough.
         missing: Roles observed to be absent from the catalog.
         existing: Roles in the catalog, which count as foreign unless they have an owner.
+        allowed_options: Returns the role options that the cluster allows for a namespace. None if they are unknown.
     """
 
     owners: Mapping[str, RoleOwner]
@@ -73,6 +76,7 @@ class RoleState:
     deleted_uids: Collection[str] = frozenset()
     missing: Collection[str] = frozenset()
     existing: Collection[str] = frozenset()
+    allowed_options: Callable[[str], Collection[RoleOption]] | None = None
 
     def item(self, role: str) -> Mapping[str, Any] | None:
         """Return the role's item in the list, or None."""
@@ -125,13 +129,46 @@ def merge_roles(requesters: Iterable[RoleRequester], state: RoleState) -> Merged
         _merge_role(role, list(involved.values()), role_state, builder)
     ours = builder.items.keys() | builder.owners.keys() | state.owners.keys()
     foreign_items = {str(each.get("name")): each for each in state.listed if each.get("name") not in ours}
-    items = foreign_items | builder.items
+    items = foreign_items | {role: _restrict_item(role, builder, state) for role in builder.items}
     return MergedRoles(
         items=tuple(items[role] for role in sorted(items)),
         owners=builder.owners,
         conflicts=tuple(builder.conflicts),
         rejected=builder.rejected,
     )
+
+
+def item_attributes(item: Mapping[str, Any]) -> RoleAttributes:
+    """Return the attributes in an item of the role list."""
+    return RoleAttributes(
+        item.get("connectionLimit", -1),
+        item.get("createdb", False),
+        item.get("replication", False),
+        frozenset(item.get("inRoles") or ()),
+    )
+
+
+def _with_attributes(item: Mapping[str, Any], attributes: RoleAttributes) -> Mapping[str, Any]:
+    """Return the item with these attributes. Defaults are omitted."""
+    fields = {
+        "connectionLimit": None if attributes.connection_limit == -1 else attributes.connection_limit,
+        "createdb": attributes.createdb or None,
+        "replication": attributes.replication or None,
+        "inRoles": sorted(attributes.in_roles) or None,
+    }
+    return {name: value for name, value in {**item, **fields}.items() if value is not None}
+
+
+def _restrict_item(role: str, builder: _MergeBuilder, state: RoleState) -> Mapping[str, Any]:
+    """Remove options that the cluster does not allow, and memberships in roles of other owners.
+
+    This includes the items of paused and blocked resources, so that a tenant cannot keep an option by pausing.
+    """
+    item, owner = builder.items[role], builder.owners[role]
+    listed = item_attributes(item)
+    options = state.allowed_options(owner.namespace) if state.allowed_options else listed.options
+    restricted = listed.restricted_to(options, [each for each in listed.in_roles if builder.owners.get(each) == owner])
+    return item if restricted == listed else _with_attributes(item, restricted)
 
 
 def _merge_role(role: str, requesters: Sequence[RoleRequester], state: RoleState, builder: _MergeBuilder) -> None:
@@ -188,7 +225,8 @@ def _build_item(role: str, holder: RoleRequester | None, state: RoleState) -> Ma
     if intent is None:
         return listed
     if intent.exists:
-        return {"name": role, "ensure": PRESENT, "login": True, "passwordSecret": {"name": intent.secret}}
+        item = {"name": role, "ensure": PRESENT, "login": True, "passwordSecret": {"name": intent.secret}}
+        return _with_attributes(item, intent.attributes)
     # While the role is listed as present, CloudNativePG may be about to create it.
     if role in state.missing and (listed is None or listed.get("ensure") == ABSENT):
         return None

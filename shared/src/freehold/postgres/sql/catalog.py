@@ -9,12 +9,13 @@ server starts with the same OIDs. These OIDs survive failovers and pg_upgrade.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from enum import Enum, StrEnum
 
 from freehold.base.sql import Sql, join, keywords, literal, sql
 from freehold.claims.model import ClaimSpec
+from freehold.postgres.api.roles import RoleAttributes
 
 
 class PrivilegeScope(StrEnum):
@@ -200,11 +201,12 @@ OBJECTS_QUERY: Sql = keywords(
     "SELECT 'DATABASE' AS class, datname AS name, oid::bigint, pg_catalog.pg_get_userbyid(datdba) AS owner, "
     "datallowconn AS open, datistemplate AS template, false AS privileged, datconnlimit AS connection_limit, "
     "datacl IS NULL AS default_privileges, (SELECT spcname::text FROM pg_catalog.pg_tablespace AS t "
-    "WHERE t.oid = dattablespace) AS tablespace, 0 AS transaction_id FROM pg_catalog.pg_database "
+    "WHERE t.oid = dattablespace) AS tablespace, 0 AS transaction_id, "
+    "false AS createdb, false AS replication, '{}'::text[] AS in_roles FROM pg_catalog.pg_database "
     "UNION ALL SELECT 'ROLE', rolname, oid::bigint, '', rolcanlogin, false, "
-    "rolsuper OR rolcreaterole OR rolcreatedb OR rolreplication OR rolbypassrls "
-    "OR oid IN (SELECT member FROM pg_catalog.pg_auth_members), "
-    "rolconnlimit, false, '', xmin::text::bigint FROM pg_catalog.pg_authid"
+    "rolsuper OR rolcreaterole OR rolbypassrls, rolconnlimit, false, '', xmin::text::bigint, "
+    "rolcreatedb, rolreplication, ARRAY(SELECT pg_catalog.pg_get_userbyid(roleid)::text "
+    "FROM pg_catalog.pg_auth_members WHERE member = pg_authid.oid ORDER BY roleid) FROM pg_catalog.pg_authid"
 )
 """Returns the namespace class, name and `CatalogObject` columns of every database and role."""
 
@@ -218,11 +220,12 @@ class CatalogObject:
         owner: Owner of a database. Empty for a role.
         can_connect: True if a database accepts connections or a role can log in.
         template: True if a database is a template.
-        privileged: True if a role has a server-wide attribute such as SUPERUSER or is a member of another role.
+        privileged: True if a role has SUPERUSER, CREATEROLE or BYPASSRLS, which cannot be declared.
         connection_limit: Maximum number of sessions, or -1. It does not apply to superusers.
         default_privileges: True until the first GRANT or REVOKE on a database. PUBLIC has CONNECT until then.
         tablespace: Default tablespace of a database.
         transaction_id: The transaction that last changed a role or its password.
+        in_roles: The roles that a role is a direct member of.
     """
 
     oid: int
@@ -234,6 +237,14 @@ class CatalogObject:
     default_privileges: bool = False
     tablespace: str = ""
     transaction_id: int = 0
+    createdb: bool = False
+    replication: bool = False
+    in_roles: Sequence[str] = field(default_factory=list)
+
+    @property
+    def attributes(self) -> RoleAttributes:
+        """The attributes and memberships of a role."""
+        return RoleAttributes(self.connection_limit, self.createdb, self.replication, frozenset(self.in_roles))
 
     @property
     def is_new(self) -> bool:

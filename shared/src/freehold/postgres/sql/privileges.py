@@ -32,18 +32,20 @@ _NO_PRIVILEGES: frozenset[str] = frozenset()
 
 @dataclass(frozen=True, slots=True)
 class DatabaseAccess:
-    """The declared owner, read-write and read-only roles of a database, and its schemas in addition to public."""
+    """The declared roles of a database, and its schemas in addition to public. `additional` roles get only CONNECT."""
 
     database: str
     admin: str
     rw: str
     ro: str | None = None
     schemas: tuple[str, ...] = ()
+    additional: tuple[str, ...] = ()
 
     @classmethod
     def from_entry(cls, entry: DatabaseDefinition) -> DatabaseAccess:
         """Build the access declaration from a spec entry."""
-        return cls(entry.name, entry.admin_role, entry.rw_role, entry.ro_role, tuple(entry.schemas or ()))
+        additional = tuple(each.name for each in entry.additional_roles.values())
+        return cls(entry.name, entry.admin_role, entry.rw_role, entry.ro_role, tuple(entry.schemas or ()), additional)
 
     def drifted_schemas(self, catalog: Catalog) -> tuple[str, ...]:
         """Return the declared schemas that are missing or have another owner. CloudNativePG corrects both."""
@@ -59,7 +61,7 @@ class DatabaseAccess:
         database = PrivilegeTarget(PrivilegeScope.DATABASE)
         yield from _public_rules(self.schemas)
         yield _PrivilegeRule(database, self.admin, _CONNECT)
-        yield _PrivilegeRule(database, self.rw, _CONNECT)
+        yield from (_PrivilegeRule(database, each, _CONNECT) for each in (self.rw, *self.additional))
         if self.ro:
             yield _PrivilegeRule(database, self.ro, _CONNECT, allowed=_CONNECT | {"TEMPORARY"})
         if catalog.has_role(METRICS_ROLE):

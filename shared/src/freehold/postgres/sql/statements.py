@@ -57,6 +57,14 @@ def drop_role_statement(role: str) -> Sql:
     return sql.sql("DROP ROLE {role}", role=identifier(role))
 
 
+def terminate_sessions_statement(roles: Iterable[str]) -> Sql:
+    """Return the statement that ends all sessions of these roles on the primary."""
+    return sql.sql(
+        "SELECT pg_catalog.pg_terminate_backend(pid, 1000) FROM pg_catalog.pg_stat_activity WHERE usename IN ({roles})",
+        roles=sql.join((sql.sql("E{role}", role=sql.literal(each)) for each in sorted(roles)), ", "),
+    )
+
+
 LOGIN_ROLES_QUERY: Sql = keywords(
     "SELECT rolname, rolpassword IS NOT NULL AS password FROM pg_catalog.pg_authid "
     "WHERE (rolcanlogin OR rolpassword IS NOT NULL) AND NOT pg_catalog.starts_with(rolname::text, 'pg_') "

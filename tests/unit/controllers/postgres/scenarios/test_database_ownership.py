@@ -13,7 +13,7 @@ from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES
 from freehold.postgres.api.common import CLUSTERS, DATABASES
 from tests.harness.fakes.cnpg.instance import Database, Role
-from tests.harness.fakes.cnpg.world import PostgresWorld
+from tests.harness.fakes.cnpg.world import RESYNC, PostgresWorld
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
 
 
@@ -204,7 +204,8 @@ async def test_undroppable_role_degrades_only_its_own_resource(app: Application)
     await world.run(0)
     assert (world.api.writes, world.events) == ([], [])
     del world.instance().databases["theirs"]
-    await world.run(SETTLE_SECONDS)
+    # Nothing in Kubernetes has changed, so only the resync finds it.
+    await world.run(RESYNC + 3 * SETTLE_SECONDS)
     assert (app.resource, app.footprint()) == (None, [])
 
 

@@ -110,6 +110,17 @@ def test_new_resources_plan_their_child_objects(cluster: CliCluster, tmp_path: P
     assert not any(each["statements"] for each in entries)
 
 
+def test_changes_to_roles_are_noted(cluster: CliCluster, tmp_path: Path) -> None:
+    store(cluster, class_(), postgres(), databases("app", readOnlyRole=True))
+    role = {"name": "app_rw", "connectionLimit": 5, "parameters": {"jit": "off"}}
+    (entry,), _ = plan(cluster, tmp_path, databases("app", roles=[role]))
+    assert entry["notes"][-3:] == [
+        "role app_rw will have CONNECTION LIMIT 5",
+        "parameters of role app_rw will change: jit",
+        "role app_ro will be removed, and its objects reassigned to app_admin",
+    ]
+
+
 def test_cluster_in_sync_is_unchanged(cluster: CliCluster, tmp_path: Path) -> None:
     create_cluster(cluster, tmp_path)
     entries, code = plan(cluster, tmp_path, postgres())

@@ -258,3 +258,11 @@ def test_role_without_status_is_not_ready() -> None:
         ).ready
         is False
     )
+
+
+def test_memberships_are_limited_to_roles_of_the_same_owner_even_if_its_requests_are_unknown() -> None:
+    listed = [{**item("a", "x"), "inRoles": ["pg_monitor", "w", "y"]}, item("a", "w"), item("b", "y")]
+    foreign = {"name": "z", "inRoles": ["pg_monitor"], "replication": True}
+    unknown = [RoleRequester(each, START, None) for each in (A, B)]
+    state = RoleState({"x": A, "w": A, "y": B}, [*listed, foreign], allowed_options=lambda _: {"inRoles"})
+    assert merge_roles(unknown, state).items == (listed[1], {**listed[0], "inRoles": ["w"]}, listed[2], foreign)

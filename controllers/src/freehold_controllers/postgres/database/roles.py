@@ -1,0 +1,171 @@
+"""Attributes, memberships and session parameters of a database's roles.
+
+CloudNativePG applies attributes and memberships from the Cluster's role list. Parameters need SQL.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from freehold.postgres.api.cluster import allowed_role_options, role_option_denial
+from freehold.postgres.api.common import LocalReference
+from freehold.postgres.api.database import ROLE_CLASS, DatabaseDefinition, RoleStatus
+from freehold.postgres.api.roles import RoleAttributes, RoleOption
+from freehold.postgres.cnpg.roles import WAITING_FOR_CNPG
+from freehold.postgres.sql import parameters, statements
+from freehold.postgres.sql.catalog import OwnershipState
+from freehold.postgres.sql.parameters import ParameterChange
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.postgres.database.cluster_context import ReachableServer
+from freehold_controllers.postgres.database.context import DatabaseContext, DatabaseResource
+from freehold_controllers.postgres.sql_client import SqlError
+
+_CHECK_INTERVAL_SECONDS = 10
+"""Minimum time between two requests for CloudNativePG to check its roles."""
+
+
+def allowed_options(database: DatabaseContext) -> frozenset[RoleOption]:
+    """Return the role options that the cluster allows for this database. The server must be reachable."""
+    return allowed_role_options(database.cluster.server().spec, database.cluster.key, database.owner.namespace)
+
+
+def require_options_allowed(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Raise `ReconcileError` if a role uses an option that the cluster does not allow."""
+    cluster = database.cluster
+    if denial := role_option_denial(cluster.server().spec, cluster.key, database.owner.namespace, entry):
+        raise ReconcileError("RoleOptionNotAllowed", denial)
+
+
+async def request_role(database: DatabaseContext, entry: DatabaseDefinition, role: str, secret: str) -> None:
+    """Request a declared role with this password Secret, unless it is a new additional role that is not allowed."""
+    additional = role not in entry.standard_roles.values()
+    if not _owns(database, role):
+        if additional and "additionalRoles" not in allowed_options(database):
+            return
+        await database.claims.record_create_attempt((ROLE_CLASS, role))
+    additional &= role not in former_standard_roles(database, entry)
+    reference = LocalReference(name=secret)
+    database.request_roles(RoleStatus(name=role, secret_ref=reference, exists=True, additional=additional or None))
+
+
+def requested_attributes(resource: DatabaseResource, role: str) -> RoleAttributes:
+    """Return the declared attributes that a role can have now. An undeclared role has the defaults."""
+    for database in resource.databases:
+        if (entry := database.entry) and role in entry.role_fields.values():
+            options = allowed_options(database)
+            # Otherwise the role could create the declared database itself, before it is restricted.
+            if database.claims.ownership_state(database.key) is not OwnershipState.OWNED:
+                options -= {"createdb"}
+            # CloudNativePG grants memberships by name, so both roles need proof of ownership.
+            members = set(_owned_roles(database, entry)).difference(former_standard_roles(database, entry))
+            return entry.role_attributes(role).restricted_to(options, members if role in members else ())
+    return RoleAttributes()
+
+
+def former_standard_roles(database: DatabaseContext, entry: DatabaseDefinition) -> list[str]:
+    """Return the additional roles that still have the privileges of an owner, read-write or read-only role."""
+    names = (each.name for each in entry.additional_roles.values())
+    return [each for each in names if each in database.roles and not database.roles[each].additional]
+
+
+async def end_revoked_sessions(database: DatabaseContext) -> None:
+    """Record the roles that are about to lose a privilege, and end their sessions once they have lost it.
+
+    A replication connection, or a session that has run SET ROLE, would keep the privilege. Runs before the role sync,
+    and raises `ReconcileError` until the sessions have ended.
+    """
+    server = database.cluster.state
+    if not isinstance(server, ReachableServer):
+        return
+    observed = {each: server.observed[ROLE_CLASS, each].attributes for each in database.roles if _owns(database, each)}
+    requested = {each: requested_attributes(database.parent, each) for each in observed}
+    # The catalog is not the trigger: before PostgreSQL 15, a neighbor can make any role a member of its own.
+    starting = {each for each in observed if server.cnpg.listed_attributes(each).exceeds(requested[each])}
+    revoking = starting | (observed.keys() & (database.status.revoking or ()))
+    unfinished = (
+        observed[each].restricted_to(observed[each].options, database.roles).exceeds(requested[each])
+        for each in revoking
+    )
+    if revoking and not starting and not any(unfinished):
+        await server.primary.execute([statements.terminate_sessions_statement(_with_members(revoking, observed))])
+        revoking = set()
+    database.update_status(revoking=sorted(revoking) or None)
+    if revoking:
+        message = f"CloudNativePG is revoking attributes or memberships of {', '.join(sorted(revoking))}"
+        raise server.roles_error or ReconcileError(WAITING_FOR_CNPG, message, retryable=True, waiting=True)
+
+
+def _with_members(roles: set[str], observed: Mapping[str, RoleAttributes]) -> set[str]:
+    members = {role for role, each in observed.items() if each.in_roles & roles}
+    return roles if members <= roles else _with_members(roles | members, observed)
+
+
+async def require_attributes_applied(database: DatabaseContext) -> None:
+    """Raise `ReconcileError` until the roles have exactly their requested attributes and memberships."""
+    server = database.cluster.server()
+    if different := [
+        role
+        for role in database.secrets
+        if server.observed[ROLE_CLASS, role].attributes != requested_attributes(database.parent, role)
+    ]:
+        await request_role_check(database)
+        message = f"CloudNativePG is setting the attributes and memberships of {', '.join(different)}"
+        raise server.roles_error or ReconcileError(WAITING_FOR_CNPG, message, retryable=True, waiting=True)
+
+
+async def request_role_check(database: DatabaseContext) -> None:
+    """Make CloudNativePG check its roles again. A change of memberships has no transaction ID to use as the token."""
+    period = int(database.cluster.deps.now.timestamp()) // _CHECK_INTERVAL_SECONDS
+    await database.cluster.server().cnpg.request_role_check(str(period * _CHECK_INTERVAL_SECONDS))
+
+
+async def reconcile_parameters(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Set the declared parameters of the roles, and reset those that were declared earlier.
+
+    Raises:
+        ReconcileError: The server is unavailable or rejected a parameter.
+    """
+    if database.claims.ownership_state(database.key) is not OwnershipState.OWNED:
+        return
+    primary, earlier = database.cluster.server().primary, database.status.parameters or {}
+    desired = {role: entry.role_parameters(role) for role in _owned_roles(database, entry)}
+    managed = {role: names for role, each in desired.items() if (names := sorted({*each, *earlier.get(role, ())}))}
+
+    async def plan() -> list[ParameterChange]:
+        rows = await primary.query(parameters.build_parameters_query(entry.name, managed))
+        return parameters.plan_parameter_changes(entry.name, desired, managed, rows)
+
+    if managed and (changes := await plan()):
+        database.update_status(parameters=managed)
+        await database.parent.checkpoint()
+        for each in changes:
+            await _change_parameter(database, each)
+        if remaining := [each for each in await plan() if not each.reset]:
+            raise _rejected(remaining[0], "the server stores it under another name; use the name from pg_settings")
+    database.update_status(parameters={role: sorted(each) for role, each in desired.items() if each} or None)
+
+
+async def _change_parameter(database: DatabaseContext, change: ParameterChange) -> None:
+    try:
+        await database.cluster.server().primary.execute(change.statements)
+    except ReconcileError as error:
+        cause = error.__cause__
+        problem = parameters.parameter_rejection(cause.sqlstate) if isinstance(cause, SqlError) else None
+        if problem is None:
+            raise
+        # A value that the role cannot reset was set by a superuser, and stays.
+        if not change.reset:
+            raise _rejected(change, problem) from error
+
+
+def _rejected(change: ParameterChange, problem: str) -> ReconcileError:
+    message = f"parameters: cannot set {change.name} for {', '.join(change.roles)}: {problem}"
+    return ReconcileError("ParametersRejected", message)
+
+
+def _owned_roles(database: DatabaseContext, entry: DatabaseDefinition) -> list[str]:
+    return [each for each in entry.role_fields.values() if _owns(database, each)]
+
+
+def _owns(database: DatabaseContext, role: str) -> bool:
+    return database.claims.ownership_state((ROLE_CLASS, role)) is OwnershipState.OWNED

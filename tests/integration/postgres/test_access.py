@@ -255,3 +255,18 @@ def test_retired_role_cannot_escalate_through_temporary_function(each_postgres: 
         with pytest.raises(psycopg.OperationalError):
             reader.execute("SELECT pg_temp.f()")
     assert is_permitted(each_postgres, access, access.admin, "TABLE t")
+
+
+def test_privilege_that_is_granted_once_stays_revoked(each_postgres: PostgresServer) -> None:
+    access = replace(create_database(each_postgres), grant_once=True)
+    each_postgres.execute("CREATE TABLE old ()", "CREATE TABLE secret ()", database=access.database)
+    reconcile(each_postgres, access)
+    each_postgres.execute(
+        f"REVOKE ALL ON secret FROM {access.rw}", f"GRANT DELETE ON old TO {access.ro}", database=access.database
+    )
+    each_postgres.execute("CREATE TABLE fresh ()", database=access.database, role=access.admin)
+    assert reconcile(each_postgres, access) == [f'REVOKE DELETE ON ALL TABLES IN SCHEMA "public" FROM "{access.ro}"']
+    reads = ("TABLE old", "TABLE fresh", "TABLE secret")
+    assert permitted(each_postgres, access, access.rw, *reads) == set(reads[:2])
+    reconcile(each_postgres, replace(access, grant_once=False))
+    assert permitted(each_postgres, access, access.rw, *reads) == set(reads)

@@ -11,9 +11,11 @@ from typing import Any, get_args
 import psycopg
 import pytest
 
+from freehold.api.annotations import ROTATE_ANNOTATION
 from freehold.postgres.api.children import CNPG_DATABASES
 from freehold.postgres.api.roles import RoleOption
 from freehold.postgres.sql.catalog import METRICS_ROLE
+from freehold_controllers.postgres.schedule import RETRY_INTERVAL
 from tests.harness.fakes.cnpg.real_server import RealPrimary, run_primary
 from tests.harness.fakes.cnpg.world import PostgresWorld
 from tests.harness.processes.postgres import SUCCESS
@@ -322,3 +324,43 @@ async def test_parameters_follow_the_spec_but_never_override_a_superuser(tenant:
     await tenant.provision()
     stored = tenant.run("SELECT name FROM pg_settings WHERE source = 'database user' ORDER BY 1", role="rw")
     assert stored == [("jit",), ("log_statement",)]
+
+
+async def test_role_that_cannot_be_dropped_cannot_log_in(tenant: Tenant) -> None:
+    primary, role, other = tenant.primary, f"{tenant.name}_rw", f"{tenant.name}_other"
+    primary.run(f"CREATE DATABASE {other}")
+    with primary.connect(role, other) as session, primary.connect(role, other) as blocker:
+        session.execute("SELECT lo_create(0)")
+        blocker.execute("BEGIN; ALTER ROLE CURRENT_USER PASSWORD 'mine'")
+        tenant.app.delete()
+        await tenant.app.world.run(SETTLE_SECONDS)
+        assert tenant.app.condition().startswith("False RoleCleanupBlocked")
+        assert (tenant.databases("rw"), is_terminated(session), is_terminated(blocker)) == ([], True, True)
+    primary.run(f"DROP DATABASE {other}")
+    await tenant.resync()
+    await tenant.app.world.run(RETRY_INTERVAL.seconds)
+    assert tenant.app.resource is None
+
+
+async def test_roles_cannot_log_in_while_the_drop_is_blocked_until_the_database_is_retained(tenant: Tenant) -> None:
+    subscription = "CREATE SUBSCRIPTION s CONNECTION '' PUBLICATION p WITH (connect = false)"
+    tenant.primary.run(subscription, database=tenant.name)
+    tenant.app.delete()
+    await tenant.app.world.run(SETTLE_SECONDS)
+    assert tenant.name in tenant.primary.databases()
+    assert [tenant.databases(role) for role in ("admin", "rw", "ro")] == [[], [], []]
+    tenant.app.declare(tenant.name, deletionPolicy="Retain", readOnlyRole=True)
+    await tenant.app.world.run(SETTLE_SECONDS)
+    assert tenant.app.resource is None
+    tenant.log_in().close()
+
+
+async def test_password_change_ends_sessions_only_if_declared(tenant: Tenant) -> None:
+    for policy, terminated in (("Keep", False), ("Terminate", True)):
+        with tenant.log_in() as session:
+            tenant.app.annotate(ROTATE_ANNOTATION, policy)
+            await tenant.provision(readOnlyRole=True, sessionsOnRotation=policy)
+            assert is_terminated(session) is terminated
+    with tenant.log_in() as session:
+        await tenant.resync()
+        assert not is_terminated(session)

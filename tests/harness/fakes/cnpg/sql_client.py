@@ -47,7 +47,7 @@ class FakeSqlClient:
             databases = instance.databases.items()
             return [
                 *(("DATABASE", name, *astuple(_catalog_object(each))) for name, each in databases),
-                *(("ROLE", name, *astuple(_catalog_role(each))) for name, each in roles),
+                *(("ROLE", name, *astuple(_catalog_role(each, name, instance))) for name, each in roles),
             ]
         schemas = list(dict.fromkeys(re.findall(r"\bE'(\w*)'", query.text)))
         assert query == catalog.build_privileges_query(schemas[2:])
@@ -97,7 +97,7 @@ def _catalog_object(database: Database) -> catalog.CatalogObject:
     )
 
 
-def _catalog_role(role: Role) -> catalog.CatalogObject:
+def _catalog_role(role: Role, name: str, instance: Instance) -> catalog.CatalogObject:
     return catalog.CatalogObject(
         role.oid,
         can_connect=role.login,
@@ -106,6 +106,7 @@ def _catalog_role(role: Role) -> catalog.CatalogObject:
         createdb=role.attributes.createdb,
         replication=role.attributes.replication,
         in_roles=sorted(role.attributes.in_roles),
+        has_stale_sessions=not role.login and any(name in each.sessions for each in instance.databases.values()),
     )
 
 
@@ -139,8 +140,10 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
                 each.owner = new_owner if each.owner == role else each.owner
         case ["DROP", "OWNED", "BY", role]:
             database.grants = {each for each in database.grants if role not in each}
-        case ["ALTER", "ROLE", role, "WITH", "NOLOGIN", "PASSWORD", "NULL"]:
-            instance.roles[role].login, instance.roles[role].password = False, None
+        case ["ALTER", "ROLE", role, "WITH", "LOGIN" | "NOLOGIN" as attribute, *options]:
+            altered = instance.roles[role]
+            altered.login = attribute == "LOGIN"
+            altered.password = None if options == ["PASSWORD", "NULL"] else altered.password
         case ["SELECT", *_]:
             _terminate_sessions(instance, database, statement)
         case _ if statement != statements.LOCK_ROLES.text:

@@ -24,6 +24,7 @@ from freehold.postgres.cnpg import connectivity, database, ownership, phases
 from freehold.postgres.cnpg.database import DatabaseProgress
 from freehold.postgres.cnpg.ownership import metadata_patch
 from freehold.postgres.cnpg.roles import (
+    ABSENT,
     MergedRoles,
     RoleRequester,
     RoleState,
@@ -104,6 +105,11 @@ class CnpgCluster:
         status = self.live.status.get("managedRolesStatus") or {}
         version = ((status.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
         return self.listed_secret(role) == secret.name and version == secret.resource_version
+
+    def is_login_disabled(self, role: str) -> bool:
+        """Return True if the role is listed as present and without LOGIN."""
+        items = (each for each in self._roles if each.get("name") == role)
+        return any(each.get("ensure") != ABSENT and not each.get("login") for each in items)
 
     def is_role_changed(self, role: str, transaction_id: int) -> bool:
         """Return True if the role's last change, with this ID, is not the one that CloudNativePG made."""

@@ -17,6 +17,7 @@ from freehold.postgres.cnpg.database import initial_owner
 from freehold.postgres.sql.catalog import Catalog, CatalogObject, OwnershipState
 from freehold.postgres.sql.copies import transfer_contents_statements
 from freehold.postgres.sql.privileges import DatabaseAccess
+from freehold.postgres.sql.statements import terminate_sessions_statement
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.access import correct_privileges
 from freehold_controllers.postgres.database.claims import CatalogKey
@@ -116,6 +117,8 @@ async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) 
         require_options_allowed(database, entry)
         await _require_roles_ready(database)
     if ROLES_READY in database.passed:
+        with database.step(ROLES_READY):
+            await _record_password_versions(database, entry)
         with database.step(DATABASES_READY):
             await _ensure_database(database, entry)
         # Any role can change its own password, which must not stop the repair of privileges.
@@ -244,6 +247,16 @@ def _require_extensions_usable(cluster: ClusterContext, entry: DatabaseDefinitio
         raise ReconcileError(
             "ExtensionNotPreloaded", f"extensions: {cluster.key} does not preload {', '.join(disabled)}; {remedy}"
         )
+
+
+async def _record_password_versions(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Record the applied passwords, after terminating the sessions from before a change if that is declared."""
+    earlier = database.status.password_versions or {}
+    versions = {role: secret.resource_version for role, secret in database.secrets.items()}
+    changed = [role for role, version in versions.items() if earlier.get(role, version) != version]
+    if changed and entry.sessions_on_rotation == "Terminate":
+        await database.cluster.server().primary.execute([terminate_sessions_statement(changed)])
+    database.update_status(password_versions=versions)
 
 
 async def _restore_changed_roles(database: DatabaseContext) -> None:

@@ -1,8 +1,8 @@
 """Remove a database, or roles that it no longer declares.
 
-The database is dropped first, because its roles own it. The roles follow, then the Secrets and ConfigMap, then the
-claims. Objects without proof of ownership are kept. Functions raise `ReconcileError` while a removal is blocked or
-still in progress.
+The roles lose LOGIN and their sessions first, because any later step can be blocked. The database is dropped next,
+because its roles own it. The roles follow, then the Secrets and ConfigMap, then the claims. Objects without proof of
+ownership are kept. Functions raise `ReconcileError` while a removal is blocked or still in progress.
 """
 
 from __future__ import annotations
@@ -16,6 +16,31 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database import secrets
 from freehold_controllers.postgres.database.context import DatabaseContext
 from freehold_controllers.postgres.database.roles import former_standard_roles
+
+
+def removed_roles(database: DatabaseContext) -> list[str]:
+    """Return the roles of ours that are going to be dropped. The server must be reachable."""
+    roles = [each for each in _undeclared_roles(database) if _owns_role(database, each)]
+    if database.entry is not None:
+        return roles
+    if _is_retained(database):
+        return []
+    # A replacement database may still need the roles.
+    replaced = (
+        database.observed is not None and database.claims.ownership_state(database.key) is not OwnershipState.OWNED
+    )
+    return [each for each in roles if not (replaced and database.roles[each].exists)]
+
+
+async def disable_removed_roles(database: DatabaseContext) -> None:
+    """Take LOGIN from the `removed_roles` and terminate their sessions in all databases. Runs before the role sync."""
+    server = database.cluster.server()
+    observed = {each: server.observed[ROLE_CLASS, each] for each in removed_roles(database)}
+    if roles := [role for role, each in observed.items() if each.can_connect or each.has_stale_sessions]:
+        terminate = statements.terminate_sessions_statement(roles)
+        # A session can block ALTER ROLE by changing its own password in an open transaction.
+        await server.primary.execute([terminate, *(statements.login_statement(each, allowed=False) for each in roles)])
+        await server.primary.execute([terminate])
 
 
 async def prepare_removal(database: DatabaseContext) -> None:
@@ -39,7 +64,21 @@ async def prepare_removal(database: DatabaseContext) -> None:
         database.request_roles(without=moved)
         _request_role_drop(database, database.roles)
     else:
+        if not isinstance(cluster.state, ReconcileError):
+            await _enable_retained_roles(database)
         database.update_status(roles=None)
+
+
+async def _enable_retained_roles(database: DatabaseContext) -> None:
+    """Give LOGIN back to the roles of a database that is retained after its drop was blocked."""
+    server = database.cluster.server()
+    roles = [each for each in _undeclared_roles(database) if database.roles[each].exists and _owns_role(database, each)]
+    # CloudNativePG would take LOGIN away again while the role list says so.
+    if any(server.cnpg.is_login_disabled(each) and database.roles[each].secret_ref for each in roles):
+        raise ReconcileError("Deleting", "enabling the roles of the retained database", retryable=True, waiting=True)
+    listed = (each for each in roles if server.cnpg.listed_secret(each))
+    disabled = (each for each in listed if not server.observed[ROLE_CLASS, each].can_connect)
+    await server.primary.execute([statements.login_statement(each, allowed=True) for each in disabled])
 
 
 async def finish_removal(database: DatabaseContext) -> None:

@@ -187,16 +187,23 @@ async def _prepare(resource: DatabaseResource) -> None:
         resource.status.resource = await finalizers.add(deps.kube, DATABASES, resource.resource, deps.manager)
         await resource.checkpoint()
     for database in resource.databases:
-        if database.entry:
-            await create.prepare_database(database, database.entry)
-            with database.step(CLEANED_UP):
-                await roles.end_revoked_sessions(database)
-        with database.step(CLEANED_UP):
-            if database.entry is None:
-                await delete.prepare_removal(database)
-            elif _is_manageable(database):
-                await delete.retire_roles(database, database.entry)
+        await _prepare_database(database)
     await resource.checkpoint()
+
+
+async def _prepare_database(database: DatabaseContext) -> None:
+    if database.entry:
+        await create.prepare_database(database, database.entry)
+        with database.step(CLEANED_UP):
+            await roles.end_revoked_sessions(database)
+    if isinstance(database.cluster.state, ReachableServer):
+        with database.step(CLEANED_UP):
+            await delete.disable_removed_roles(database)
+    with database.step(CLEANED_UP):
+        if database.entry is None:
+            await delete.prepare_removal(database)
+        elif _is_manageable(database):
+            await delete.retire_roles(database, database.entry)
 
 
 async def _exclude(resource: DatabaseResource) -> bool:
@@ -340,6 +347,7 @@ def _build_requester(resource: DatabaseResource, *, due: bool) -> RoleRequester:
 
 def _role_intents(resource: DatabaseResource) -> Iterator[RoleIntent]:
     claims = resource.claims
+    removed = {role for each in resource.databases for role in delete.removed_roles(each)}
     for role in (role for each in resource.databases for role in each.roles.values()):
         key = (ROLE_CLASS, role.name)
         ownership = claims.ownership_state(key)
@@ -349,7 +357,9 @@ def _role_intents(resource: DatabaseResource) -> Iterator[RoleIntent]:
         if accepted and (role.secret_ref or not role.exists):
             secret = role.secret_ref.name if role.secret_ref else ""
             attributes = roles.requested_attributes(resource, role.name)
-            yield RoleIntent(role.name, secret, role.exists, ownership is OwnershipState.OWNED, attributes)
+            yield RoleIntent(
+                role.name, secret, role.exists, ownership is OwnershipState.OWNED, attributes, role.name not in removed
+            )
 
 
 _SUCCESS_REASONS = {

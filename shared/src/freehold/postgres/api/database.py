@@ -85,6 +85,8 @@ class DatabaseStatus(AtomicStatus):
     """ConfigMap with the connection details."""
     roles: list[RoleStatus] | None = None
     """Roles requested from the cluster."""
+    password_versions: dict[str, str] | None = None
+    """For each role, the resourceVersion of the password Secret that was last applied."""
     revoking: list[str] | None = None
     """Roles that are losing an attribute or a membership. Their sessions are ended afterward."""
     parameters: dict[str, list[str]] | None = None
@@ -273,6 +275,12 @@ class DatabaseDefinition(Model):
     """Default tablespace of the database."""
     password_config: DatabasePasswordConfig | None = immutable()
     """User-provided passwords for the roles. By default passwords are generated."""
+    sessions_on_rotation: Literal["Keep", "Terminate"] = "Keep"
+    """Action on a role's open sessions after its password Secret changes: Keep (the default) or Terminate."""
+    table_privileges: Literal["Enforce", "GrantOnce"] = "Enforce"
+    """Enforce (the default) restores the privileges of the read-write and read-only roles on all tables and sequences.
+    GrantOnce grants them when a role first gets access to a schema, so that migrations can revoke them.
+    """
     secrets: DatabaseSecrets | None = None
     """Names, labels and additional keys of the Secrets that applications read."""
     roles: Annotated[list[RoleDefinition], Field(max_length=10)] | None = Field(

@@ -30,6 +30,7 @@ class RoleIntent:
         secret: Name of the password Secret in the cluster's namespace.
         exists: True if the role should exist, False if it should be dropped.
         owned: True if the claim proves that the resource owns the existing role.
+        login: False while the role waits to be dropped.
     """
 
     role: str
@@ -37,6 +38,7 @@ class RoleIntent:
     exists: bool = True
     owned: bool = False
     attributes: RoleAttributes = field(default_factory=RoleAttributes)
+    login: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -225,7 +227,7 @@ def _build_item(role: str, holder: RoleRequester | None, state: RoleState) -> Ma
     if intent is None:
         return listed
     if intent.exists:
-        item = {"name": role, "ensure": PRESENT, "login": True, "passwordSecret": {"name": intent.secret}}
+        item = {"name": role, "ensure": PRESENT, "login": intent.login, "passwordSecret": {"name": intent.secret}}
         return _with_attributes(item, intent.attributes)
     # While the role is listed as present, CloudNativePG may be about to create it.
     if role in state.missing and (listed is None or listed.get("ensure") == ABSENT):

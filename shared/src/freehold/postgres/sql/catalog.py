@@ -202,11 +202,14 @@ OBJECTS_QUERY: Sql = keywords(
     "datallowconn AS open, datistemplate AS template, false AS privileged, datconnlimit AS connection_limit, "
     "datacl IS NULL AS default_privileges, (SELECT spcname::text FROM pg_catalog.pg_tablespace AS t "
     "WHERE t.oid = dattablespace) AS tablespace, 0 AS transaction_id, "
-    "false AS createdb, false AS replication, '{}'::text[] AS in_roles FROM pg_catalog.pg_database "
+    "false AS createdb, false AS replication, '{}'::text[] AS in_roles, false AS has_stale_sessions "
+    "FROM pg_catalog.pg_database "
     "UNION ALL SELECT 'ROLE', rolname, oid::bigint, '', rolcanlogin, false, "
     "rolsuper OR rolcreaterole OR rolbypassrls, rolconnlimit, false, '', xmin::text::bigint, "
     "rolcreatedb, rolreplication, ARRAY(SELECT pg_catalog.pg_get_userbyid(roleid)::text "
-    "FROM pg_catalog.pg_auth_members WHERE member = pg_authid.oid ORDER BY roleid) FROM pg_catalog.pg_authid"
+    "FROM pg_catalog.pg_auth_members WHERE member = pg_authid.oid ORDER BY roleid), "
+    "NOT rolcanlogin AND EXISTS (SELECT FROM pg_catalog.pg_stat_activity WHERE usesysid = pg_authid.oid) "
+    "FROM pg_catalog.pg_authid"
 )
 """Returns the namespace class, name and `CatalogObject` columns of every database and role."""
 
@@ -226,6 +229,7 @@ class CatalogObject:
         tablespace: Default tablespace of a database.
         transaction_id: The transaction that last changed a role or its password.
         in_roles: The roles that a role is a direct member of.
+        has_stale_sessions: True if a role without LOGIN still has a session.
     """
 
     oid: int
@@ -240,6 +244,7 @@ class CatalogObject:
     createdb: bool = False
     replication: bool = False
     in_roles: Sequence[str] = field(default_factory=list)
+    has_stale_sessions: bool = False
 
     @property
     def attributes(self) -> RoleAttributes:

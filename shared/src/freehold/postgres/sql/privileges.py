@@ -40,12 +40,21 @@ class DatabaseAccess:
     ro: str | None = None
     schemas: tuple[str, ...] = ()
     additional: tuple[str, ...] = ()
+    grant_once: bool = False
 
     @classmethod
     def from_entry(cls, entry: DatabaseDefinition) -> DatabaseAccess:
         """Build the access declaration from a spec entry."""
         additional = tuple(each.name for each in entry.additional_roles.values())
-        return cls(entry.name, entry.admin_role, entry.rw_role, entry.ro_role, tuple(entry.schemas or ()), additional)
+        return cls(
+            entry.name,
+            entry.admin_role,
+            entry.rw_role,
+            entry.ro_role,
+            tuple(entry.schemas or ()),
+            additional,
+            entry.table_privileges == "GrantOnce",
+        )
 
     def drifted_schemas(self, catalog: Catalog) -> tuple[str, ...]:
         """Return the declared schemas that are missing or have another owner. CloudNativePG corrects both."""
@@ -69,22 +78,27 @@ class DatabaseAccess:
         for schema in ("public", *self.schemas):
             owner = catalog.schema_owner(schema)
             if owner is not None:
-                yield from self._schema_rules(schema, owner)
+                yield from self._schema_rules(schema, owner, catalog)
 
-    def _schema_rules(self, schema: str, owner: str) -> Iterator[_PrivilegeRule]:
+    def _schema_rules(self, schema: str, owner: str, catalog: Catalog) -> Iterator[_PrivilegeRule]:
         target = PrivilegeTarget(PrivilegeScope.SCHEMA, schema)
         # Before PostgreSQL 15, all roles could create tables in public. Upgraded databases keep that setup.
         if owner not in (self.admin, _DATABASE_OWNER):
             yield _PrivilegeRule(target, self.admin, _USAGE | {"CREATE"})
         yield _PrivilegeRule(target, self.rw, _USAGE)
-        yield from self._data_rules(schema, self.rw, _WRITE_PRIVILEGES, _USAGE | _READ_PRIVILEGES, limited=False)
+        yield from self._data_rules(schema, self.rw, _WRITE_PRIVILEGES, _USAGE | _READ_PRIVILEGES, catalog)
         if self.ro:
             yield _PrivilegeRule(target, self.ro, _USAGE, allowed=_USAGE)
-            yield from self._data_rules(schema, self.ro, _READ_PRIVILEGES, _READ_PRIVILEGES, limited=True)
+            yield from self._data_rules(schema, self.ro, _READ_PRIVILEGES, _READ_PRIVILEGES, catalog)
 
     def _data_rules(
-        self, schema: str, role: str, tables: frozenset[str], sequences: frozenset[str], *, limited: bool
+        self, schema: str, role: str, tables: frozenset[str], sequences: frozenset[str], catalog: Catalog
     ) -> Iterator[_PrivilegeRule]:
+        # The first grant gives both of these in the same transaction, so either one shows that it has happened.
+        granted = self.grant_once and any(
+            catalog.privileges_on_any(PrivilegeTarget(scope, schema), role)
+            for scope in (PrivilegeScope.SCHEMA, PrivilegeScope.FUTURE_TABLES)
+        )
         for scope, privileges in (
             (PrivilegeScope.TABLES, tables),
             (PrivilegeScope.SEQUENCES, sequences),
@@ -92,9 +106,9 @@ class DatabaseAccess:
             (PrivilegeScope.FUTURE_SEQUENCES, sequences),
         ):
             creator = self.admin if scope in _FUTURE_OBJECT_TYPES else ""
-            yield _PrivilegeRule(
-                PrivilegeTarget(scope, schema, creator), role, privileges, privileges if limited else None
-            )
+            required = _NO_PRIVILEGES if granted and not creator else privileges
+            allowed = privileges if role == self.ro else None
+            yield _PrivilegeRule(PrivilegeTarget(scope, schema, creator), role, required, allowed)
 
 
 MAINTENANCE_DATABASE = "postgres"

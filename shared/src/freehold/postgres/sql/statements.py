@@ -52,6 +52,13 @@ def drop_database_statements(database: str, *, template: bool) -> Iterator[Sql]:
     yield sql.sql("DROP DATABASE {name} WITH (FORCE)", name=name)
 
 
+def login_statement(role: str, *, allowed: bool) -> Sql:
+    """Return the statement that allows or blocks new sessions of a role."""
+    if allowed:
+        return sql.sql("ALTER ROLE {role} WITH LOGIN", role=identifier(role))
+    return sql.sql("ALTER ROLE {role} WITH NOLOGIN", role=identifier(role))
+
+
 def drop_role_statement(role: str) -> Sql:
     """Return the DROP ROLE statement. It fails while any object depends on the role."""
     return sql.sql("DROP ROLE {role}", role=identifier(role))

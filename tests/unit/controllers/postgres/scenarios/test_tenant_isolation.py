@@ -165,3 +165,14 @@ async def test_namespace_that_is_not_allowed_cannot_tell_whether_the_cluster_exi
         world.declare(paused=paused)
         await world.run(25)
         assert [app.condition(each) for each in ("Ready", "ClusterReady")] == missing
+
+
+async def test_retired_role_cannot_log_in_while_it_owns_another_database(app: Application) -> None:
+    await app.provision(readOnlyRole=True)
+    instance = app.world.instance()
+    instance.databases["other"] = Database(1, "kv_ro", {"kv_ro"})
+    app.declare()
+    await app.world.run(SETTLE_SECONDS)
+    assert (instance.roles["kv_ro"].login, instance.databases["other"].sessions) == (False, set())
+    await app.provision(readOnlyRole=True)
+    assert app.can_log_in("ro")

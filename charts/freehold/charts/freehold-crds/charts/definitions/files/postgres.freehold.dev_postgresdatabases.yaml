@@ -334,6 +334,23 @@ spec:
                           != self.externalRWSecretRef.name)
                       - rule: self == oldSelf
                         message: passwordConfig is immutable; to change it, create a new resource
+                    sessionsOnRotation:
+                      description: 'Action on a role''s open sessions after its password Secret changes: Keep (the default)
+                        or Terminate.'
+                      enum:
+                      - Keep
+                      - Terminate
+                      type: string
+                      default: Keep
+                    tablePrivileges:
+                      description: Enforce (the default) restores the privileges of the read-write and read-only roles on
+                        all tables and sequences. GrantOnce grants them when a role first gets access to a schema, so that
+                        migrations can revoke them.
+                      enum:
+                      - Enforce
+                      - GrantOnce
+                      type: string
+                      default: Enforce
                     secrets:
                       description: Names, labels and additional keys of the Secrets that applications read.
                       properties:
@@ -783,6 +800,11 @@ spec:
                         x-kubernetes-map-type: atomic
                       type: array
                       description: Roles requested from the cluster.
+                    passwordVersions:
+                      type: object
+                      description: For each role, the resourceVersion of the password Secret that was last applied.
+                      additionalProperties:
+                        type: string
                     revoking:
                       items:
                         type: string

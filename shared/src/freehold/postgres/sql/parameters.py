@@ -18,7 +18,7 @@ from freehold.postgres.api.roles import MAX_PARAMETER_LENGTH
 _LIST_PARAMETERS = frozenset({"search_path", "temp_tablespaces", "local_preload_libraries"})
 """Parameters for which SET takes each string as one name (GUC_LIST_QUOTE in PostgreSQL's source)."""
 
-_LIST_ITEM = re.compile(r'"([^"]*(?:""[^"]*)*)"|([^",\s]+)')
+_LIST_ITEM = re.compile(r'"((?:[^"]|"")*+)"?|([^",\s]+)')
 
 _MAX_STORED_LENGTH = 4 * MAX_PARAMETER_LENGTH
 """More than any declared value has after quoting. A role can store much longer values itself."""

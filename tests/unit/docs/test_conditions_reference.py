@@ -15,6 +15,7 @@ INTERNAL_KEYS = {
     *("claim", "in-use", "holder", "owner", "owner-uid", "retained-from", "extensions", "schemas", "rotated"),
     *("controller", "assignment", "assignment-uid", "draining", "watch-namespaces", "rate-shares", "lock", "lock-data"),
     *("emulator", "shard", "phase", "grantee", "bulk-grantee", "previous-version", "database", "role", "labels"),
+    "role-check",
 }
 """Finalizers, labels and annotations that Freehold sets for itself."""
 
@@ -26,7 +27,7 @@ NOT_REASONS = {
     *("NotIn", "ObjectStore", "Pending", "Pooler", "PostgresCluster", "PostgresClusterClass"),
     *("PostgresDatabase", "PreferNoSchedule", "Provisioning", "Quantity", "Retain", "ScheduleAnyway"),
     *("ScheduledBackup", "True", "Upgrading", "VolumeSnapshot", "Warning"),
-    *("Job", "Service"),
+    *("Job", "Service", "Enforce", "GrantOnce", "Keep", "Terminate"),
 }
 """Capitalized literals in the PostgreSQL sources that are kinds, phases or field values, not reasons."""
 

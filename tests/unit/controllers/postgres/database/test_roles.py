@@ -154,8 +154,9 @@ async def test_role_is_adopted_only_with_privileges_that_are_declared_and_allowe
     world, instance = app.world, app.world.instance()
     instance.roles |= {"kv_admin": Role(1), "kv_rw": Role(2), "etl": Role(3, attributes=ETL_ATTRIBUTES)}
     instance.databases["kv"] = Database(4, "kv_admin")
-    for lacking in ({"inRoles": []}, {"createdb": False}, {"replication": False}):
-        await apply(app, "False PrivilegedRole", adoptionPolicy="adopt", roles=[{**ETL, **lacking}])
+    for lacking in ("inRoles", "createdb", "replication"):
+        role = {field: value for field, value in ETL.items() if field != lacking}
+        await apply(app, "False PrivilegedRole", adoptionPolicy="adopt", roles=[role])
     world.declare(allowedRoleOptions=["additionalRoles", "inRoles", "createdb"])
     await apply(app, "False PrivilegedRole", adoptionPolicy="adopt", roles=[ETL])
     world.declare(allowedRoleOptions=ALL_OPTIONS)

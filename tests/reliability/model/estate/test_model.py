@@ -100,3 +100,16 @@ def test_grant_is_revoked_although_a_resource_with_a_terminating_role_declares_i
         step("remove", files=[*map(TOPICS["grants"].index, ("role", "grant1", "grant2"))], forced=False, then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_removed_entry_does_not_revoke_a_future_grant_that_a_new_resource_is_applying() -> None:
+    first = [("future", ("SELECT",)), ("all and future", ("SELECT",)), ("all in schema", ("INSERT",))]
+    options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
+    change, late = ("external change", "drops its table"), ("timeout, late delivery", "drops its table")
+    restore = {"file": None, "renamed": None, "resource": "a", "then": ("concurrent", 381, (12, *late))}
+    steps = [
+        step("begin", topic="grants", deletion=("Delete", 0), **options, then=("changed", 138, (8, *change))),
+        step("move_namespace", order="delete first", transfer=True, then=("settle", 55, (14, *change))),
+        step("remove_and_restore", first=("changed", 341, None), **restore),
+    ]
+    run_scenario(EstateMachine(), steps)

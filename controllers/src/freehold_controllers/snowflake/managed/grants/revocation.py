@@ -101,7 +101,10 @@ class Revocation:
 
     def _is_about_to_cover(self, other: Overlap) -> bool:
         holder, since = other.holder, other.claim.held_since
-        if holder is None or other.future or other.covers or not other.declared:
+        if holder is None or not other.declared or other.claim.spec.ownership is not None:
+            return False
+        # A future grant can only cover the same future grant of an entry.
+        if other.future and parse_entry(self.client.target.binding) is None:
             return False
         reconciled = holder.status.get("observedGeneration") == holder.generation
         is_new = not reconciled and since is not None and self.deps.now - since < GRACE_PERIOD

@@ -137,7 +137,9 @@ class FinalState:
         observed = {"comment": instance.comment, "transient": instance.transient}
         differing = [name for name, value in observed.items() if name in spec and spec[name] != value]
         declared = {(each["name"], each["type"]) for each in spec.get("columns", ())}
-        not_dropped = {name for name, _ in instance.columns} & set(spec.get("droppedColumns", ()))
+        # droppedColumns has no effect on a column that is still declared.
+        to_drop = set(spec.get("droppedColumns", ())) - {name for name, _ in declared}
+        not_dropped = {name for name, _ in instance.columns} & to_drop
         return (*differing, *(name for name, _ in declared - set(instance.columns)), *not_dropped)
 
 

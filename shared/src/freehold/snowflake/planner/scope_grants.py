@@ -470,6 +470,13 @@ def unlisted_baseline(scope: BulkGrant, state: ScopeState, claim: ClaimSpec) -> 
     return set(claim.baseline).difference(map(str, (*state.objects, *state.held(scope)))) if claim.baseline else set()
 
 
+def unconfirmed_baseline(scope: BulkGrant, state: ScopeState, claim: ClaimSpec) -> set[str]:
+    """Return the entries of the baseline that either listing lacks. A rename between the two can be the cause."""
+    if not claim.baseline:
+        return set()
+    return set(claim.baseline).difference(map(str, state.held(scope).keys() & state.objects))
+
+
 def update_baseline(
     scope: BulkGrant, state: ScopeState, claim: ClaimSpec, spec: SnowflakeSpec, invisible: Collection[str]
 ) -> ClaimSpec:

@@ -167,8 +167,8 @@ class Revocation:
             if not isinstance(observed := await self._observe(scope), ScopeState):
                 return observed
             state = observed
-            unlisted = rules.unlisted_baseline(scope, state, handle.spec)
-            await rename.check_baseline(deps, self.managed, handle.spec, unlisted)
+            unconfirmed = rules.unconfirmed_baseline(scope, state, handle.spec)
+            await rename.check_baseline(deps, self.managed, handle.spec, unconfirmed)
             needed = plan(state, handle.spec)
             if deps.read_only and needed:
                 return read_only_result([statement for each in needed for statement in each.statements])

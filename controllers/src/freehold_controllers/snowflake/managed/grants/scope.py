@@ -151,9 +151,8 @@ class ScopeReconciler:
                 plan = await reads.dry_run(self.deps.store, each.client, each.inputs(self.managed), each.scope, state)
                 if isinstance(plan, Blocked):
                     raise ReconcileError.of(plan)
-                missing = set(each.handle.spec.baseline or ()).difference(
-                    plan.claim.baseline or (), map(str, state.objects)
-                )
+                unconfirmed = rules.unconfirmed_baseline(each.scope, state, each.handle.spec)
+                missing = unconfirmed.difference(plan.claim.baseline or ())
                 await rename.check_baseline(self.deps, self.managed, each.handle.spec, missing)
                 # The claim is written first. An object that we grant on must have left the baseline.
                 await self._record(each, plan.claim)

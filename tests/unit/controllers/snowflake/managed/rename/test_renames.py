@@ -357,6 +357,25 @@ async def test_baseline_follows_and_is_spared(estate: Estate, resource: str, old
     assert (sent + await estate.settle(), estate.stored(key)) == ([], {})
 
 
+@pytest.mark.parametrize("deleted", [False, True])
+async def test_baseline_is_spared_if_a_rename_falls_between_two_listings(estate: Estate, deleted: bool) -> None:
+    estate.sql("GRANT INSERT ON TABLE A.S.T TO ROLE READER")
+    tables = {"all": {"objectTypePlural": "TABLES", "inDatabase": "A"}}
+    key = estate.apply(GRANT, "all", {"accountRole": "READER", "privileges": ["INSERT"], "onSchemaObject": tables})
+    await estate.settle()
+    estate.cached_claims = estate.claims
+    await estate.reconcile(estate.edit("schema", name="X", previousName="S"))
+    unchanged = estate.rewrite_rows
+    estate.rewrite_rows = lambda text, rows: (
+        [{**row, "schema_name": "S"} for row in rows] if text.startswith("SHOW TABLES") else rows
+    )
+    sent = await estate.reconcile(estate.delete(key) if deleted else key)
+    estate.rewrite_rows, estate.cached_claims = unchanged, None
+    assert [each.baseline for each in estate.claim_specs if each.baseline] == [('"A"."S"."T"',)]
+    estate.delete(key)
+    assert (sent + await estate.settle(), estate.stored(key)) == ([], {})
+
+
 async def test_fields_that_name_a_renamed_object_cause_no_statement(estate: Estate) -> None:
     estate.sql("ALTER TABLE A.S.T SET CHANGE_TRACKING = TRUE", "R")
     spec = {"name": "CHANGES", "databaseRef": {"name": "db"}, "schemaRef": {"name": "schema"}, "tableName": "T"}

@@ -113,3 +113,14 @@ def test_removed_entry_does_not_revoke_a_future_grant_that_a_new_resource_is_app
         step("remove_and_restore", first=("changed", 341, None), **restore),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_grant_on_a_table_that_was_recreated_under_an_entry_needs_no_adoption() -> None:
+    first = [("all and future", ("SELECT", "INSERT"))]
+    options = {"by_name": True, "webhook": False, "baseline": "grants on our table", "first": first}
+    steps = [
+        step("begin", topic="grants", deletion=("Delete", 0), **options, then=SETTLE),
+        step("recreate_table", confirmed=True, then=SETTLE),
+        step("grant", file="grant2", on=None, order="apply first", privileges=("SELECT",), then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -203,7 +203,10 @@ class AccessPlanner:
         return result
 
     def with_baseline(self, claim: ClaimSpec, entry: Entry, plan: AccessPlan) -> ClaimSpec:
-        """Return a claim as it must be recorded before the next GRANT. A missing grant leaves the baseline."""
+        """Return a claim as it must be recorded before the next GRANT.
+
+        A grant leaves the baseline if it is missing, or if its object was replaced under the entry's future grant.
+        """
         if not (claim.baseline and claim.ownership):
             return claim
         if self._adopts_baseline(claim):
@@ -212,7 +215,8 @@ class AccessPlanner:
             baseline = tuple(each for each in claim.baseline if each in kept)
             return claim.model_copy(update={"ownership": proof, "baseline": baseline or None})
         missing = set(map(baseline_item, plan.state.missing(plan.meant[entry])))
-        return claim.model_copy(update={"baseline": tuple(e for e in claim.baseline if e not in missing) or None})
+        claim = claim.model_copy(update={"baseline": tuple(e for e in claim.baseline if e not in missing)})
+        return rules.without_renewed(claim, entry, plan.state)
 
     def _adopts_baseline(self, claim: ClaimSpec) -> bool:
         return bool(claim.baseline) and self.spec.management_policies.adoption_policy == "adopt"

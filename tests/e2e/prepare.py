@@ -6,8 +6,9 @@ Tests can build their own prerequisites, but that would take CPU from the cluste
 from freehold_devstack.base import prerequisites
 from freehold_devstack.base.errors import exit_on_error
 from freehold_devstack.base.prerequisites import Tier
-from freehold_devstack.build import programs
-from freehold_devstack.cluster import addons, cnpg_images, images
+from freehold_devstack.build import conda, programs
+from freehold_devstack.cluster import cnpg_images, images
+from freehold_devstack.cluster.addons import barman, dns
 from release import REPOSITORY
 
 OLD_VERSION = "0.0.1"
@@ -20,8 +21,10 @@ def main() -> None:
         prerequisites.ensure(Tier.CLUSTER)
         images.pause_image(programs.ensure())
         prerequisites.ensure_promtool()
-        addons.ensure_coredns()
+        dns.ensure_coredns()
         cnpg_images.ensure()
+        barman.ensure_images()
+        conda.SEAWEEDFS.ensure()
         images.project_images(REPOSITORY, (*images.TARGETS, images.EMULATOR))
         images.project_images(REPOSITORY, tag=OLD_VERSION)
 

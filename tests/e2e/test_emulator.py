@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 import urllib3
 
-from freehold_devstack.cluster import addons, images
+from freehold_devstack.cluster import images
+from freehold_devstack.cluster.addons import dns
 from freehold_devstack.demo.base import REPOSITORY, SYSTEM_NAMESPACE
 from freehold_devstack.demo.environment import SnowflakeDemo
 from tests.e2e.helm import UNINSTALL
@@ -35,7 +36,7 @@ DATABASE = "--namespace=data database.snowflake/quickstart"
 def clean_demo(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     """The cluster with DNS and the emulator's image, and without Freehold's CRDs."""
     demo.cluster.add_images(images.project_images(REPOSITORY, [images.EMULATOR]))
-    addons.start_dns(demo.cluster)
+    dns.start(demo.cluster)
     demo.run(f"kubectl delete crd --selector=app.kubernetes.io/name=freehold {WAIT}")
     demo.cluster.kubectl("create", "namespace", SYSTEM_NAMESPACE, check=False)
     demo.run(f"kubectl label namespace {SYSTEM_NAMESPACE} pod-security.kubernetes.io/enforce=restricted")

@@ -12,7 +12,8 @@ from typing import Annotated
 import typer
 
 from freehold_devstack.base.progress import console
-from freehold_devstack.cluster import addons, cnpg_images, images
+from freehold_devstack.cluster import cnpg_images, images
+from freehold_devstack.cluster.addons import dns
 from freehold_devstack.cluster.cluster import Cluster
 from freehold_devstack.demo.base import REPOSITORY
 from tests.harness.signals import end_on_sigterm
@@ -44,7 +45,7 @@ def main(
     size = SoakSize(resources - resources % PROJECT_SIZE, replicas, nodes, minutes, deleted - deleted % PROJECT_SIZE)
     report = SoakReport(size, seed)
     built = [*images.project_images(REPOSITORY), *cnpg_images.ensure()]
-    addons.ensure_coredns()  # build before joining the cluster's network
+    dns.ensure_coredns()  # build before joining the cluster's network
     with Cluster(nodes=nodes) as cluster, cluster.enter_network():
         cluster.add_images(built)
         try:

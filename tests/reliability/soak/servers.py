@@ -15,7 +15,8 @@ import psycopg
 
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import PODS, SECRETS
-from freehold_devstack.cluster import addons, cnpg
+from freehold_devstack.cluster import cnpg
+from freehold_devstack.cluster.addons import dns, volumes
 from freehold_devstack.cluster.cluster import Cluster
 
 SERVER_NAMESPACE = "servers"
@@ -46,8 +47,8 @@ CatalogSnapshot = dict[str, tuple[int, str]]
 
 def install_cloudnativepg(cluster: Cluster) -> None:
     """Install CloudNativePG, DNS and volumes without waiting for them."""
-    addons.start_dns(cluster)
-    addons.add_volumes(cluster)
+    dns.start(cluster)
+    volumes.start(cluster)
     cluster.kubectl("apply", "--server-side", f"--filename={cnpg.ensure().manifest}")
     # The released manifest allows a tenth of a core, and the operator exits if a probe or its Lease is a few seconds
     # late.

@@ -1,6 +1,6 @@
 """Prebuilt programs from conda-forge, pinned by version and checksum in `devstack/conda.lock`.
 
-py-rattler installs them, so the user needs no conda. Run this module to install all of them or to update the lock file.
+py-rattler installs them, so the user needs no conda. Run this module to install them or to update the lock file.
 """
 
 import asyncio
@@ -74,12 +74,15 @@ class CondaEnvironment:
                     marker.touch()
         return prefix
 
-    def install(self, prefix: Path, show: Callable[[str], None] = lambda _detail: None) -> None:
+    def install(
+        self, prefix: Path, show: Callable[[str], None] = lambda _detail: None, *, run_from: Path | None = None
+    ) -> None:
         """Replace the folder `prefix` with the environment. Cached packages are not downloaded again.
 
         Args:
             prefix: Removed if the installation fails.
             show: Called with a progress line.
+            run_from: The folder's path when its programs run, if that differs, as in an image.
 
         Raises:
             MissingPrerequisiteError: The platform is not supported.
@@ -88,7 +91,7 @@ class CondaEnvironment:
         records = [_record(path, checksum) for path, checksum in self.pins().items()]
         shutil.rmtree(prefix, ignore_errors=True)
         try:
-            asyncio.run(_install(records, prefix, show))
+            asyncio.run(_install(records, prefix, run_from, show))
         except (InstallerError, TimeoutError) as error:
             shutil.rmtree(prefix, ignore_errors=True)
             raise _download_error(f"{self.title} could not be installed", error) from error
@@ -161,7 +164,12 @@ POSTGRESQL = {
 
 FLUX = CondaEnvironment("flux", "Flux", ("flux 2.8.*",), ("flux",))
 
-ENVIRONMENTS = (KUBERNETES, *POSTGRESQL.values(), FLUX)
+SEAWEEDFS = CondaEnvironment("seaweedfs", "SeaweedFS", ("seaweedfs 4.18.*",), ("weed",))
+
+WITHOUT_ROOT = (KUBERNETES, *POSTGRESQL.values(), FLUX)
+"""The environments of the tests that need no root."""
+
+ENVIRONMENTS = (*WITHOUT_ROOT, SEAWEEDFS)
 
 
 class _Progress(rattler.InstallerReporter):
@@ -184,7 +192,9 @@ class _Progress(rattler.InstallerReporter):
         self.installed += 1
 
 
-async def _install(records: list[rattler.RepoDataRecord], prefix: Path, show: Callable[[str], None]) -> None:
+async def _install(
+    records: list[rattler.RepoDataRecord], prefix: Path, run_from: Path | None, show: Callable[[str], None]
+) -> None:
     """Install packages, and raise `TimeoutError` if that stalls. rattler's own timeout would fail slow links too."""
     counts = _Progress()  # type: ignore[abstract]  # rattler's default methods are empty
     installing = asyncio.create_task(
@@ -195,6 +205,7 @@ async def _install(records: list[rattler.RepoDataRecord], prefix: Path, show: Ca
             client=rattler.Client.default_client(),
             execute_link_scripts=False,
             reporter=counts,
+            alternative_target_prefix=run_from,
         )
     )
     last, changed_at = (0, 0), time.monotonic()
@@ -249,8 +260,8 @@ app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
 
 @app.command()
 def install() -> None:
-    """Install all environments into the cache."""
-    for environment in ENVIRONMENTS:
+    """Install the environments that `make test` needs into the cache."""
+    for environment in WITHOUT_ROOT:
         environment.ensure()
 
 

@@ -70,6 +70,16 @@ def ensure() -> CnpgBuild:
     return CnpgBuild(MODULE.ensure(post_build))
 
 
+def volume_snapshot_crd() -> Path:
+    """Return the CRD of VolumeSnapshot. The operator supports snapshots only if it exists when the operator starts.
+
+    Raises:
+        MissingPrerequisiteError: See `ensure`.
+        BuildError: The download failed.
+    """
+    return MODULE.source(_SNAPSHOTTER) / "config/crd/snapshot.storage.k8s.io_volumesnapshots.yaml"
+
+
 def run_without_nodes(instance: Instance) -> None:
     """Install the release with a process instead of its Deployment, and wait until it admits a Cluster.
 
@@ -106,11 +116,9 @@ def run_without_nodes(instance: Instance) -> None:
 
 
 def _install(instance: Instance, operator: CnpgBuild, url: str, ca: bytes) -> None:
-    # The operator supports volume snapshots only if their CRD exists when it starts.
-    snapshots = MODULE.source(_SNAPSHOTTER) / "config/crd/snapshot.storage.k8s.io_volumesnapshots.yaml"
     objects: list[dict[str, Any]] = [
         each
-        for file in (operator.manifest, snapshots)
+        for file in (operator.manifest, volume_snapshot_crd())
         for each in yaml.load_all(file.read_text(), yaml.CSafeLoader)
         if each and each["kind"] != "Deployment"
     ]

@@ -1,7 +1,10 @@
 """The operator, PostgreSQL and PgBouncer images that CloudNativePG's manifest and defaults refer to."""
 
+from pathlib import Path
+
+from freehold_devstack.build import conda
 from freehold_devstack.cluster import cnpg, images
-from freehold_devstack.cluster.images import IMAGE_PATH, Image, Recipe
+from freehold_devstack.cluster.images import IMAGE_PATH, Image, Layer, Recipe
 
 REGISTRY = "ghcr.io/cloudnative-pg"
 MAJOR = 17
@@ -30,7 +33,7 @@ _SETUP_COMMANDS = (
 )
 
 SERVER_RECIPE = Recipe(
-    packages=(f"postgresql-{MAJOR}", "pgbouncer"),
+    packages=(f"postgresql-{MAJOR}", "pgbouncer", "python3-psycopg2"),
     command="bash",
     path=f"/usr/lib/postgresql/{MAJOR}/bin:{IMAGE_PATH}",
     options=(
@@ -38,7 +41,7 @@ SERVER_RECIPE = Recipe(
         *(f'--customize-hook=chroot "$1" {command}' for command in _SETUP_COMMANDS),
     ),
 )
-"""PostgreSQL and PgBouncer share one layer, so a node unpacks it only once."""
+"""PostgreSQL, PgBouncer and the Python of the Barman sidecar share one layer, so a node unpacks it only once."""
 
 
 def ensure() -> list[Image]:
@@ -59,3 +62,19 @@ def ensure() -> list[Image]:
             "/manager",
         ),
     ]
+
+
+def ensure_next_major() -> Image:
+    """Return the image of the next major version, for upgrades. Debian has only one, so this is conda-forge's.
+
+    Raises:
+        DownloadError: PostgreSQL could not be downloaded.
+        BuildError: The build failed.
+    """
+    environment, prefix = conda.POSTGRESQL[MAJOR + 1], Path("/opt/postgresql")
+    layer = Layer(
+        lambda root: environment.install(root / prefix.relative_to("/"), run_from=prefix),
+        inputs=tuple(environment.pins().values()),
+        configuration=("--env", f"PATH={prefix}/bin:{IMAGE_PATH}"),
+    )
+    return images.from_packages(f"{REGISTRY}/postgresql:{MAJOR + 1}", SERVER_RECIPE, layer)

@@ -85,6 +85,23 @@ class Recipe:
     options: tuple[str, ...] = ()
 
 
+@dataclass(frozen=True)
+class Layer:
+    """Files on top of the image of a `Recipe`. Images with the same recipe share its layer on a node.
+
+    Attributes:
+        fill: Writes the files into the given root folder.
+        inputs: Strings and files that determine the result of `fill`.
+        commands: Shell commands that then run in the image.
+        configuration: Options for `buildah config`.
+    """
+
+    fill: Callable[[Path], None]
+    inputs: tuple[str | Path, ...]
+    commands: tuple[str, ...] = ()
+    configuration: tuple[str, ...] = ()
+
+
 def project_images(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | None = None) -> list[Image]:
     """Return the images `freehold/TARGET:VERSION` of the Dockerfile, rebuilding those whose inputs have changed.
 
@@ -165,7 +182,7 @@ def from_program(reference: str, program: Path, path: str, *links: str) -> Image
     return _build_once(reference, (program, path, *links), create)
 
 
-def from_packages(reference: str, recipe: Recipe) -> Image:
+def from_packages(reference: str, recipe: Recipe, layer: Layer | None = None) -> Image:
     """Return a substitute for a public image, built from Debian packages. Without Debian, pull the public image.
 
     Raises:
@@ -176,9 +193,25 @@ def from_packages(reference: str, recipe: Recipe) -> Image:
         substitute = f"localhost/devstack/{cache.key(BASE_RELEASE, repr(recipe))}:1"
         source = substitute if _debian_sources() else reference
         _ensure_in_storage(source, recipe)
-        _buildah("tag", source, reference)
+        if layer and source == substitute:
+            _add_layer(reference, source, layer)
+        else:
+            _buildah("tag", source, reference)
 
-    return _build_once(reference, (BASE_RELEASE, repr(recipe)), create)
+    layer_inputs = (*layer.inputs, *layer.commands, *layer.configuration) if layer else ()
+    return _build_once(reference, (BASE_RELEASE, repr(recipe), *layer_inputs), create)
+
+
+def _add_layer(reference: str, base: str, layer: Layer) -> None:
+    with tempfile.TemporaryDirectory(dir=_folder()) as root:
+        layer.fill(Path(root))
+        _run("chmod", "--recursive", "a+rX", root)  # pods run as any user, so override the umask
+        container = _buildah("from", "--pull-never", base)
+        _buildah("add", container, root, "/")
+    for command in layer.commands:
+        _buildah("run", "--network", "host", container, "sh", "-c", command)
+    _buildah("config", *layer.configuration, container)
+    _buildah("commit", "--rm", container, reference)
 
 
 def _build_once(reference: str, inputs: Sequence[str | Path], create: Callable[[], None]) -> Image:

@@ -1,4 +1,4 @@
-"""Environment of the PostgreSQL demo: a cluster with DNS, volumes, server nodes and a client pod."""
+"""Environment of the PostgreSQL demo: a cluster with DNS, volumes, an S3 server, server nodes and a client pod."""
 
 import base64
 import shutil
@@ -9,8 +9,9 @@ from pathlib import Path
 
 from freehold_devstack.base import prerequisites
 from freehold_devstack.base.prerequisites import Tier
-from freehold_devstack.build import programs
-from freehold_devstack.cluster import addons, cnpg, cnpg_images, images
+from freehold_devstack.build import conda, programs
+from freehold_devstack.cluster import cnpg, cnpg_images, images
+from freehold_devstack.cluster.addons import barman, dns, object_storage, volumes
 from freehold_devstack.cluster.cluster import Cluster
 from freehold_devstack.demo.base import REPOSITORY, BaseDemo, start_cluster
 from freehold_devstack.demo.screen import Screen
@@ -92,7 +93,7 @@ class PostgresDemo(BaseDemo):
     def save_diagnostics(self) -> Path:
         """Also save CloudNativePG's objects and the logs of all pods."""
         folder = super().save_diagnostics()
-        kinds = ",".join(f"{each}.postgresql.cnpg.io" for each in ("clusters", "databases", "poolers"))
+        kinds = ",".join(f"{each}.postgresql.cnpg.io" for each in ("clusters", "databases", "poolers", "backups"))
         result = self.cluster.kubectl("get", kinds, "--all-namespaces", "--output=yaml", check=False)
         (folder / "cnpg.yaml").write_text(result.stdout + result.stderr)
         for logs in self.cluster.state.directory.glob("node*/logs"):
@@ -129,10 +130,11 @@ def start_postgres_demo(screen: Screen, name: str | None = None, *, keep: bool =
         DevstackError: A prerequisite is missing, a build failed, or a component did not start.
     """
     prerequisites.ensure(Tier.CLUSTER)
-    with screen.step("Build Kubernetes, CoreDNS, and the images of CloudNativePG and Freehold, once"):
+    with screen.step("Build Kubernetes, CoreDNS, and the images of CloudNativePG, its backup plugin and Freehold, once"):
         programs.ensure()
-        addons.ensure_coredns()
-        built = [*cnpg_images.ensure(), *images.project_images(REPOSITORY)]
+        dns.ensure_coredns()
+        conda.SEAWEEDFS.ensure()
+        built = [*cnpg_images.ensure(), *barman.ensure_images(), *images.project_images(REPOSITORY)]
     cluster = Cluster(name, nodes=1 + len(SERVER_NODES), detached=keep)
     with ExitStack() as stack:
         with screen.step("Start Kubernetes"):
@@ -144,12 +146,14 @@ def start_postgres_demo(screen: Screen, name: str | None = None, *, keep: bool =
 
 
 def _set_up(demo: PostgresDemo) -> None:
-    """Add DNS and volumes, and reserve three nodes for PostgreSQL"""
+    """Add DNS, volumes and an S3 server, and reserve three nodes for PostgreSQL"""
     cluster = demo.cluster
     shutil.copytree(MANIFESTS, demo.folder, dirs_exist_ok=True)
     (demo.folder / "cnpg.yaml").symlink_to(cnpg.ensure().manifest)
-    addons.start_dns(cluster)
-    addons.add_volumes(cluster)
+    (demo.folder / "barman-cloud.yaml").symlink_to(barman.manifest())
+    dns.start(cluster)
+    volumes.start(cluster)
+    object_storage.start(cluster)
     cluster.kubectl("label", "nodes", *SERVER_NODES, f"{NODE_ROLE_LABEL}=")
     cluster.kubectl("taint", "nodes", *SERVER_NODES, f"{NODE_ROLE_LABEL}:NoSchedule")
     cluster.kubectl("wait", "serviceaccount/default", "--for=create")

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 
+from freehold_devstack.cluster.addons import object_storage
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
 from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo
 
@@ -28,6 +29,12 @@ def install_cloudnativepg(demo: PostgresDemo) -> None:
     demo.run(f"kubectl rollout status {OPERATOR} --timeout={TIMEOUT_SECONDS}s")
 
 
+def install_backup_plugin(demo: PostgresDemo) -> None:
+    """Install CloudNativePG's Barman Cloud plugin"""
+    demo.run("kubectl apply --server-side -f barman-cloud.yaml", max_lines=3)
+    demo.run(f"kubectl rollout status deployment/barman-cloud --namespace cnpg-system --timeout={TIMEOUT_SECONDS}s")
+
+
 def install(demo: PostgresDemo) -> None:
     """Install Freehold with Helm, without the Snowflake controllers"""
     demo.screen.explain("The controller gets access only to the namespaces that use PostgreSQL:")
@@ -39,8 +46,12 @@ def install(demo: PostgresDemo) -> None:
         " --set 'postgres.namespaces={data,shop}'"
     )
     demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
-    demo.screen.explain("The platform team defines a cluster class:")
+    demo.screen.explain("The platform team defines a cluster class, and gives the team a key for the backup bucket:")
     demo.run("kubectl apply -f class.yaml")
+    demo.run(
+        f"kubectl create secret generic bucket --namespace data --from-literal=id={object_storage.ACCESS_KEY_ID}"
+        f" --from-literal=key={object_storage.SECRET_ACCESS_KEY}"
+    )
 
 
 def declare(demo: PostgresDemo) -> None:
@@ -170,6 +181,7 @@ def _expect_standbys(demo: PostgresDemo) -> None:
 
 STEPS: tuple[Step, ...] = (
     install_cloudnativepg,
+    install_backup_plugin,
     install,
     declare,
     reject_second_owner,

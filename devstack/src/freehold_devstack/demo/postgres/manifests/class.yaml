@@ -10,6 +10,14 @@ spec:
     postgresVersion: "17"
   cnpg:
     connectionPooler: {instances: 1}
+    backup:
+      barmanObjectStore:
+        destinationPath: s3://backups
+        endpointURL: http://10.251.0.1:8333
+        s3Credentials:
+          accessKeyId: {name: bucket, key: id}
+          secretAccessKey: {name: bucket, key: key}
+        wal: {compression: gzip}
     affinity:
       topologyKey: kubernetes.io/hostname
       podAntiAffinityType: required

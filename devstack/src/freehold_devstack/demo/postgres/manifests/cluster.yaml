@@ -6,5 +6,6 @@ metadata:
 spec:
   class: standard
   connectionPooler: {enabled: true, readOnly: false}
+  backup: {enabled: true, schedule: "0 2 * * *"}
   allowedNamespaces: [shop, billing]
   clusterDeletionPolicy: Delete

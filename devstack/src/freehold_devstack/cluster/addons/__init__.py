@@ -1,0 +1,1 @@
+"""Optional parts of the cluster tier for stateful workloads."""

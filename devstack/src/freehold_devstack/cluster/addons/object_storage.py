@@ -1,0 +1,67 @@
+"""An S3 server with one bucket. SeaweedFS runs next to the control plane, so it survives the loss of any node."""
+
+import json
+from http import HTTPStatus
+
+import urllib3
+
+from freehold_devstack.base.errors import tail
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.build import conda
+from freehold_devstack.cluster.cluster import Cluster
+from freehold_devstack.cluster.node import HUB_ADDRESS
+from freehold_devstack.cluster.state import Component
+from freehold_devstack.cluster.supervisor import START_SECONDS
+
+COMPONENT = "seaweedfs"
+"""Name of the server among an instance's components."""
+
+ENDPOINT = f"http://{HUB_ADDRESS}:8333"
+BUCKET = "backups"
+ACCESS_KEY_ID, SECRET_ACCESS_KEY = "devstack", "devstack-secret"
+
+_BUCKET_URL = f"http://{HUB_ADDRESS}:8888/buckets/{BUCKET}"
+"""The bucket in SeaweedFS's file API, which needs no signature."""
+
+
+def start(cluster: Cluster) -> None:
+    """Start the server, and create the bucket.
+
+    Raises:
+        DevstackError: SeaweedFS could not be installed or did not start.
+    """
+    folder = cluster.state.directory / COMPONENT
+    folder.mkdir()
+    credentials = {"accessKey": ACCESS_KEY_ID, "secretKey": SECRET_ACCESS_KEY}
+    identity = {"name": ACCESS_KEY_ID, "credentials": [credentials], "actions": ["Read", "Write", "List"]}
+    (folder / "s3.json").write_text(json.dumps({"identities": [identity]}))
+    command = (
+        *(str(conda.SEAWEEDFS.ensure() / "bin/weed"), "server", f"-dir={folder}", f"-ip={HUB_ADDRESS}"),
+        *("-master.telemetry=false", "-master.volumeSizeLimitMB=256", "-volume.max=64"),
+        *("-s3", f"-s3.config={folder}/s3.json"),
+        # The default sockets are in /tmp, which all instances share. These are relative to the instance's folder.
+        *("-filer.localSocket=filer.socket", "-s3.localSocket=s3.socket"),
+    )
+    cluster.supervise(Component(COMPONENT, command))
+
+    def create_bucket() -> bool:
+        try:
+            with cluster.enter_network(), urllib3.PoolManager(retries=False, timeout=10) as http:
+                http.request("GET", ENDPOINT)
+                return http.request("POST", f"{_BUCKET_URL}/").status == HTTPStatus.CREATED
+        except urllib3.exceptions.HTTPError:
+            return False
+
+    wait_until(create_bucket, START_SECONDS, "SeaweedFS to start", lambda: tail(cluster.state.log(COMPONENT)))
+
+
+def list_objects(cluster: Cluster, folder: str) -> dict[str, str]:
+    """Return the modification time of each object below a folder of the bucket, by key."""
+    with cluster.enter_network(), urllib3.PoolManager(headers={"Accept": "application/json"}) as http:
+        response = http.request("GET", f"{_BUCKET_URL}/{folder}/", fields={"limit": "10000"})
+    objects = {}
+    for entry in () if response.status == HTTPStatus.NOT_FOUND else response.json()["Entries"] or ():
+        key = entry["FullPath"].removeprefix(f"/buckets/{BUCKET}/")
+        is_folder = entry["Mode"] >> 31  # Go's fs.ModeDir
+        objects |= list_objects(cluster, key) if is_folder else {key: entry["Mtime"]}
+    return objects

@@ -140,5 +140,9 @@ def test_write_interrupted_by_primary_node_failure_completes_on_new_primary(prog
     progress.run_through(steps.kill_node)
 
 
+def test_lost_cluster_is_restored_to_point_in_time_under_same_name(progress: DemoProgress) -> None:
+    progress.run_through(steps.restore)
+
+
 def test_deletion_drops_only_owned_objects(progress: DemoProgress) -> None:
     progress.run_through(steps.delete)

@@ -62,6 +62,10 @@ class PostgresTenant:
     def get(self, resource: str) -> Any:
         return json.loads(self.kubectl("get", resource, "--output=json"))
 
+    def condition(self, resource: str, type_: str = "Ready") -> Any:
+        (found,) = (each for each in self.get(resource)["status"]["conditions"] if each["type"] == type_)
+        return found
+
     def patch_spec(self, resource: str, **spec: object) -> None:
         self.kubectl("patch", resource, "--type=merge", f"--patch={json.dumps({'spec': spec})}")
 

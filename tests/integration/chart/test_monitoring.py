@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -11,12 +10,10 @@ import pytest
 import yaml
 
 from freehold.kube.sharding import SHARD_COUNT
-from freehold_devstack.base import prerequisites
 from release.generate.dashboards import DASHBOARDS, NON_FAILURE_REASONS
 from tests.harness.paths import ROOT
-from tests.harness.processes.chart import CHART
+from tests.harness.processes.promtool import ALERTS, evaluate, promtool
 
-ALERTS = CHART / "files/alerts.yaml"
 RULES = [rule for group in yaml.safe_load(ALERTS.read_text())["groups"] for rule in group["rules"]]
 CASES = yaml.safe_load(Path(__file__).with_name("monitoring_cases.yaml").read_text())
 PANELS = {
@@ -27,41 +24,6 @@ PANELS = {
 }
 TARGET_LABELS = {"namespace", "pod", "container"}
 """Labels that the Prometheus operator adds to every scraped series."""
-
-
-def promtool(*arguments: str | Path) -> None:
-    """Run promtool. It is installed with apt, so callers need the `root` marker."""
-    result = subprocess.run((prerequisites.ensure_promtool(), *arguments), capture_output=True, text=True, check=False)
-    assert result.returncode == 0, result.stdout + result.stderr
-
-
-def evaluate(folder: Path, *cases: tuple[dict[str, str], dict[str, float | None]]) -> None:
-    """Assert query results after three hours of series with one sample per minute. None expects no data."""
-    tests = [
-        {
-            "interval": "1m",
-            "input_series": [
-                {
-                    "series": name if "namespace=" in name else name.replace("{", '{namespace="freehold",'),
-                    "values": values,
-                }
-                for name, values in series.items()
-            ],
-            "promql_expr_test": [
-                {
-                    "expr": query,
-                    "eval_time": "3h",
-                    "exp_samples": [] if value is None else [{"labels": "{}", "value": value}],
-                }
-                for query, value in expected.items()
-            ],
-        }
-        for series, expected in cases
-    ]
-    (folder / "test.yaml").write_text(
-        yaml.safe_dump({"rule_files": [str(ALERTS)], "evaluation_interval": "5m", "tests": tests})
-    )
-    promtool("test", "rules", folder / "test.yaml")
 
 
 def test_queries_use_only_registered_metrics_and_labels() -> None:

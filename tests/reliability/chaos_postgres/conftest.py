@@ -26,6 +26,7 @@ def team(demo: PostgresDemo) -> PostgresTenant:
     cluster, database = team.apply_cluster("main"), team.apply_database("shop", "main")
     team.wait_for_reason(cluster, "ProvisionerNotInstalled")
     demo.run_step(steps.install_cloudnativepg)
+    demo.run_step(steps.install_backup_plugin)
     team.wait_ready(cluster, database)
     team.insert_test_data("shop")
     return team

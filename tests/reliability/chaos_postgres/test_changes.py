@@ -19,7 +19,7 @@ def test_cluster_scales_out_switches_over_and_scales_in(team: PostgresTenant) ->
     team.patch_spec(CLUSTER, instances=2)
     team.wait_ready(CLUSTER)
     assert query_primary(team, "SELECT application_name FROM pg_stat_replication") == "main-2"
-    team.wait_for_field("configmap/shop-shop-config", ".data.CLUSTER_RO_ENDPOINT", "main-ro.team.svc")
+    team.wait_for_field("configmap/shop-shop-config", ".data.CLUSTER_RO_ENDPOINT", "main-ro.data.svc")
     standby = team.demo.login(team.namespace, "shop-shop", "rw", "CLUSTER_RO_ENDPOINT")
     assert team.query(standby, "SELECT pg_is_in_recovery(), count(*) FROM items") == "t|1"
 
@@ -31,6 +31,28 @@ def test_cluster_scales_out_switches_over_and_scales_in(team: PostgresTenant) ->
     team.patch_spec(CLUSTER, instances=1)
     team.wait_ready(CLUSTER)
     assert team.get(CNPG_CLUSTER)["status"]["instanceNames"] == ["main-2"]
+    assert team.has_test_data("shop")
+
+
+def test_read_only_pooler_serves_reads_from_standby(team: PostgresTenant) -> None:
+    team.demo.checkpoint(team.namespace, "main")
+    team.patch_spec(CLUSTER, instances=2, connectionPooler={"enabled": True, "readOnly": True})
+    team.wait_ready(CLUSTER)
+    team.wait_for_field("configmap/shop-shop-config", ".data.CLUSTER_POOLER_RO_ENDPOINT", "main-pooler-ro.data.svc")
+    login = team.demo.login(team.namespace, "shop-shop", "rw", "CLUSTER_POOLER_RO_ENDPOINT")
+    assert team.query(login, "SELECT pg_is_in_recovery(), name FROM items") == "t|teapot"
+    assert "read-only transaction" in team.demo.sql_error(login, "DELETE FROM items")
+    team.patch_spec(CLUSTER, instances=1, connectionPooler=None)
+    team.wait_ready(CLUSTER)
+
+
+def test_volume_has_grown_without_restart_when_ready(team: PostgresTenant) -> None:
+    started = query_primary(team, START_TIME_QUERY)
+    team.patch_spec(CLUSTER, storage="2Gi")
+    team.wait_ready(CLUSTER)
+    claim = team.get(f"persistentvolumeclaim/{team.get(CLUSTER)['status']['currentPrimary']}")
+    assert claim["status"]["capacity"] == {"storage": "2Gi"}
+    assert query_primary(team, START_TIME_QUERY) == started
     assert team.has_test_data("shop")
 
 

@@ -95,8 +95,7 @@ def test_changes_are_not_ready_while_cloudnativepg_is_stopped(team: PostgresTena
         )
         assert "timed out" in output
         for resource in (cluster, database):
-            (ready,) = (each for each in team.get(resource)["status"]["conditions"] if each["type"] == "Ready")
-            assert ready["status"] == "False", resource
+            assert team.condition(resource)["status"] == "False", resource
         assert team.has_test_data("shop")
     team.wait_ready(cluster, database)
     assert team.demo.sql(team.login("patient", "rw"), "SHOW work_mem") == "5MB"

@@ -10,13 +10,16 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+import yaml
+
 from freehold.api.resource import ResourceType
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound, NotServed
-from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Object
+from freehold.kube.objects import Object
 from freehold.postgres.api.children import CNPG_CLUSTERS, MANAGED_BY_LABELS, OBJECT_STORES
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.addons import barman
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
@@ -125,20 +128,8 @@ class ClusterTenant:
         self.control_plane.kubectl("delete", plural, name, *scope, "--wait=false", *options)
 
     def install_object_stores(self) -> None:
-        """Install an ObjectStore CRD for the Barman plugin, reusing the Cluster's identical Barman schema."""
-        path = OBJECT_STORES
-        backup = self.wait_for(CUSTOM_RESOURCE_DEFINITIONS, CNPG_CLUSTERS.crd_name).spec["versions"][0]["schema"][
-            "openAPIV3Schema"
-        ]
-        backup = backup["properties"]["spec"]["properties"]["backup"]["properties"]
-        fields = {"configuration": backup["barmanObjectStore"], "retentionPolicy": backup["retentionPolicy"]}
-        schema = {
-            "openAPIV3Schema": {"type": "object", "properties": {"spec": {"type": "object", "properties": fields}}}
-        }
-        names = {"kind": path.kind, "plural": path.plural, "singular": path.kind.lower()}
-        version = {"name": path.version, "served": True, "storage": True, "schema": schema}
-        spec = {"group": path.group, "scope": "Namespaced", "names": names, "versions": [version]}
-        self.apply(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name, spec=spec)
+        """Install the ObjectStore CRD of the Barman Cloud plugin."""
+        self.control_plane.api.apply(yaml.safe_load(barman.object_store_crd().read_text()))
 
     def forbid_writes(self) -> None:
         """Deny all controller writes to core and CloudNativePG objects in this namespace, including no-op writes."""

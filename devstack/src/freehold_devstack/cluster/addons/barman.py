@@ -14,7 +14,9 @@ from freehold_devstack.build.gomodule import MODULES_DIR, GoModule
 from freehold_devstack.cluster import cnpg_images, images
 from freehold_devstack.cluster.images import Image, Layer
 
-MODULE = GoModule(MODULES_DIR / "barman", "Barman Cloud plugin", "github.com/cloudnative-pg/plugin-barman-cloud", ("tool",))
+MODULE = GoModule(
+    MODULES_DIR / "barman", "Barman Cloud plugin", "github.com/cloudnative-pg/plugin-barman-cloud", ("tool",)
+)
 
 OPERATOR_IMAGE = f"{cnpg_images.REGISTRY}/plugin-barman-cloud:v{MODULE.version}"
 SIDECAR_IMAGE = f"{cnpg_images.REGISTRY}/plugin-barman-cloud-sidecar:v{MODULE.version}"

@@ -93,7 +93,9 @@ class Provisioner:
             "claimRef": {key: metadata[key] for key in ("namespace", "name", "uid")},
             "hostPath": {"path": str(VOLUMES / folder.name), "type": "Directory"},
         }
-        self.api.create({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": folder.name}, "spec": spec})
+        self.api.create(
+            {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": folder.name}, "spec": spec}
+        )
 
     def _expand(self, claim: Manifest) -> None:
         capacity = {"capacity": _requested(claim)}

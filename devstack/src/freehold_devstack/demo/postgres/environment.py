@@ -79,6 +79,29 @@ class PostgresDemo(BaseDemo):
         """Force a checkpoint, so that the next base backup does not wait minutes for a spread checkpoint."""
         self.sql(self.superuser(namespace, cluster), "CHECKPOINT")
 
+    def current_time(self, login: PsqlLogin) -> str:
+        """Return the server's time in the format of a recovery target."""
+        return self.sql(login, "SELECT to_json(now()) #>> '{}'")
+
+    def archive_wal(self, superuser: PsqlLogin) -> None:
+        """Wait until all committed changes are in object storage. By default this happens every five minutes."""
+        segment = self.sql(superuser, "SELECT pg_walfile_name(pg_switch_wal() - 1)")
+        last = "SELECT last_archived_wal FROM pg_stat_archiver"
+        self.wait_for(lambda: self.sql(superuser, last) >= segment, TIMEOUT_SECONDS, f"{segment} to be archived")
+
+    def wait_for_backup(self, namespace: str, cluster: str) -> str:
+        """Wait until a PostgresCluster has a backup in object storage, and return the name of its archive.
+
+        Raises:
+            ExpectationError: The wait timed out.
+        """
+        resource = f"postgrescluster/{cluster}"
+        self.run(
+            f"kubectl wait {resource} --namespace {namespace} --for=condition=BackupReady --timeout={TIMEOUT_SECONDS}s"
+        )
+        status = self.kubectl_json("get", resource, f"--namespace={namespace}")["status"]
+        return str(status["backupStatus"]["objectStore"]["serverName"])
+
     def wait_ready(self, namespace: str, *resources: str) -> None:
         """Wait until the resources are Ready at their current generation.
 
@@ -130,7 +153,9 @@ def start_postgres_demo(screen: Screen, name: str | None = None, *, keep: bool =
         DevstackError: A prerequisite is missing, a build failed, or a component did not start.
     """
     prerequisites.ensure(Tier.CLUSTER)
-    with screen.step("Build Kubernetes, CoreDNS, and the images of CloudNativePG, its backup plugin and Freehold, once"):
+    with screen.step(
+        "Build Kubernetes, CoreDNS, and the images of CloudNativePG, its backup plugin and Freehold, once"
+    ):
         programs.ensure()
         dns.ensure_coredns()
         conda.SEAWEEDFS.ensure()

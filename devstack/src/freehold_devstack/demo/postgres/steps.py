@@ -1,7 +1,10 @@
 """The steps of the PostgreSQL demo. Each step checks the result that it shows."""
 
+import json
 from collections.abc import Callable
 from dataclasses import replace
+
+import yaml
 
 from freehold_devstack.cluster.addons import object_storage
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
@@ -146,6 +149,57 @@ def kill_node(demo: PostgresDemo) -> None:
     _expect_standbys(demo)
 
 
+def restore(demo: PostgresDemo) -> None:
+    """Lose the cluster, and restore it to a point in time under the same name"""
+    demo.screen.explain("The first backup was taken when the cluster was created:")
+    archive = demo.wait_for_backup("data", "orders")
+    demo.run("kubectl get postgrescluster/orders --namespace data")
+    superuser = demo.superuser("data", "orders")
+    demo.show_sql(superuser, "CREATE ROLE contractor LOGIN PASSWORD 'known'")
+    _run_as_application(demo, "INSERT INTO items (name) VALUES ('saucer')")
+    application = demo.login("shop", "app-catalog", "rw")
+    rows, target = demo.sql(application, "TABLE items"), demo.current_time(superuser)
+    demo.screen.explain(f"After {target}, the rows are deleted by mistake, and then the cluster with its volumes:")
+    _run_as_application(demo, "DELETE FROM items")
+    demo.archive_wal(superuser)
+    demo.run(f"kubectl delete -f cluster.yaml --timeout={TIMEOUT_SECONDS}s")
+    demo.wait_for(
+        lambda: not demo.kubectl_json("get", "pods,persistentvolumeclaims", "--namespace=data")["items"],
+        TIMEOUT_SECONDS,
+        "the servers and their volumes to be deleted",
+    )
+    archived = object_storage.list_objects(demo.cluster, f"data/{archive}")
+
+    manifest = yaml.safe_load((demo.folder / "cluster.yaml").read_text())
+    source = {"objectStorage": {"serverName": archive}, "recoveryTarget": {"type": "time", "value": target}}
+    manifest["spec"]["bootstrapFrom"] = source
+    (demo.folder / "restored.yaml").write_text(yaml.safe_dump(manifest, sort_keys=False))
+    demo.screen.explain("restored.yaml is the same manifest with one more field:")
+    demo.screen.output(yaml.safe_dump({"bootstrapFrom": source}))
+    demo.run("kubectl apply -f restored.yaml")
+    demo.wait_ready("data", "postgrescluster/orders")
+    demo.screen.explain(
+        "All restored logins are disabled. The shop team adopts its databases, and gets its logins back:"
+    )
+    adopt = [{"op": "add", "path": f"/spec/databases/{index}/adoptionPolicy", "value": "adopt"} for index in (0, 1)]
+    demo.run(f"kubectl patch postgresdatabase/app --namespace shop --type json --patch '{json.dumps(adopt)}'")
+    demo.wait_ready("shop", "postgresdatabase/app")
+    application = demo.login("shop", "app-catalog", "rw")
+    demo.show_sql(application, "SELECT * FROM items")
+    demo.expect("saucer" in rows and demo.sql(application, "TABLE items") == rows, f"the rows as they were at {target}")
+    for stale in (superuser, replace(superuser, user="contractor", password="known")):  # noqa: S106
+        demo.expect("password authentication failed" in demo.sql_error(stale), f"the old login of {stale.user} to fail")
+
+    demo.screen.explain("The restored cluster is backed up to a new archive, and the old one is unchanged:")
+    new_archive = demo.wait_for_backup("data", "orders")
+    demo.screen.output(f"{archive}\n{new_archive}")
+    demo.expect(
+        any("/base/" in key for key in object_storage.list_objects(demo.cluster, f"data/{new_archive}")),
+        "a base backup in the new archive",
+    )
+    demo.expect(object_storage.list_objects(demo.cluster, f"data/{archive}") == archived, "an unchanged old archive")
+
+
 def delete(demo: PostgresDemo) -> None:
     """Delete the resources, which drops only the owned objects"""
     superuser = demo.superuser("data", "orders")
@@ -189,6 +243,7 @@ STEPS: tuple[Step, ...] = (
     correct_drift,
     scale,
     kill_node,
+    restore,
     delete,
 )
 """All steps. Each depends on the previous ones."""

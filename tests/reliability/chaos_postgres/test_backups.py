@@ -1,0 +1,152 @@
+"""Backups and restores with the Barman Cloud plugin, an S3 server and volume snapshots."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+import urllib3
+import yaml
+
+from freehold_devstack.cluster import cnpg_images
+from freehold_devstack.cluster.addons import object_storage
+from freehold_devstack.demo.base import SYSTEM_NAMESPACE
+from freehold_devstack.demo.postgres.environment import MANIFESTS, TIMEOUT_SECONDS
+from tests.harness.processes.postgres_tenant import WRONG_PASSWORD, PostgresTenant
+from tests.harness.processes.promtool import evaluate
+
+BACKUP = {"enabled": True, "schedule": "0 2 * * *"}
+FIRING_ALERTS = 'count(ALERTS{alertname="FreeholdPostgresBackupFailing", alertstate="firing"})'
+
+
+def apply_class(team: PostgresTenant, name: str, **backup: object) -> dict[str, str]:
+    """Apply the demo's class with further backup settings, and return the field that selects it in a cluster."""
+    manifest = yaml.safe_load((MANIFESTS / "class.yaml").read_text())
+    manifest["metadata"]["name"] = name
+    manifest["spec"]["cnpg"]["backup"] |= backup
+    team.kubectl("apply", "-f", "-", manifest=manifest)
+    return {"class": name}
+
+
+def archived_objects(team: PostgresTenant, archive: str) -> dict[str, str]:
+    return object_storage.list_objects(team.demo.cluster, f"{team.namespace}/{archive}")
+
+
+def read_marks(team: PostgresTenant, cluster: str) -> list[str]:
+    return team.query(team.superuser(cluster), "TABLE marks").split()
+
+
+def write_mark(team: PostgresTenant, cluster: str, mark: str) -> None:
+    statements = f"CREATE TABLE IF NOT EXISTS marks (name text); INSERT INTO marks VALUES ('{mark}')"  # noqa: S608
+    team.query(team.superuser(cluster), statements)
+
+
+def backup_ready_series(team: PostgresTenant, cluster: str) -> dict[str, float]:
+    """Scrape the controller, and return a cluster's series with the labels that Prometheus would add."""
+    selector = "--selector=app.kubernetes.io/component=postgres"
+    (pod,) = team.demo.kubectl_json("get", "pods", f"--namespace={SYSTEM_NAMESPACE}", selector)["items"]
+    with team.demo.cluster.enter_network(), urllib3.PoolManager() as http:
+        text = http.request("GET", f"http://{pod['status']['podIP']}:8081/metrics", timeout=60).data.decode()
+    pattern = rf'^(freehold_postgres_backup_ready{{.*"{team.namespace}/{cluster}".*)}} (\S+)$'
+    return {f'{name},container="postgres"}}': float(value) for name, value in re.findall(pattern, text, re.MULTILINE)}
+
+
+def assert_alert(team: PostgresTenant, cluster: str, folder: Path, *, fires: bool) -> None:
+    """Assert the metric, and the result of the chart's alert if the metric keeps that value."""
+    team.demo.wait_for(
+        lambda: list(backup_ready_series(team, cluster).values()) == [0 if fires else 1], 60, "the metric to follow"
+    )
+    series = {name: f"{value}x180" for name, value in backup_ready_series(team, cluster).items()}
+    evaluate(folder, (series, {FIRING_ALERTS: 1 if fires else None}))
+
+
+@pytest.fixture(scope="module")
+def source(team: PostgresTenant) -> str:
+    """The cluster `source`, with a backup in object storage. Returns the name of its archive."""
+    team.wait_ready(team.apply_cluster("source", backup=BACKUP))
+    archive = team.demo.wait_for_backup(team.namespace, "source")
+    write_mark(team, "source", "first")
+    return archive
+
+
+@pytest.mark.usefixtures("source")
+def test_unreachable_bucket_shows_in_condition_event_metric_and_alert_and_heals(
+    team: PostgresTenant, tmp_path: Path
+) -> None:
+    cluster, superuser = "postgrescluster/source", team.superuser("source")
+    assert_alert(team, "source", tmp_path, fires=False)
+    team.demo.cluster.stop_component(object_storage.COMPONENT)
+    try:
+        write_mark(team, "source", "outage")
+        team.demo.sql(superuser, "SELECT pg_switch_wal()")
+        team.wait_for_reason(cluster, "ArchivingFailed", "BackupReady")
+        assert "check that the bucket" in team.condition(cluster, "BackupReady")["message"]
+        team.demo.wait_for(
+            lambda: "ArchivingFailed" in team.kubectl("events", f"--for={cluster}", "--types=Warning"), 60, "an Event"
+        )
+        assert_alert(team, "source", tmp_path, fires=True)
+    finally:
+        team.demo.cluster.start_component(object_storage.COMPONENT)
+    team.demo.archive_wal(superuser)
+    team.demo.wait_for_backup(team.namespace, "source")
+    assert_alert(team, "source", tmp_path, fires=False)
+
+
+def test_major_upgrade_starts_new_archive_and_both_archives_can_be_restored(team: PostgresTenant, source: str) -> None:
+    demo, cluster = team.demo, "postgrescluster/source"
+    demo.cluster.add_images([cnpg_images.ensure_next_major()])
+    database = team.apply_database("ledger", "source")
+    team.wait_ready(database)
+    team.insert_test_data("ledger")
+    before = read_marks(team, "source")
+    demo.archive_wal(team.superuser("source"))
+    old_objects = archived_objects(team, source)
+
+    team.patch_spec(cluster, postgresVersion="18", postgresMajorUpgradeConfig={"allow": True})
+    team.wait_ready(cluster, database)
+    assert team.query(team.superuser("source"), "SHOW server_version").startswith("18.")
+    assert team.has_test_data("ledger")
+    upgraded = demo.wait_for_backup(team.namespace, "source")
+    assert list(team.get(cluster)["status"]["backupStatus"]["earlierArchives"]) == [source]
+    assert old_objects.items() <= archived_objects(team, source).items()
+    write_mark(team, "source", "upgraded")
+    demo.archive_wal(team.superuser("source"))
+
+    old = team.apply_cluster("old", bootstrapFrom={"objectStorage": {"serverName": source}})
+    new = team.apply_cluster("new", postgresVersion="18", bootstrapFrom={"objectStorage": {"serverName": upgraded}})
+    team.wait_ready(old, new)
+    assert (read_marks(team, "old"), read_marks(team, "new")) == (before, [*before, "upgraded"])
+    team.delete(old, new, database)
+
+
+def test_snapshot_is_restored_alone_and_with_wal_archive(team: PostgresTenant) -> None:
+    demo, both = team.demo, apply_class(team, "snapshots", volumeSnapshot={})
+    cluster = team.apply_cluster("frozen", backup=BACKUP, **both)
+    team.wait_ready(cluster)
+    archive = demo.wait_for_backup(team.namespace, "frozen")
+    superuser = team.superuser("frozen")
+
+    def snapshots() -> set[str]:
+        listed = team.get("backups.postgresql.cnpg.io")["items"]
+        completed = (each["status"] for each in listed if each.get("status", {}).get("phase") == "completed")
+        return {part["name"] for each in completed for part in each.get("snapshotBackupStatus", {}).get("elements", ())}
+
+    first = snapshots()
+    write_mark(team, "frozen", "snapshot")
+    team.kubectl("annotate", cluster, "freehold.dev/backup=please")
+    demo.wait_for(lambda: snapshots() > first, TIMEOUT_SECONDS, "another snapshot")
+    (snapshot,) = snapshots() - first
+    write_mark(team, "frozen", "archived")
+    target = {"type": "time", "value": demo.current_time(superuser)}
+    write_mark(team, "frozen", "late")
+    demo.archive_wal(superuser)
+
+    alone = team.apply_cluster("alone", bootstrapFrom={"volumeSnapshot": {"storage": snapshot}})
+    with_archive = {"storage": snapshot, "walArchive": {"serverName": archive}}
+    replayed = team.apply_cluster("replayed", bootstrapFrom={"volumeSnapshot": with_archive, "recoveryTarget": target})
+    team.wait_ready(alone, replayed)
+    assert (read_marks(team, "alone"), read_marks(team, "replayed")) == (["snapshot"], ["snapshot", "archived"])
+    assert WRONG_PASSWORD in demo.sql_error(replace(superuser, host=team.superuser("alone").host))
+    team.delete(alone, replayed, cluster)

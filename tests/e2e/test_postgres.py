@@ -114,7 +114,6 @@ def clone_cluster(demo: PostgresDemo) -> None:
         demo.login("shop", "app-catalog", "rw"),
         demo.login("shop", "app-analytics", "admin"),
     )
-    demo.checkpoint("data", "orders")
     cluster = team.apply_cluster("copy", bootstrapFrom={"cluster": {"name": "orders"}})
     database = team.apply_database("catalog", "copy", adoptionPolicy="adopt", deletionPolicy="Delete")
     team.wait_ready(database, cluster)

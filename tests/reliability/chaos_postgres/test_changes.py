@@ -15,7 +15,6 @@ def query_primary(team: PostgresTenant, query: str) -> str:
 
 
 def test_cluster_scales_out_switches_over_and_scales_in(team: PostgresTenant) -> None:
-    team.demo.checkpoint(team.namespace, "main")
     team.patch_spec(CLUSTER, instances=2)
     team.wait_ready(CLUSTER)
     assert query_primary(team, "SELECT application_name FROM pg_stat_replication") == "main-2"
@@ -35,7 +34,6 @@ def test_cluster_scales_out_switches_over_and_scales_in(team: PostgresTenant) ->
 
 
 def test_read_only_pooler_serves_reads_from_standby(team: PostgresTenant) -> None:
-    team.demo.checkpoint(team.namespace, "main")
     team.patch_spec(CLUSTER, instances=2, connectionPooler={"enabled": True, "readOnly": True})
     team.wait_ready(CLUSTER)
     team.wait_for_field("configmap/shop-shop-config", ".data.CLUSTER_POOLER_RO_ENDPOINT", "main-pooler-ro.data.svc")

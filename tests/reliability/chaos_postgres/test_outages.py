@@ -107,7 +107,6 @@ def test_restore_credential_reset_create_and_delete_survive_kill_after_each_writ
     objects = ("get", "claims,configmaps,secrets,clusters.postgresql.cnpg.io,databases.postgresql.cnpg.io", "-oname")
     names = "SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles ORDER BY 1"
     before = set(team.kubectl(*objects).split())
-    demo.checkpoint(team.namespace, "main")
     with killed_at_each_write(demo) as kills:
         cluster = team.apply_cluster(
             "copy", bootstrapFrom={"cluster": {"name": "main"}}, postgresqlConfig={"work_mem": "6MB"}

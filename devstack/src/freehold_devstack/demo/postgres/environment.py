@@ -75,10 +75,6 @@ class PostgresDemo(BaseDemo):
         self.screen.command(statement, prompt=f"{login.user}>")
         self.screen.output(self.sql(login, statement))
 
-    def checkpoint(self, namespace: str, cluster: str) -> None:
-        """Force a checkpoint, so that the next base backup does not wait minutes for a spread checkpoint."""
-        self.sql(self.superuser(namespace, cluster), "CHECKPOINT")
-
     def current_time(self, login: PsqlLogin) -> str:
         """Return the server's time in the format of a recovery target."""
         return self.sql(login, "SELECT to_json(now()) #>> '{}'")

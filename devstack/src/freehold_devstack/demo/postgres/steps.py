@@ -111,7 +111,6 @@ def correct_drift(demo: PostgresDemo) -> None:
 
 def scale(demo: PostgresDemo) -> None:
     """Add two standbys"""
-    demo.checkpoint("data", "orders")
     patch = '{"spec": {"instances": 3}}'
     demo.run(f"kubectl patch postgrescluster/orders --namespace data --type merge --patch '{patch}'")
     demo.wait_ready("data", "postgrescluster/orders")

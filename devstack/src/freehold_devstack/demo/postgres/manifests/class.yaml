@@ -8,6 +8,8 @@ spec:
     instances: 1
     storage: 1Gi
     postgresVersion: "17"
+    # By default, each backup and each new standby waits minutes for a spread checkpoint.
+    postgresqlConfig: {checkpoint_completion_target: "0"}
   cnpg:
     connectionPooler: {instances: 1}
     backup:

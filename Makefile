@@ -29,7 +29,7 @@ demo-cluster: $(READY) ## Run the demo with real nodes, images and cert-manager;
 	@$(BIN)/python -m freehold_devstack.demo --tier cluster
 
 .PHONY: demo-postgres
-demo-postgres: $(READY) ## Run a tour of PostgreSQL on CloudNativePG, with a failover; needs root and Go
+demo-postgres: $(READY) ## Run a tour of PostgreSQL on CloudNativePG, with a failover and a restore; needs root and Go
 	@$(BIN)/python -m freehold_devstack.demo.postgres
 
 .PHONY: demo-down
@@ -62,7 +62,7 @@ chaos: $(READY) ## Crash test: kill controllers at each request, and check that 
 	@$(BIN)/python -m tests.reliability.chaos --shard $(SHARD)
 
 .PHONY: chaos-postgres
-chaos-postgres: $(READY) ## Test real PostgreSQL servers under changes, outages and controller crashes; needs root and Go
+chaos-postgres: $(READY) ## Test real PostgreSQL servers under changes, restores, outages and controller crashes; needs root and Go
 	$(BIN)/pytest tests/reliability/chaos_postgres -v --durations=0
 
 SEED := $(shell date +%s)

@@ -2,6 +2,7 @@ module freehold.dev/devstack/barman
 
 go 1.26.4
 
+// Libraries have the versions of ../kubernetes/go.mod, so that their compiled packages are reused.
 tool github.com/cloudnative-pg/plugin-barman-cloud/cmd/manager
 
 require (

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field, replace
 import pytest
 
 from freehold_devstack.demo.postgres import steps
-from freehold_devstack.demo.postgres.environment import PostgresDemo, start_postgres_demo
+from freehold_devstack.demo.postgres.environment import WRONG_PASSWORD, PostgresDemo, start_postgres_demo
 from freehold_devstack.demo.postgres.steps import STEPS, Step
 from freehold_devstack.demo.screen import Screen
-from tests.harness.processes.postgres_tenant import WRONG_PASSWORD, PostgresTenant
+from tests.harness.processes.postgres_tenant import PostgresTenant
 
 ALLOWED_ROLES = {
     "TABLE visits; TABLE reports.daily": {"admin", "rw", "ro"},

@@ -11,8 +11,6 @@ from typing import Any
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo, PsqlLogin
 
-WRONG_PASSWORD = "password authentication failed"
-
 
 @dataclass(frozen=True)
 class PostgresTenant:

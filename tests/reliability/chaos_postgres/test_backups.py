@@ -13,8 +13,8 @@ import yaml
 from freehold_devstack.cluster import cnpg_images
 from freehold_devstack.cluster.addons import object_storage
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
-from freehold_devstack.demo.postgres.environment import MANIFESTS, TIMEOUT_SECONDS
-from tests.harness.processes.postgres_tenant import WRONG_PASSWORD, PostgresTenant
+from freehold_devstack.demo.postgres.environment import MANIFESTS, TIMEOUT_SECONDS, WRONG_PASSWORD
+from tests.harness.processes.postgres_tenant import PostgresTenant
 from tests.harness.processes.promtool import evaluate
 
 BACKUP = {"enabled": True, "schedule": "0 2 * * *"}

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS
-from tests.harness.processes.postgres_tenant import WRONG_PASSWORD, PostgresTenant
+from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, WRONG_PASSWORD
+from tests.harness.processes.postgres_tenant import PostgresTenant
 
 CLUSTER, CNPG_CLUSTER = "postgrescluster/main", "clusters.postgresql.cnpg.io/main"
 START_TIME_QUERY = "SELECT pg_postmaster_start_time()"

@@ -10,8 +10,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
-from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo
-from tests.harness.processes.postgres_tenant import WRONG_PASSWORD, PostgresTenant
+from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, WRONG_PASSWORD, PostgresDemo
+from tests.harness.processes.postgres_tenant import PostgresTenant
 from tests.reliability.chaos_postgres import crashing_controller
 
 CONTROLLER = "deployment/freehold-postgres"

@@ -28,6 +28,8 @@ CLIENT_POD = "psql"
 TIMEOUT_SECONDS = 300
 """Timeout of each wait."""
 
+WRONG_PASSWORD = "password authentication failed"  # noqa: S105 - PostgreSQL's error message
+
 
 @dataclass(frozen=True)
 class PsqlLogin:

@@ -1,14 +1,11 @@
 """The steps of the PostgreSQL demo. Each step checks the result that it shows."""
 
-import json
 from collections.abc import Callable
 from dataclasses import replace
 
-import yaml
-
 from freehold_devstack.cluster.addons import object_storage
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
-from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo
+from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, WRONG_PASSWORD, PostgresDemo
 
 Step = Callable[[PostgresDemo], None]
 
@@ -158,9 +155,12 @@ def restore(demo: PostgresDemo) -> None:
     _run_as_application(demo, "INSERT INTO items (name) VALUES ('saucer')")
     application = demo.login("shop", "app-catalog", "rw")
     rows, target = demo.sql(application, "TABLE items"), demo.current_time(superuser)
-    demo.screen.explain(f"After {target}, the rows are deleted by mistake, and then the cluster with its volumes:")
+    demo.screen.explain(f"After {target}, the rows are deleted by mistake:")
     _run_as_application(demo, "DELETE FROM items")
     demo.archive_wal(superuser)
+    demo.screen.explain("The shop team releases its databases and keeps its Secrets. Then the cluster is deleted:")
+    demo.run("kubectl annotate postgresdatabase/app --namespace shop freehold.dev/abandon-on-delete=true")
+    demo.run(f"kubectl delete -f databases.yaml --timeout={TIMEOUT_SECONDS}s")
     demo.run(f"kubectl delete -f cluster.yaml --timeout={TIMEOUT_SECONDS}s")
     demo.wait_for(
         lambda: not demo.kubectl_json("get", "pods,persistentvolumeclaims", "--namespace=data")["items"],
@@ -169,25 +169,20 @@ def restore(demo: PostgresDemo) -> None:
     )
     archived = object_storage.list_objects(demo.cluster, f"data/{archive}")
 
-    manifest = yaml.safe_load((demo.folder / "cluster.yaml").read_text())
-    source = {"objectStorage": {"serverName": archive}, "recoveryTarget": {"type": "time", "value": target}}
-    manifest["spec"]["bootstrapFrom"] = source
-    (demo.folder / "restored.yaml").write_text(yaml.safe_dump(manifest, sort_keys=False))
-    demo.screen.explain("restored.yaml is the same manifest with one more field:")
-    demo.screen.output(yaml.safe_dump({"bootstrapFrom": source}))
-    demo.run("kubectl apply -f restored.yaml")
+    manifest = (demo.folder / "restore.yaml").read_text().replace("ARCHIVE", archive).replace("TARGET", target)
+    (demo.folder / "restore.yaml").write_text(manifest)
+    demo.screen.command("cat restore.yaml")
+    demo.screen.output(manifest)
+    demo.run("kubectl apply -f restore.yaml")
     demo.wait_ready("data", "postgrescluster/orders")
-    demo.screen.explain(
-        "All restored logins are disabled. The shop team adopts its databases, and gets its logins back:"
-    )
-    adopt = [{"op": "add", "path": f"/spec/databases/{index}/adoptionPolicy", "value": "adopt"} for index in (0, 1)]
-    demo.run(f"kubectl patch postgresdatabase/app --namespace shop --type json --patch '{json.dumps(adopt)}'")
+    demo.screen.explain("All restored logins are disabled. The application's work again once its database is adopted:")
+    demo.expect(WRONG_PASSWORD in demo.sql_error(application), "the restored login of the application to fail")
+    demo.run("kubectl apply -f adopted-databases.yaml")
     demo.wait_ready("shop", "postgresdatabase/app")
-    application = demo.login("shop", "app-catalog", "rw")
-    demo.show_sql(application, "SELECT * FROM items")
+    _run_as_application(demo, "SELECT * FROM items")
     demo.expect("saucer" in rows and demo.sql(application, "TABLE items") == rows, f"the rows as they were at {target}")
     for stale in (superuser, replace(superuser, user="contractor", password="known")):  # noqa: S106
-        demo.expect("password authentication failed" in demo.sql_error(stale), f"the old login of {stale.user} to fail")
+        demo.expect(WRONG_PASSWORD in demo.sql_error(stale), f"the old login of {stale.user} to fail")
 
     demo.screen.explain("The restored cluster is backed up to a new archive, and the old one is unchanged:")
     new_archive = demo.wait_for_backup("data", "orders")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
+from datetime import datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -92,6 +93,45 @@ def test_unreachable_bucket_shows_in_condition_event_metric_and_alert_and_heals(
     team.demo.archive_wal(superuser)
     team.demo.wait_for_backup(team.namespace, "source")
     assert_alert(team, "source", tmp_path, fires=False)
+
+
+def test_restore_with_wrong_key_says_what_to_do_and_continues_with_right_key(team: PostgresTenant, source: str) -> None:
+    def set_key(key: str) -> None:
+        data = {"id": object_storage.ACCESS_KEY_ID, "key": key}
+        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "other-key"}, "stringData": data}
+        team.kubectl("apply", "-f", "-", manifest=secret)
+
+    set_key("wrong")
+    credentials = {
+        "accessKeyId": {"name": "other-key", "key": "id"},
+        "secretAccessKey": {"name": "other-key", "key": "key"},
+    }
+    store = {"destinationPath": "s3://backups", "endpointURL": object_storage.ENDPOINT, "s3Credentials": credentials}
+    team.demo.archive_wal(team.superuser("source"))
+    before = archived_objects(team, source)
+    bootstrap = {"objectStorage": {"serverName": source}}
+    cluster = team.apply_cluster(
+        "denied", bootstrapFrom=bootstrap, **apply_class(team, "other-key", barmanObjectStore=store)
+    )
+    team.wait_for_reason(cluster, "RestoreFailed")
+    assert "accepts the credentials" in team.condition(cluster)["message"]
+    set_key(object_storage.SECRET_ACCESS_KEY)
+    team.wait_ready(cluster)
+    assert read_marks(team, "denied") == read_marks(team, "source")
+    assert before.items() <= archived_objects(team, source).items()
+    assert not [key for key in archived_objects(team, source) if ".history" in key], "the restore started a timeline"
+    team.delete(cluster)
+
+
+def test_restore_to_time_before_first_backup_is_not_started(team: PostgresTenant, source: str) -> None:
+    first = team.get("postgrescluster/source")["status"]["backupStatus"]["firstRecoverabilityPoint"]
+    target = {"type": "time", "value": (datetime.fromisoformat(first) - timedelta(seconds=1)).isoformat()}
+    bootstrap = {"objectStorage": {"serverName": source}, "recoveryTarget": target}
+    cluster = team.apply_cluster("early", bootstrapFrom=bootstrap)
+    team.wait_for_reason(cluster, "RecoveryTargetTooEarly")
+    assert first in team.condition(cluster)["message"]
+    assert not team.kubectl("get", "clusters.postgresql.cnpg.io/early", "--ignore-not-found")
+    team.delete(cluster)
 
 
 def test_major_upgrade_starts_new_archive_and_both_archives_can_be_restored(team: PostgresTenant, source: str) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -64,12 +65,13 @@ def assert_alert(team: PostgresTenant, cluster: str, folder: Path, *, fires: boo
 
 
 @pytest.fixture(scope="module")
-def source(team: PostgresTenant) -> str:
-    """The cluster `source`, with a backup in object storage. Returns the name of its archive."""
+def source(team: PostgresTenant) -> Iterator[str]:
+    """The cluster `source`, with a backup in object storage. Yields the name of its archive."""
     team.wait_ready(team.apply_cluster("source", backup=BACKUP))
     archive = team.demo.wait_for_backup(team.namespace, "source")
     write_mark(team, "source", "first")
-    return archive
+    yield archive
+    team.delete("postgrescluster/source")
 
 
 @pytest.mark.usefixtures("source")
@@ -134,31 +136,35 @@ def test_restore_to_time_before_first_backup_is_not_started(team: PostgresTenant
     team.delete(cluster)
 
 
-def test_major_upgrade_starts_new_archive_and_both_archives_can_be_restored(team: PostgresTenant, source: str) -> None:
-    demo, cluster = team.demo, "postgrescluster/source"
-    demo.cluster.add_images([cnpg_images.ensure_next_major()])
-    database = team.apply_database("ledger", "source")
-    team.wait_ready(database)
-    team.insert_test_data("ledger")
-    before = read_marks(team, "source")
-    demo.archive_wal(team.superuser("source"))
-    old_objects = archived_objects(team, source)
-
-    team.patch_spec(cluster, postgresVersion="18", postgresMajorUpgradeConfig={"allow": True})
+def test_major_upgrade_starts_new_archive_and_both_archives_can_be_restored(team: PostgresTenant) -> None:
+    demo, images = team.demo, {major: cnpg_images.ensure_for_upgrade(major) for major in (17, 18)}
+    demo.cluster.add_images(images.values())
+    old, new = ({"postgresVersion": str(major), "postgresImage": each.reference} for major, each in images.items())
+    cluster, database = team.apply_cluster("moving", backup=BACKUP, **old), team.apply_database("ledger", "moving")
     team.wait_ready(cluster, database)
-    assert team.query(team.superuser("source"), "SHOW server_version").startswith("18.")
-    assert team.has_test_data("ledger")
-    upgraded = demo.wait_for_backup(team.namespace, "source")
-    assert list(team.get(cluster)["status"]["backupStatus"]["earlierArchives"]) == [source]
-    assert old_objects.items() <= archived_objects(team, source).items()
-    write_mark(team, "source", "upgraded")
-    demo.archive_wal(team.superuser("source"))
+    old_archive = demo.wait_for_backup(team.namespace, "moving")
+    team.insert_test_data("ledger")
+    write_mark(team, "moving", "before")
+    demo.archive_wal(team.superuser("moving"))
+    old_objects = archived_objects(team, old_archive)
 
-    old = team.apply_cluster("old", bootstrapFrom={"objectStorage": {"serverName": source}})
-    new = team.apply_cluster("new", postgresVersion="18", bootstrapFrom={"objectStorage": {"serverName": upgraded}})
-    team.wait_ready(old, new)
-    assert (read_marks(team, "old"), read_marks(team, "new")) == (before, [*before, "upgraded"])
-    team.delete(old, new, database)
+    team.patch_spec(cluster, postgresMajorUpgradeConfig={"allow": True}, **new)
+    team.wait_ready(cluster, database)
+    assert team.query(team.superuser("moving"), "SHOW server_version").startswith("18.")
+    assert team.has_test_data("ledger")
+    new_archive = demo.wait_for_backup(team.namespace, "moving")
+    assert list(team.get(cluster)["status"]["backupStatus"]["earlierArchives"]) == [old_archive]
+    assert old_objects.items() <= archived_objects(team, old_archive).items()
+    write_mark(team, "moving", "after")
+    demo.archive_wal(team.superuser("moving"))
+
+    restored = (
+        team.apply_cluster("old", bootstrapFrom={"objectStorage": {"serverName": old_archive}}, **old),
+        team.apply_cluster("new", bootstrapFrom={"objectStorage": {"serverName": new_archive}}, **new),
+    )
+    team.wait_ready(*restored)
+    assert (read_marks(team, "old"), read_marks(team, "new")) == (["before"], ["before", "after"])
+    team.delete(*restored, database, cluster)
 
 
 def test_snapshot_is_restored_alone_and_with_wal_archive(team: PostgresTenant) -> None:

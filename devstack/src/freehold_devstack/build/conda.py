@@ -151,16 +151,17 @@ KUBERNETES = CondaEnvironment(
     unused=("kubernetes-node",),
 )
 
-POSTGRESQL = {
-    major: CondaEnvironment(
-        f"postgresql-{major}",
-        f"PostgreSQL {major}",
-        (f"postgresql {major}.*",),
-        ("initdb", "pg_ctl", "postgres", "psql", "openssl"),
-    )
-    for major in (14, 18)
-}
+
+def _postgresql(major: int) -> CondaEnvironment:
+    programs = ("initdb", "pg_ctl", "postgres", "psql", "openssl")
+    return CondaEnvironment(f"postgresql-{major}", f"PostgreSQL {major}", (f"postgresql {major}.*",), programs)
+
+
+POSTGRESQL = {major: _postgresql(major) for major in (14, 18)}
 """The oldest and the newest supported PostgreSQL, by major version."""
+
+UPGRADE_POSTGRESQL = {major: _postgresql(major) for major in (17, 18)}
+"""The source and the target of the major upgrade on the cluster tier."""
 
 FLUX = CondaEnvironment("flux", "Flux", ("flux 2.8.*",), ("flux",))
 
@@ -169,7 +170,7 @@ SEAWEEDFS = CondaEnvironment("seaweedfs", "SeaweedFS", ("seaweedfs 4.18.*",), ("
 WITHOUT_ROOT = (KUBERNETES, *POSTGRESQL.values(), FLUX)
 """The environments of the tests that need no root."""
 
-ENVIRONMENTS = (*WITHOUT_ROOT, SEAWEEDFS)
+ENVIRONMENTS = (*WITHOUT_ROOT, UPGRADE_POSTGRESQL[17], SEAWEEDFS)
 
 
 class _Progress(rattler.InstallerReporter):

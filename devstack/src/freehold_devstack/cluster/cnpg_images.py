@@ -64,17 +64,19 @@ def ensure() -> list[Image]:
     ]
 
 
-def ensure_next_major() -> Image:
-    """Return the image of the next major version, for upgrades. Debian has only one, so this is conda-forge's.
+def ensure_for_upgrade(major: int) -> Image:
+    """Return an image with conda-forge's PostgreSQL 17 or 18.
+
+    Debian has only one major version, and conda-forge's 18 cannot restore the schema that Debian's 17 dumps.
 
     Raises:
         DownloadError: PostgreSQL could not be downloaded.
         BuildError: The build failed.
     """
-    environment, prefix = conda.POSTGRESQL[MAJOR + 1], Path("/opt/postgresql")
+    environment, prefix = conda.UPGRADE_POSTGRESQL[major], Path("/opt/postgresql")
     layer = Layer(
         lambda root: environment.install(root / prefix.relative_to("/"), run_from=prefix),
         inputs=tuple(environment.pins().values()),
         configuration=("--env", f"PATH={prefix}/bin:{IMAGE_PATH}"),
     )
-    return images.from_packages(f"{REGISTRY}/postgresql:{MAJOR + 1}", SERVER_RECIPE, layer)
+    return images.from_packages(f"{REGISTRY}/postgresql:{major}-minimal-trixie", SERVER_RECIPE, layer)

@@ -23,6 +23,11 @@ ACCESS_KEY_ID, SECRET_ACCESS_KEY = "devstack", "devstack-secret"
 _BUCKET_URL = f"http://{HUB_ADDRESS}:8888/buckets/{BUCKET}"
 """The bucket in SeaweedFS's file API, which needs no signature."""
 
+_WITH_PRIVATE_TMP = 'exec 3<"$0" && mount --bind "$1" /tmp && shift && exec /proc/self/fd/3 "$@"'
+"""Runs a program with a folder as its /tmp. SeaweedFS has sockets with fixed names there, which would connect the
+servers of different instances. The program is opened first, because it may be in /tmp itself.
+"""
+
 
 def start(cluster: Cluster) -> None:
     """Start the server, and create the bucket.
@@ -36,11 +41,9 @@ def start(cluster: Cluster) -> None:
     identity = {"name": ACCESS_KEY_ID, "credentials": [credentials], "actions": ["Read", "Write", "List"]}
     (folder / "s3.json").write_text(json.dumps({"identities": [identity]}))
     command = (
-        *(str(conda.SEAWEEDFS.ensure() / "bin/weed"), "server", f"-dir={folder}", f"-ip={HUB_ADDRESS}"),
+        *("unshare", "--mount", "--", "sh", "-c", _WITH_PRIVATE_TMP, str(conda.SEAWEEDFS.ensure() / "bin/weed")),
+        *(str(folder), "server", "-dir=/tmp", f"-ip={HUB_ADDRESS}", "-s3", "-s3.config=/tmp/s3.json"),
         *("-master.telemetry=false", "-master.volumeSizeLimitMB=256", "-volume.max=64"),
-        *("-s3", f"-s3.config={folder}/s3.json"),
-        # The default sockets are in /tmp, which all instances share. These are relative to the instance's folder.
-        *("-filer.localSocket=filer.socket", "-s3.localSocket=s3.socket"),
     )
     cluster.supervise(Component(COMPONENT, command))
 

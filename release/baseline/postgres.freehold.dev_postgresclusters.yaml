@@ -218,7 +218,6 @@ spec:
             - {rule: '!has(self.postgresImage) || !has(self.postgresVersion) || self.postgresImage.matches(''^[^@]*:'' + self.postgresVersion.split(''.'')[0] + ''([-._A-Za-z][^/@]*)?(@.*)?$'')'}
             - {rule: '!has(oldSelf.storage) || has(self.storage) && quantity(string(self.storage)).compareTo(quantity(string(oldSelf.storage))) >= 0'}
             - {rule: '!has(oldSelf.walStorage) || has(self.walStorage) && quantity(string(self.walStorage)).compareTo(quantity(string(oldSelf.walStorage))) >= 0'}
-            - {rule: '!has(oldSelf.postgresVersion) || has(self.postgresVersion) && int(self.postgresVersion.split(''.'')[0]) >= int(oldSelf.postgresVersion.split(''.'')[0])'}
             - {rule: has(self.bootstrapFrom) == has(oldSelf.bootstrapFrom)}
             - {rule: has(self.passwordConfig) == has(oldSelf.passwordConfig)}
           status:
@@ -430,6 +429,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - {rule: 'size(self.metadata.name) <= 50 && self.metadata.name.matches(''^[a-z]([-a-z0-9]*[a-z0-9])?$'')'}
+        - {rule: '!has(oldSelf.spec.postgresVersion) || has(self.spec.postgresVersion) && (int(self.spec.postgresVersion.split(''.'')[0]) >= int(oldSelf.spec.postgresVersion.split(''.'')[0]) || has(oldSelf.status) && has(oldSelf.status.currentPgVersion) && self.spec.postgresVersion.split(''.'')[0] == oldSelf.status.currentPgVersion)'}
     selectableFields:
     - {jsonPath: .spec.class}
     served: true

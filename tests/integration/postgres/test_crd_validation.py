@@ -264,6 +264,17 @@ def test_every_type_of_storage_credentials_is_accepted(control_plane: ControlPla
     assert _dry_run_errors(control_plane, "create", "default", manifests) == ""
 
 
+def test_version_can_return_to_that_of_the_data(control_plane: ControlPlane, namespace: str) -> None:
+    def manifest(version: str) -> str:
+        return _manifest(CLUSTER, "orders", {"class": "standard", "postgresVersion": version})
+
+    control_plane.kubectl("create", "-n", namespace, "-f", "-", input=manifest("18"))
+    path = control_plane.api.path("postgres.freehold.dev/v1alpha1", CLUSTER, namespace, "orders")
+    control_plane.api.patch(f"{path}/status", {"status": {"currentPgVersion": "17"}})
+    assert _dry_run_errors(control_plane, "replace", namespace, [manifest("17.6")]) == ""
+    assert "older major version" in _dry_run_errors(control_plane, "replace", namespace, [manifest("16")])
+
+
 def test_bootstrap_source_cannot_be_added_to_existing_cluster(control_plane: ControlPlane, namespace: str) -> None:
     manifest = _manifest(CLUSTER, "orders", _spec(CLUSTER, RESTORE, REMOVE))
     control_plane.kubectl("create", "-n", namespace, "-f", "-", input=manifest)

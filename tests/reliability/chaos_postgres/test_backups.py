@@ -136,7 +136,7 @@ def test_restore_to_time_before_first_backup_is_not_started(team: PostgresTenant
     team.delete(cluster)
 
 
-def test_major_upgrade_starts_new_archive_and_both_archives_can_be_restored(team: PostgresTenant) -> None:
+def test_major_upgrade_is_rolled_back_and_repeated_and_both_versions_are_restored(team: PostgresTenant) -> None:
     demo, images = team.demo, {major: cnpg_images.ensure_for_upgrade(major) for major in (17, 18)}
     demo.cluster.add_images(images.values())
     old, new = ({"postgresVersion": str(major), "postgresImage": each.reference} for major, each in images.items())
@@ -148,7 +148,17 @@ def test_major_upgrade_starts_new_archive_and_both_archives_can_be_restored(team
     demo.archive_wal(team.superuser("moving"))
     old_objects = archived_objects(team, old_archive)
 
+    # pg_upgrade rejects a column of this type.
+    demo.sql(team.superuser("moving"), "CREATE TABLE obstacle (name regproc)")
     team.patch_spec(cluster, postgresMajorUpgradeConfig={"allow": True}, **new)
+    team.wait_for_reason(cluster, "MajorUpgradeFailed")
+    team.patch_spec(cluster, **old)
+    team.wait_ready(cluster)
+    team.query(team.superuser("moving"), "DROP TABLE obstacle")
+    write_mark(team, "moving", "rollback")
+    demo.archive_wal(team.superuser("moving"))
+
+    team.patch_spec(cluster, **new)
     team.wait_ready(cluster, database)
     assert team.query(team.superuser("moving"), "SHOW server_version").startswith("18.")
     assert team.has_test_data("ledger")
@@ -163,7 +173,8 @@ def test_major_upgrade_starts_new_archive_and_both_archives_can_be_restored(team
         team.apply_cluster("new", bootstrapFrom={"objectStorage": {"serverName": new_archive}}, **new),
     )
     team.wait_ready(*restored)
-    assert (read_marks(team, "old"), read_marks(team, "new")) == (["before"], ["before", "after"])
+    assert read_marks(team, "old") == ["before", "rollback"]
+    assert read_marks(team, "new") == ["before", "rollback", "after"]
     team.delete(*restored, database, cluster)
 
 

@@ -156,7 +156,7 @@ class Resource:
         status: Status model, or None if the kind has no status subresource.
         columns: Printer columns after NAME.
         rules: CEL rules on the spec, in addition to those derived from its fields.
-        name_rules: CEL rules on `self.metadata.name`.
+        root_rules: CEL rules on the whole resource, which can read `metadata.name` and the status.
         selectable: JSONPaths that field selectors may use (Kubernetes 1.31 and later).
         field_notes: Pairs of a spec field and a sentence that is appended to its description.
         labels: Labels of the CustomResourceDefinition, as pairs of key and value.
@@ -168,7 +168,7 @@ class Resource:
     short_names: tuple[str, ...] = ()
     columns: tuple[PrinterColumn, ...] = (AGE,)
     rules: tuple[Rule, ...] = ()
-    name_rules: tuple[Rule, ...] = ()
+    root_rules: tuple[Rule, ...] = ()
     categories: tuple[str, ...] = ("freehold",)
     selectable: tuple[str, ...] = ()
     field_notes: tuple[tuple[str, str], ...] = ()

@@ -48,7 +48,7 @@ def build_crd(resource: Resource) -> dict[str, Any]:
         version["subresources"] = {"status": {}}
     description = cleandoc(resource.spec.__doc__ or "")
     root: dict[str, Any] = {"type": "object", "description": description, "required": ["spec"], "properties": top}
-    _add_rules(root, resource.name_rules)
+    _add_rules(root, resource.root_rules)
     version["schema"] = {"openAPIV3Schema": _without_empty(root)}
     return {
         "apiVersion": "apiextensions.k8s.io/v1",

@@ -61,6 +61,8 @@ async def reconcile_cnpg_cluster(ctx: ClusterReconcileContext) -> None:
         raise ReconcileError("StorageCannotShrink", "; ".join(errors))
     if (upgrade := _record_upgrade(ctx, result.live)) and upgrade.blocker:
         raise ReconcileError(upgrade.blocker.value, str(upgrade))
+    if upgrade:
+        await _check_upgrade_job(ctx, result.live, upgrade)
     await restore.check_restore_job(ctx, result.live)
     ctx.status.set_true(PROVISIONED, "ClusterUpToDate", "the CloudNativePG Cluster is up to date")
 
@@ -130,6 +132,17 @@ def _record_upgrade(ctx: ClusterReconcileContext, live: Object) -> MajorVersionC
     history = update_upgrade_history(before, upgrade, cluster.data_major_version(live), now)
     ctx.status.update(postgres_major_upgrade_status=list(history) or None)
     return upgrade
+
+
+async def _check_upgrade_job(ctx: ClusterReconcileContext, live: Object, upgrade: MajorVersionChange) -> None:
+    """Raise `ReconcileError` if pg_upgrade has failed. CloudNativePG neither retries it nor changes its phase."""
+    if job := await ctx.failed_job(f"{live.status.get('currentPrimary')}-major-upgrade"):
+        message = (
+            f"spec.postgresVersion: the upgrade to PostgreSQL {upgrade.to} failed, and all instances are stopped; see "
+            f"`kubectl -n {live.namespace} logs job/{job.name}`. To start them again, set postgresVersion and any "
+            f"postgresImage back to {upgrade.from_}"
+        )
+        raise ReconcileError("MajorUpgradeFailed", message)
 
 
 async def apply_parameters(ctx: ClusterReconcileContext) -> None:
@@ -210,6 +223,9 @@ def update_upgrade_history(
         return kept
     if last.phase == "Upgrading" and str(major) == last.target_pg_version:
         last = last.model_copy(update={"phase": "Completed", "completed_at": now})
+    elif last.phase == "Upgrading" and str(major) == last.source_pg_version:
+        # The upgrade was rolled back.
+        last = last.model_copy(update={"phase": "Failed"})
     return (*kept, last)
 
 

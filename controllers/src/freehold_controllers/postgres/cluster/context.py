@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import Key, Object
-from freehold.postgres.api.children import ChildOwner
+from freehold.postgres.api.children import JOBS, ChildOwner, controller_of
 from freehold.postgres.api.cluster import PostgresClusterSpec, PostgresClusterStatus
 from freehold.postgres.api.common import CLUSTERS, ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
@@ -20,6 +20,9 @@ from freehold_controllers.postgres.children import ChildClient, OwnershipStrateg
 from freehold_controllers.postgres.context import PostgresDependencies
 from freehold_controllers.postgres.status import PostgresStatusWriter
 from freehold_controllers.runtime.worker import ReconcileOutcome
+
+_JOB_POLL_INTERVAL = timedelta(seconds=15)
+"""Jobs are not watched, and the Cluster does not change when an attempt of a Job fails."""
 
 
 class ClusterReconcileContext:
@@ -112,6 +115,16 @@ class ClusterReconcileContext:
             await self.claim.record_instance(
                 "adopted" if adopted or older else "created", live.uid, self.deps.manager, live.created
             )
+
+    async def failed_job(self, name: str) -> Object | None:
+        """Return a Job of the Cluster if an attempt has failed and none has succeeded. Schedule another check."""
+        live = self.require_owned_cluster()
+        self.requeue_after(_JOB_POLL_INTERVAL)
+        job = await self.children.get(JOBS, name, live.namespace)
+        # The Job of a deleted Cluster with the same name remains until it is garbage-collected.
+        if job is None or (controller_of(job) or {}).get("uid") != live.uid:
+            return None
+        return job if job.status.get("failed") and not job.status.get("succeeded") else None
 
     def requeue_after(self, delay: timedelta) -> None:
         """Reconcile again just after `delay` at the latest."""

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import asyncio
-from datetime import timedelta
 
 from freehold.kube.objects import Object
-from freehold.postgres.api.children import CNPG_CLUSTERS, JOBS, OBJECT_STORES, controller_of
+from freehold.postgres.api.children import CNPG_CLUSTERS, OBJECT_STORES
 from freehold.postgres.api.cluster import RestoreSource, RestoreStatus
 from freehold.postgres.api.recovery import BootstrapFrom, early_target_error
 from freehold.postgres.cnpg.backup_history import recovery_windows
@@ -24,9 +23,6 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext
 from freehold_controllers.postgres.database.cluster_context import PrimaryClient, get_primary_client
 from freehold_controllers.postgres.database.cnpg import CnpgCluster
-
-_JOB_POLL_INTERVAL = timedelta(seconds=15)
-"""Jobs are not watched, and the Cluster does not change until the last attempt of a Job has failed."""
 
 _JOB_SUFFIXES = {"objectStorage": "full-recovery", "volumeSnapshot": "snapshot-recovery", "cluster": "pgbasebackup"}
 """End of the name of the Job that CloudNativePG runs for each source (pkg/specs/jobs.go)."""
@@ -47,13 +43,8 @@ async def check_restore_job(ctx: ClusterReconcileContext, live: Object) -> None:
     source = ctx.resource.spec.get("bootstrapFrom")
     if not source or live.status.get("currentPrimary"):
         return
-    ctx.requeue_after(_JOB_POLL_INTERVAL)
     field = next(each for each in _JOB_SUFFIXES if source.get(each))
-    job = await ctx.children.get(JOBS, f"{live.name}-1-{_JOB_SUFFIXES[field]}", live.namespace)
-    # The Job of a deleted Cluster with the same name remains until it is garbage-collected.
-    if job is None or (controller_of(job) or {}).get("uid") != live.uid:
-        return
-    if job.status.get("failed") and not job.status.get("succeeded"):
+    if job := await ctx.failed_job(f"{live.name}-1-{_JOB_SUFFIXES[field]}"):
         kubectl = f"kubectl -n {live.namespace}"
         causes = (
             "that the bucket is reachable and accepts the credentials of the class, that serverName is the full name "

@@ -349,6 +349,16 @@ def _validate(spec: PostgresClusterSpec) -> tuple[str, ...]:
     return (*validation.settings_errors(spec, "spec"), *bootstrap_errors)
 
 
+_NO_DOWNGRADE = Rule(
+    "!has(oldSelf.spec.postgresVersion) || has(self.spec.postgresVersion) && ("
+    "int(self.spec.postgresVersion.split('.')[0]) >= int(oldSelf.spec.postgresVersion.split('.')[0]) || "
+    "has(oldSelf.status) && has(oldSelf.status.currentPgVersion) && "
+    "self.spec.postgresVersion.split('.')[0] == oldSelf.status.currentPgVersion)",
+    "postgresVersion cannot be removed or set to an older major version, except to status.currentPgVersion to cancel "
+    "an upgrade",
+    "spec.postgresVersion",
+)
+
 CLUSTER = CustomKind(
     resource=Resource(
         path=CLUSTERS,
@@ -366,18 +376,8 @@ CLUSTER = CustomKind(
             PrinterColumn("VERSION", ".status.currentPgVersion", priority=1),
             *LAST_COLUMNS,
         ),
-        rules=(
-            *SETTINGS_RULES,
-            grow_only_rule("storage"),
-            grow_only_rule("walStorage"),
-            Rule(
-                "!has(oldSelf.postgresVersion) || has(self.postgresVersion) && "
-                "int(self.postgresVersion.split('.')[0]) >= int(oldSelf.postgresVersion.split('.')[0])",
-                "postgresVersion cannot be removed or set to an older major version; keep it or use a newer version",
-                "postgresVersion",
-            ),
-        ),
-        name_rules=NAME_RULES,
+        rules=(*SETTINGS_RULES, grow_only_rule("storage"), grow_only_rule("walStorage")),
+        root_rules=(*NAME_RULES, _NO_DOWNGRADE),
         categories=CATEGORIES,
         selectable=(".spec.class",),
     ),

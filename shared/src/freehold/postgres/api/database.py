@@ -478,7 +478,7 @@ DATABASE = CustomKind(
             PHASE,
             *LAST_COLUMNS,
         ),
-        name_rules=NAME_RULES,
+        root_rules=NAME_RULES,
         categories=CATEGORIES,
         selectable=(".spec.clusterRef.name", ".spec.clusterRef.namespace"),
         labels=(("servicebinding.io/provisioned-service", "true"),),

@@ -135,6 +135,22 @@ async def test_impossible_restore_creates_no_cluster(
     assert full_cluster.condition("Ready", name="copy").startswith(f"False {expected or 'CNPG'}")
 
 
+async def test_failed_upgrade_is_reported_and_rolled_back_to_the_old_archive(full_cluster: PostgresWorld) -> None:
+    world, archive = full_cluster, _archive(full_cluster)
+    metadata = {"ownerReferences": [{"uid": world.get(CNPG_CLUSTERS).uid, "controller": True}]}
+    world.api.put(JOBS, "orders-1-major-upgrade", NAMESPACE, metadata=metadata, status={"failed": 1})
+    world.cnpg.phase = "Upgrading Postgres major version"
+    await _upgrade(world)
+    await world.run(20)
+    assert world.condition("Ready").startswith("False MajorUpgradeFailed")
+    assert "back to 18" in world.condition("Ready")
+    world.cnpg.phase = None
+    world.declare(postgresVersion="18")
+    await world.run()
+    assert (world.ready(), _archive(world)) == (True, archive)
+    assert [each["phase"] for each in world.get().status["postgresMajorUpgradeStatus"]] == ["Failed"]
+
+
 async def test_first_failed_attempt_of_a_restore_is_reported(world: PostgresWorld) -> None:
     world.cnpg.phase = "Setting up primary"
     declare_full_cluster(world, bootstrapFrom=_restore("orders"))

@@ -541,10 +541,6 @@ spec:
                 >= 0'
               message: walStorage cannot be reduced or removed, because volumes cannot shrink; keep or increase it
               fieldPath: .walStorage
-            - rule: '!has(oldSelf.postgresVersion) || has(self.postgresVersion) && int(self.postgresVersion.split(''.'')[0])
-                >= int(oldSelf.postgresVersion.split(''.'')[0])'
-              message: postgresVersion cannot be removed or set to an older major version; keep it or use a newer version
-              fieldPath: .postgresVersion
             - rule: has(self.bootstrapFrom) == has(oldSelf.bootstrapFrom)
               message: bootstrapFrom is immutable and cannot be added or removed; to change it, create a new resource
               fieldPath: .bootstrapFrom
@@ -1043,3 +1039,9 @@ spec:
         - rule: size(self.metadata.name) <= 50 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
           message: metadata.name must have at most 50 characters, start with a lowercase letter, and contain only lowercase
             letters, digits and hyphens, because child objects are named after it
+        - rule: '!has(oldSelf.spec.postgresVersion) || has(self.spec.postgresVersion) && (int(self.spec.postgresVersion.split(''.'')[0])
+            >= int(oldSelf.spec.postgresVersion.split(''.'')[0]) || has(oldSelf.status) && has(oldSelf.status.currentPgVersion)
+            && self.spec.postgresVersion.split(''.'')[0] == oldSelf.status.currentPgVersion)'
+          message: postgresVersion cannot be removed or set to an older major version, except to status.currentPgVersion to
+            cancel an upgrade
+          fieldPath: .spec.postgresVersion

@@ -31,6 +31,8 @@ ALLOWED_ROLES = {
 }
 """Statements in the database analytics, and the roles that may run them."""
 
+CREATE_LOGIN = "CREATE ROLE {0} LOGIN PASSWORD 'known'; GRANT CONNECT ON DATABASE postgres TO {0}"
+
 
 @dataclass
 class DemoProgress:
@@ -107,7 +109,7 @@ def clone_cluster(demo: PostgresDemo) -> None:
     """Clone a running cluster"""
     team = PostgresTenant(demo, "data")
     superuser = team.superuser("orders")
-    demo.sql(superuser, "CREATE ROLE contractor LOGIN PASSWORD 'known'")
+    demo.sql(superuser, CREATE_LOGIN.format("contractor"))
     stale = (
         superuser,
         replace(superuser, user="contractor", password="known"),
@@ -126,7 +128,7 @@ def clone_cluster(demo: PostgresDemo) -> None:
     can_log_in = "SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname !~ '^(cnpg|streaming)_' ORDER BY 1"
     assert demo.sql(clone_superuser, can_log_in).split() == ["catalog_admin", "catalog_rw", "postgres"]
 
-    demo.sql(clone_superuser, "CREATE ROLE newcomer LOGIN PASSWORD 'known'")
+    demo.sql(clone_superuser, CREATE_LOGIN.format("newcomer"))
     team.patch_spec(cluster, allowedNamespaces=["shop"])
     team.wait_ready(cluster)
     assert not demo.sql_error(replace(clone_superuser, user="newcomer", password="known")), (

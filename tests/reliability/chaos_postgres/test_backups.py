@@ -142,11 +142,9 @@ def test_major_upgrade_is_rolled_back_and_repeated_and_both_versions_are_restore
     old, new = ({"postgresVersion": str(major), "postgresImage": each.reference} for major, each in images.items())
     cluster, database = team.apply_cluster("moving", backup=BACKUP, **old), team.apply_database("ledger", "moving")
     team.wait_ready(cluster, database)
-    old_archive = demo.wait_for_backup(team.namespace, "moving")
+    first_archive = demo.wait_for_backup(team.namespace, "moving")
     team.insert_test_data("ledger")
     write_mark(team, "moving", "before")
-    demo.archive_wal(team.superuser("moving"))
-    old_objects = archived_objects(team, old_archive)
 
     # pg_upgrade rejects a column of this type.
     demo.sql(team.superuser("moving"), "CREATE TABLE obstacle (name regproc)")
@@ -157,13 +155,15 @@ def test_major_upgrade_is_rolled_back_and_repeated_and_both_versions_are_restore
     team.query(team.superuser("moving"), "DROP TABLE obstacle")
     write_mark(team, "moving", "rollback")
     demo.archive_wal(team.superuser("moving"))
+    old_archive = demo.wait_for_backup(team.namespace, "moving")
+    old_objects = archived_objects(team, old_archive)
 
     team.patch_spec(cluster, **new)
     team.wait_ready(cluster, database)
     assert team.query(team.superuser("moving"), "SHOW server_version").startswith("18.")
     assert team.has_test_data("ledger")
     new_archive = demo.wait_for_backup(team.namespace, "moving")
-    assert list(team.get(cluster)["status"]["backupStatus"]["earlierArchives"]) == [old_archive]
+    assert list(team.get(cluster)["status"]["backupStatus"]["earlierArchives"]) == [first_archive, old_archive]
     assert old_objects.items() <= archived_objects(team, old_archive).items()
     write_mark(team, "moving", "after")
     demo.archive_wal(team.superuser("moving"))

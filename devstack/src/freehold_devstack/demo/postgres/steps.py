@@ -151,7 +151,7 @@ def restore(demo: PostgresDemo) -> None:
     archive = demo.wait_for_backup("data", "orders")
     demo.run("kubectl get postgrescluster/orders --namespace data")
     superuser = demo.superuser("data", "orders")
-    demo.show_sql(superuser, "CREATE ROLE contractor LOGIN PASSWORD 'known'")
+    demo.show_sql(superuser, "CREATE ROLE auditor LOGIN PASSWORD 'known'")
     _run_as_application(demo, "INSERT INTO items (name) VALUES ('saucer')")
     application = demo.login("shop", "app-catalog", "rw")
     rows, target = demo.sql(application, "TABLE items"), demo.current_time(superuser)
@@ -181,7 +181,7 @@ def restore(demo: PostgresDemo) -> None:
     demo.wait_ready("shop", "postgresdatabase/app")
     _run_as_application(demo, "SELECT * FROM items")
     demo.expect("saucer" in rows and demo.sql(application, "TABLE items") == rows, f"the rows as they were at {target}")
-    for stale in (superuser, replace(superuser, user="contractor", password="known")):  # noqa: S106
+    for stale in (superuser, replace(superuser, user="auditor", password="known")):  # noqa: S106
         demo.expect(WRONG_PASSWORD in demo.sql_error(stale), f"the old login of {stale.user} to fail")
 
     demo.screen.explain("The restored cluster is backed up to a new archive, and the old one is unchanged:")

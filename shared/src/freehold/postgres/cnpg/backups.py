@@ -9,6 +9,7 @@ from typing import Any
 
 from freehold.base.identity import digest
 from freehold.kube.objects import Object
+from freehold.postgres.api import versions
 from freehold.postgres.api.children import (
     BACKUPS,
     CNPG_CLUSTERS,
@@ -87,18 +88,21 @@ def build_snapshot_settings(effective: EffectiveSpec) -> dict[str, Any] | None:
 
 
 def select_archive(
-    effective: EffectiveSpec, owner: ChildOwner, live: Object | None, now: datetime | None
+    effective: EffectiveSpec, owner: ChildOwner, live: Object | None, major: int | None, now: datetime | None
 ) -> str | None:
     """Return the value of `ARCHIVE_ANNOTATION`, or None if the cluster does not archive.
 
     An archive must hold the unbroken WAL of one database system. So a new one starts with each new Cluster, after
-    archiving was turned off, and in a new destination. Without `now`, its name has a placeholder for the time.
+    archiving was turned off, in a new destination, and when an upgrade is rolled back to the `major` version: the
+    server's last WAL segment went to the archive of the upgrade. Without `now`, the name has no time.
     """
     if effective.archive is None:
         return None
     destination = digest(effective.archive.destination_path.rstrip("/"))[:8]
     recorded = live.annotations.get(ARCHIVE_ANNOTATION, "") if live and current_archive(live) else ""
-    if recorded.startswith(f"{destination}/{owner.name}-"):
+    previous = live and versions.image_major_version(live.spec.get("imageName", ""))
+    rolled_back = bool(major and previous and major < previous)
+    if recorded.startswith(f"{destination}/{owner.name}-") and not rolled_back:
         return recorded
     time = now.astimezone(UTC).strftime(ARCHIVE_TIME_FORMAT) if now else "DATE-TIME"
     # The UID separates Kubernetes clusters that apply the same manifests at the same time.

@@ -242,7 +242,9 @@ def build_cluster(
     """
     names = ClusterNames(owner.namespace, owner.name)
     settings, cnpg = effective.settings, effective.cnpg
-    image, archive = _select_image(effective, live), backups.select_archive(effective, owner, live, now)
+    image = _select_image(effective, live)
+    major = versions.image_major_version(image or "")
+    archive = backups.select_archive(effective, owner, live, major, now)
     annotations = omit_none(**{HIBERNATION: "on" if effective.spec.hibernated else None, ARCHIVE_ANNOTATION: archive})
     identity = cnpg.service_account_annotations
     spec = omit_none(
@@ -266,7 +268,7 @@ def build_cluster(
         inheritedMetadata=_build_pod_metadata(effective) or None,
         serviceAccountTemplate={"metadata": {"annotations": dict(identity)}} if identity else None,
         backup=backups.build_snapshot_settings(effective),
-        plugins=archive and [backups.build_archiver(names, archive, versions.image_major_version(image or ""))],
+        plugins=archive and [backups.build_archiver(names, archive, major)],
         certificates={"serverAltDNSNames": sorted(_pooler_hosts(effective, names))} if effective.poolers else None,
         monitoring=_build_monitoring(effective),
         **build_bootstrap(effective, names, superuser_secret),

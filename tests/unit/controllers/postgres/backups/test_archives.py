@@ -135,7 +135,7 @@ async def test_impossible_restore_creates_no_cluster(
     assert full_cluster.condition("Ready", name="copy").startswith(f"False {expected or 'CNPG'}")
 
 
-async def test_failed_upgrade_is_reported_and_rolled_back_to_the_old_archive(full_cluster: PostgresWorld) -> None:
+async def test_failed_upgrade_is_reported_and_rolled_back_to_a_new_archive(full_cluster: PostgresWorld) -> None:
     world, archive = full_cluster, _archive(full_cluster)
     metadata = {"ownerReferences": [{"uid": world.get(CNPG_CLUSTERS).uid, "controller": True}]}
     world.api.put(JOBS, "orders-1-major-upgrade", NAMESPACE, metadata=metadata, status={"failed": 1})
@@ -147,7 +147,9 @@ async def test_failed_upgrade_is_reported_and_rolled_back_to_the_old_archive(ful
     world.cnpg.phase = None
     world.declare(postgresVersion="18")
     await world.run()
-    assert (world.ready(), _archive(world)) == (True, archive)
+    assert world.ready()
+    assert _archive(world) != archive
+    assert _archive(world).endswith("-pg18")
     assert [each["phase"] for each in world.get().status["postgresMajorUpgradeStatus"]] == ["Failed"]
 
 

@@ -62,7 +62,7 @@ def list_objects(cluster: Cluster, folder: str) -> dict[str, str]:
     """Return the modification time of each object below a folder of the bucket, by key."""
     with cluster.enter_network(), urllib3.PoolManager(headers={"Accept": "application/json"}) as http:
         response = http.request("GET", f"{_BUCKET_URL}/{folder}/", fields={"limit": "10000"})
-    objects = {}
+    objects: dict[str, str] = {}
     for entry in () if response.status == HTTPStatus.NOT_FOUND else response.json()["Entries"] or ():
         key = entry["FullPath"].removeprefix(f"/buckets/{BUCKET}/")
         is_folder = entry["Mode"] >> 31  # Go's fs.ModeDir

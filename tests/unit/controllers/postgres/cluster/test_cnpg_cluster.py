@@ -20,7 +20,7 @@ def test_upgrade_goes_from_held_to_upgrading_and_completes_with_data_version() -
     (upgrading,) = update_upgrade_history((held,), IN_PROGRESS, 17, NOW)
     assert (upgrading.phase, upgrading.started_at) == ("Upgrading", NOW)
     assert update_upgrade_history((upgrading,), IN_PROGRESS, 17, LATER) == (upgrading,)
-    assert update_upgrade_history((upgrading,), None, 17, LATER) == (upgrading,)
+    assert [each.phase for each in update_upgrade_history((upgrading,), None, 17, LATER)] == ["Failed"]
     (done,) = update_upgrade_history((upgrading,), None, 18, LATER)
     assert (done.phase, done.started_at, done.completed_at) == ("Completed", NOW, LATER)
     assert update_upgrade_history((done,), None, 18, LATER) == (done,)

@@ -175,11 +175,12 @@ def restore(demo: PostgresDemo) -> None:
     demo.screen.output(manifest)
     demo.run("kubectl apply -f restore.yaml")
     demo.wait_ready("data", "postgrescluster/orders")
-    demo.screen.explain("All restored logins are disabled. The application's work again once its database is adopted:")
+    demo.screen.explain("All restored logins are disabled. Adopting the databases enables their roles again:")
     demo.expect(WRONG_PASSWORD in demo.sql_error(application), "the restored login of the application to fail")
     demo.run("kubectl apply -f adopted-databases.yaml")
     demo.wait_ready("shop", "postgresdatabase/app")
-    _run_as_application(demo, "SELECT * FROM items")
+    # The application's pod gets the new CA certificate only when the kubelet next updates its volume.
+    demo.show_sql(application, "SELECT * FROM items")
     demo.expect("saucer" in rows and demo.sql(application, "TABLE items") == rows, f"the rows as they were at {target}")
     for stale in (superuser, replace(superuser, user="auditor", password="known")):  # noqa: S106
         demo.expect(WRONG_PASSWORD in demo.sql_error(stale), f"the old login of {stale.user} to fail")

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field, replace
 import pytest
 
 from freehold_devstack.demo.postgres import steps
-from freehold_devstack.demo.postgres.environment import PostgresDemo, start_postgres_demo
+from freehold_devstack.demo.postgres.environment import WRONG_PASSWORD, PostgresDemo, start_postgres_demo
 from freehold_devstack.demo.postgres.steps import STEPS, Step
 from freehold_devstack.demo.screen import Screen
-from tests.harness.processes.postgres_tenant import WRONG_PASSWORD, PostgresTenant
+from tests.harness.processes.postgres_tenant import PostgresTenant
 
 ALLOWED_ROLES = {
     "TABLE visits; TABLE reports.daily": {"admin", "rw", "ro"},
@@ -30,6 +30,8 @@ ALLOWED_ROLES = {
     "TABLE pg_authid": set(),
 }
 """Statements in the database analytics, and the roles that may run them."""
+
+CREATE_LOGIN = "CREATE ROLE {0} LOGIN PASSWORD 'known'; GRANT CONNECT ON DATABASE postgres TO {0}"
 
 
 @dataclass
@@ -107,14 +109,13 @@ def clone_cluster(demo: PostgresDemo) -> None:
     """Clone a running cluster"""
     team = PostgresTenant(demo, "data")
     superuser = team.superuser("orders")
-    demo.sql(superuser, "CREATE ROLE contractor LOGIN PASSWORD 'known'")
+    demo.sql(superuser, CREATE_LOGIN.format("contractor"))
     stale = (
         superuser,
         replace(superuser, user="contractor", password="known"),
         demo.login("shop", "app-catalog", "rw"),
         demo.login("shop", "app-analytics", "admin"),
     )
-    demo.checkpoint("data", "orders")
     cluster = team.apply_cluster("copy", bootstrapFrom={"cluster": {"name": "orders"}})
     database = team.apply_database("catalog", "copy", adoptionPolicy="adopt", deletionPolicy="Delete")
     team.wait_ready(database, cluster)
@@ -127,7 +128,7 @@ def clone_cluster(demo: PostgresDemo) -> None:
     can_log_in = "SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname !~ '^(cnpg|streaming)_' ORDER BY 1"
     assert demo.sql(clone_superuser, can_log_in).split() == ["catalog_admin", "catalog_rw", "postgres"]
 
-    demo.sql(clone_superuser, "CREATE ROLE newcomer LOGIN PASSWORD 'known'")
+    demo.sql(clone_superuser, CREATE_LOGIN.format("newcomer"))
     team.patch_spec(cluster, allowedNamespaces=["shop"])
     team.wait_ready(cluster)
     assert not demo.sql_error(replace(clone_superuser, user="newcomer", password="known")), (
@@ -138,6 +139,10 @@ def clone_cluster(demo: PostgresDemo) -> None:
 
 def test_write_interrupted_by_primary_node_failure_completes_on_new_primary(progress: DemoProgress) -> None:
     progress.run_through(steps.kill_node)
+
+
+def test_lost_cluster_is_restored_to_point_in_time_under_same_name(progress: DemoProgress) -> None:
+    progress.run_through(steps.restore)
 
 
 def test_deletion_drops_only_owned_objects(progress: DemoProgress) -> None:

@@ -11,8 +11,6 @@ from typing import Any
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo, PsqlLogin
 
-WRONG_PASSWORD = "password authentication failed"
-
 
 @dataclass(frozen=True)
 class PostgresTenant:
@@ -61,6 +59,10 @@ class PostgresTenant:
 
     def get(self, resource: str) -> Any:
         return json.loads(self.kubectl("get", resource, "--output=json"))
+
+    def condition(self, resource: str, type_: str = "Ready") -> Any:
+        (found,) = (each for each in self.get(resource)["status"]["conditions"] if each["type"] == type_)
+        return found
 
     def patch_spec(self, resource: str, **spec: object) -> None:
         self.kubectl("patch", resource, "--type=merge", f"--patch={json.dumps({'spec': spec})}")

@@ -10,8 +10,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
-from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo
-from tests.harness.processes.postgres_tenant import WRONG_PASSWORD, PostgresTenant
+from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, WRONG_PASSWORD, PostgresDemo
+from tests.harness.processes.postgres_tenant import PostgresTenant
 from tests.reliability.chaos_postgres import crashing_controller
 
 CONTROLLER = "deployment/freehold-postgres"
@@ -95,8 +95,7 @@ def test_changes_are_not_ready_while_cloudnativepg_is_stopped(team: PostgresTena
         )
         assert "timed out" in output
         for resource in (cluster, database):
-            (ready,) = (each for each in team.get(resource)["status"]["conditions"] if each["type"] == "Ready")
-            assert ready["status"] == "False", resource
+            assert team.condition(resource)["status"] == "False", resource
         assert team.has_test_data("shop")
     team.wait_ready(cluster, database)
     assert team.demo.sql(team.login("patient", "rw"), "SHOW work_mem") == "5MB"
@@ -108,7 +107,6 @@ def test_restore_credential_reset_create_and_delete_survive_kill_after_each_writ
     objects = ("get", "claims,configmaps,secrets,clusters.postgresql.cnpg.io,databases.postgresql.cnpg.io", "-oname")
     names = "SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles ORDER BY 1"
     before = set(team.kubectl(*objects).split())
-    demo.checkpoint(team.namespace, "main")
     with killed_at_each_write(demo) as kills:
         cluster = team.apply_cluster(
             "copy", bootstrapFrom={"cluster": {"name": "main"}}, postgresqlConfig={"work_mem": "6MB"}

@@ -3,8 +3,9 @@
 from collections.abc import Callable
 from dataclasses import replace
 
+from freehold_devstack.cluster.addons import object_storage
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
-from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo
+from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, WRONG_PASSWORD, PostgresDemo
 
 Step = Callable[[PostgresDemo], None]
 
@@ -28,6 +29,12 @@ def install_cloudnativepg(demo: PostgresDemo) -> None:
     demo.run(f"kubectl rollout status {OPERATOR} --timeout={TIMEOUT_SECONDS}s")
 
 
+def install_backup_plugin(demo: PostgresDemo) -> None:
+    """Install CloudNativePG's Barman Cloud plugin"""
+    demo.run("kubectl apply --server-side -f barman-cloud.yaml", max_lines=3)
+    demo.run(f"kubectl rollout status deployment/barman-cloud --namespace cnpg-system --timeout={TIMEOUT_SECONDS}s")
+
+
 def install(demo: PostgresDemo) -> None:
     """Install Freehold with Helm, without the Snowflake controllers"""
     demo.screen.explain("The controller gets access only to the namespaces that use PostgreSQL:")
@@ -39,8 +46,12 @@ def install(demo: PostgresDemo) -> None:
         " --set 'postgres.namespaces={data,shop}'"
     )
     demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
-    demo.screen.explain("The platform team defines a cluster class:")
+    demo.screen.explain("The platform team defines a cluster class, and gives the team a key for the backup bucket:")
     demo.run("kubectl apply -f class.yaml")
+    demo.run(
+        f"kubectl create secret generic bucket --namespace data --from-literal=id={object_storage.ACCESS_KEY_ID}"
+        f" --from-literal=key={object_storage.SECRET_ACCESS_KEY}"
+    )
 
 
 def declare(demo: PostgresDemo) -> None:
@@ -97,7 +108,6 @@ def correct_drift(demo: PostgresDemo) -> None:
 
 def scale(demo: PostgresDemo) -> None:
     """Add two standbys"""
-    demo.checkpoint("data", "orders")
     patch = '{"spec": {"instances": 3}}'
     demo.run(f"kubectl patch postgrescluster/orders --namespace data --type merge --patch '{patch}'")
     demo.wait_ready("data", "postgrescluster/orders")
@@ -135,6 +145,56 @@ def kill_node(demo: PostgresDemo) -> None:
     _expect_standbys(demo)
 
 
+def restore(demo: PostgresDemo) -> None:
+    """Lose the cluster, and restore it to a point in time under the same name"""
+    demo.screen.explain("The first backup was taken when the cluster was created:")
+    archive = demo.wait_for_backup("data", "orders")
+    demo.run("kubectl get postgrescluster/orders --namespace data")
+    superuser = demo.superuser("data", "orders")
+    demo.show_sql(superuser, "CREATE ROLE auditor LOGIN PASSWORD 'known'")
+    _run_as_application(demo, "INSERT INTO items (name) VALUES ('saucer')")
+    application = demo.login("shop", "app-catalog", "rw")
+    rows, target = demo.sql(application, "TABLE items"), demo.current_time(superuser)
+    demo.screen.explain(f"After {target}, the rows are deleted by mistake:")
+    _run_as_application(demo, "DELETE FROM items")
+    demo.archive_wal(superuser)
+    demo.screen.explain("The shop team releases its databases and keeps its Secrets. Then the cluster is deleted:")
+    demo.run("kubectl annotate postgresdatabase/app --namespace shop freehold.dev/abandon-on-delete=true")
+    demo.run(f"kubectl delete -f databases.yaml --timeout={TIMEOUT_SECONDS}s")
+    demo.run(f"kubectl delete -f cluster.yaml --timeout={TIMEOUT_SECONDS}s")
+    demo.wait_for(
+        lambda: not demo.kubectl_json("get", "pods,persistentvolumeclaims", "--namespace=data")["items"],
+        TIMEOUT_SECONDS,
+        "the servers and their volumes to be deleted",
+    )
+    archived = object_storage.list_objects(demo.cluster, f"data/{archive}")
+
+    manifest = (demo.folder / "restore.yaml").read_text().replace("ARCHIVE", archive).replace("TARGET", target)
+    (demo.folder / "restore.yaml").write_text(manifest)
+    demo.screen.command("cat restore.yaml")
+    demo.screen.output(manifest)
+    demo.run("kubectl apply -f restore.yaml")
+    demo.wait_ready("data", "postgrescluster/orders")
+    demo.screen.explain("All restored logins are disabled. Adopting the databases enables their roles again:")
+    demo.expect(WRONG_PASSWORD in demo.sql_error(application), "the restored login of the application to fail")
+    demo.run("kubectl apply -f adopted-databases.yaml")
+    demo.wait_ready("shop", "postgresdatabase/app")
+    # The application's pod gets the new CA certificate only when the kubelet next updates its volume.
+    demo.show_sql(application, "SELECT * FROM items")
+    demo.expect("saucer" in rows and demo.sql(application, "TABLE items") == rows, f"the rows as they were at {target}")
+    for stale in (superuser, replace(superuser, user="auditor", password="known")):  # noqa: S106
+        demo.expect(WRONG_PASSWORD in demo.sql_error(stale), f"the old login of {stale.user} to fail")
+
+    demo.screen.explain("The restored cluster is backed up to a new archive, and the old one is unchanged:")
+    new_archive = demo.wait_for_backup("data", "orders")
+    demo.screen.output(f"{archive}\n{new_archive}")
+    demo.expect(
+        any("/base/" in key for key in object_storage.list_objects(demo.cluster, f"data/{new_archive}")),
+        "a base backup in the new archive",
+    )
+    demo.expect(object_storage.list_objects(demo.cluster, f"data/{archive}") == archived, "an unchanged old archive")
+
+
 def delete(demo: PostgresDemo) -> None:
     """Delete the resources, which drops only the owned objects"""
     superuser = demo.superuser("data", "orders")
@@ -170,6 +230,7 @@ def _expect_standbys(demo: PostgresDemo) -> None:
 
 STEPS: tuple[Step, ...] = (
     install_cloudnativepg,
+    install_backup_plugin,
     install,
     declare,
     reject_second_owner,
@@ -177,6 +238,7 @@ STEPS: tuple[Step, ...] = (
     correct_drift,
     scale,
     kill_node,
+    restore,
     delete,
 )
 """All steps. Each depends on the previous ones."""

@@ -8,8 +8,18 @@ spec:
     instances: 1
     storage: 1Gi
     postgresVersion: "17"
+    # By default, each backup and each new standby waits minutes for a spread checkpoint.
+    postgresqlConfig: {checkpoint_completion_target: "0"}
   cnpg:
     connectionPooler: {instances: 1}
+    backup:
+      barmanObjectStore:
+        destinationPath: s3://backups
+        endpointURL: http://10.251.0.1:8333
+        s3Credentials:
+          accessKeyId: {name: bucket, key: id}
+          secretAccessKey: {name: bucket, key: key}
+        wal: {compression: gzip}
     affinity:
       topologyKey: kubernetes.io/hostname
       podAntiAffinityType: required

@@ -1,0 +1,209 @@
+"""Backups and restores with the Barman Cloud plugin, an S3 server and volume snapshots."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime, timedelta
+from pathlib import Path
+
+import pytest
+import urllib3
+import yaml
+
+from freehold_devstack.cluster import cnpg_images
+from freehold_devstack.cluster.addons import object_storage
+from freehold_devstack.demo.base import SYSTEM_NAMESPACE
+from freehold_devstack.demo.postgres.environment import MANIFESTS, TIMEOUT_SECONDS, WRONG_PASSWORD
+from tests.harness.processes.postgres_tenant import PostgresTenant
+from tests.harness.processes.promtool import evaluate
+
+BACKUP = {"enabled": True, "schedule": "0 2 * * *"}
+FIRING_ALERTS = 'count(ALERTS{alertname="FreeholdPostgresBackupFailing", alertstate="firing"})'
+
+
+def apply_class(team: PostgresTenant, name: str, **backup: object) -> dict[str, str]:
+    """Apply the demo's class with further backup settings, and return the field that selects it in a cluster."""
+    manifest = yaml.safe_load((MANIFESTS / "class.yaml").read_text())
+    manifest["metadata"]["name"] = name
+    manifest["spec"]["cnpg"]["backup"] |= backup
+    team.kubectl("apply", "-f", "-", manifest=manifest)
+    return {"class": name}
+
+
+def archived_objects(team: PostgresTenant, archive: str) -> dict[str, str]:
+    return object_storage.list_objects(team.demo.cluster, f"{team.namespace}/{archive}")
+
+
+def read_marks(team: PostgresTenant, cluster: str) -> list[str]:
+    return team.query(team.superuser(cluster), "TABLE marks").split()
+
+
+def write_mark(team: PostgresTenant, cluster: str, mark: str) -> None:
+    statements = f"CREATE TABLE IF NOT EXISTS marks (name text); INSERT INTO marks VALUES ('{mark}')"  # noqa: S608
+    team.query(team.superuser(cluster), statements)
+
+
+def backup_ready_series(team: PostgresTenant, cluster: str) -> dict[str, float]:
+    """Scrape the controller, and return a cluster's series with the labels that Prometheus would add."""
+    selector = "--selector=app.kubernetes.io/component=postgres"
+    (pod,) = team.demo.kubectl_json("get", "pods", f"--namespace={SYSTEM_NAMESPACE}", selector)["items"]
+    with team.demo.cluster.enter_network(), urllib3.PoolManager() as http:
+        text = http.request("GET", f"http://{pod['status']['podIP']}:8081/metrics", timeout=60).data.decode()
+    pattern = rf'^(freehold_postgres_backup_ready{{.*"{team.namespace}/{cluster}".*)}} (\S+)$'
+    return {f'{name},container="postgres"}}': float(value) for name, value in re.findall(pattern, text, re.MULTILINE)}
+
+
+def assert_alert(team: PostgresTenant, cluster: str, folder: Path, *, fires: bool) -> None:
+    """Assert the metric, and the result of the chart's alert if the metric keeps that value."""
+    team.demo.wait_for(
+        lambda: list(backup_ready_series(team, cluster).values()) == [0 if fires else 1], 60, "the metric to follow"
+    )
+    series = {name: f"{value}x180" for name, value in backup_ready_series(team, cluster).items()}
+    evaluate(folder, (series, {FIRING_ALERTS: 1 if fires else None}))
+
+
+@pytest.fixture(scope="module")
+def source(team: PostgresTenant) -> Iterator[str]:
+    """The cluster `source`, with a backup in object storage. Yields the name of its archive."""
+    team.wait_ready(team.apply_cluster("source", backup=BACKUP))
+    archive = team.demo.wait_for_backup(team.namespace, "source")
+    write_mark(team, "source", "first")
+    yield archive
+    team.delete("postgrescluster/source")
+
+
+@pytest.mark.usefixtures("source")
+def test_unreachable_bucket_shows_in_condition_event_metric_and_alert_and_heals(
+    team: PostgresTenant, tmp_path: Path
+) -> None:
+    cluster, superuser = "postgrescluster/source", team.superuser("source")
+    assert_alert(team, "source", tmp_path, fires=False)
+    team.demo.cluster.stop_component(object_storage.COMPONENT)
+    try:
+        write_mark(team, "source", "outage")
+        team.demo.sql(superuser, "SELECT pg_switch_wal()")
+        team.wait_for_reason(cluster, "ArchivingFailed", "BackupReady")
+        assert "check that the bucket" in team.condition(cluster, "BackupReady")["message"]
+        team.demo.wait_for(
+            lambda: "ArchivingFailed" in team.kubectl("events", f"--for={cluster}", "--types=Warning"), 60, "an Event"
+        )
+        assert_alert(team, "source", tmp_path, fires=True)
+    finally:
+        team.demo.cluster.start_component(object_storage.COMPONENT)
+    team.demo.archive_wal(superuser)
+    team.demo.wait_for_backup(team.namespace, "source")
+    assert_alert(team, "source", tmp_path, fires=False)
+
+
+def test_restore_with_wrong_key_says_what_to_do_and_continues_with_right_key(team: PostgresTenant, source: str) -> None:
+    def set_key(key: str) -> None:
+        data = {"id": object_storage.ACCESS_KEY_ID, "key": key}
+        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "other-key"}, "stringData": data}
+        team.kubectl("apply", "-f", "-", manifest=secret)
+
+    set_key("wrong")
+    credentials = {
+        "accessKeyId": {"name": "other-key", "key": "id"},
+        "secretAccessKey": {"name": "other-key", "key": "key"},
+    }
+    store = {"destinationPath": "s3://backups", "endpointURL": object_storage.ENDPOINT, "s3Credentials": credentials}
+    team.demo.archive_wal(team.superuser("source"))
+    before = archived_objects(team, source)
+    bootstrap = {"objectStorage": {"serverName": source}}
+    cluster = team.apply_cluster(
+        "denied", bootstrapFrom=bootstrap, **apply_class(team, "other-key", barmanObjectStore=store)
+    )
+    team.wait_for_reason(cluster, "RestoreFailed")
+    assert "accepts the credentials" in team.condition(cluster)["message"]
+    set_key(object_storage.SECRET_ACCESS_KEY)
+    team.wait_ready(cluster)
+    assert read_marks(team, "denied") == read_marks(team, "source")
+    assert before.items() <= archived_objects(team, source).items()
+    assert not [key for key in archived_objects(team, source) if ".history" in key], "the restore started a timeline"
+    team.delete(cluster)
+
+
+def test_restore_to_time_before_first_backup_is_not_started(team: PostgresTenant, source: str) -> None:
+    first = team.get("postgrescluster/source")["status"]["backupStatus"]["firstRecoverabilityPoint"]
+    target = {"type": "time", "value": (datetime.fromisoformat(first) - timedelta(seconds=1)).isoformat()}
+    bootstrap = {"objectStorage": {"serverName": source}, "recoveryTarget": target}
+    cluster = team.apply_cluster("early", bootstrapFrom=bootstrap)
+    team.wait_for_reason(cluster, "RecoveryTargetTooEarly")
+    assert first in team.condition(cluster)["message"]
+    assert not team.kubectl("get", "clusters.postgresql.cnpg.io/early", "--ignore-not-found")
+    team.delete(cluster)
+
+
+def test_major_upgrade_is_rolled_back_and_repeated_and_both_versions_are_restored(team: PostgresTenant) -> None:
+    demo, images = team.demo, {major: cnpg_images.ensure_for_upgrade(major) for major in (17, 18)}
+    demo.cluster.add_images(images.values())
+    old, new = ({"postgresVersion": str(major), "postgresImage": each.reference} for major, each in images.items())
+    cluster, database = team.apply_cluster("moving", backup=BACKUP, **old), team.apply_database("ledger", "moving")
+    team.wait_ready(cluster, database)
+    first_archive = demo.wait_for_backup(team.namespace, "moving")
+    team.insert_test_data("ledger")
+    write_mark(team, "moving", "before")
+
+    # pg_upgrade rejects a column of this type.
+    demo.sql(team.superuser("moving"), "CREATE TABLE obstacle (name regproc)")
+    team.patch_spec(cluster, postgresMajorUpgradeConfig={"allow": True}, **new)
+    team.wait_for_reason(cluster, "MajorUpgradeFailed")
+    team.patch_spec(cluster, **old)
+    team.wait_ready(cluster)
+    team.query(team.superuser("moving"), "DROP TABLE obstacle")
+    write_mark(team, "moving", "rollback")
+    demo.archive_wal(team.superuser("moving"))
+    old_archive = demo.wait_for_backup(team.namespace, "moving")
+    old_objects = archived_objects(team, old_archive)
+
+    team.patch_spec(cluster, **new)
+    team.wait_ready(cluster, database)
+    assert team.query(team.superuser("moving"), "SHOW server_version").startswith("18.")
+    assert team.has_test_data("ledger")
+    new_archive = demo.wait_for_backup(team.namespace, "moving")
+    assert list(team.get(cluster)["status"]["backupStatus"]["earlierArchives"]) == [first_archive, old_archive]
+    assert old_objects.items() <= archived_objects(team, old_archive).items()
+    write_mark(team, "moving", "after")
+    demo.archive_wal(team.superuser("moving"))
+
+    restored = (
+        team.apply_cluster("old", bootstrapFrom={"objectStorage": {"serverName": old_archive}}, **old),
+        team.apply_cluster("new", bootstrapFrom={"objectStorage": {"serverName": new_archive}}, **new),
+    )
+    team.wait_ready(*restored)
+    assert read_marks(team, "old") == ["before", "rollback"]
+    assert read_marks(team, "new") == ["before", "rollback", "after"]
+    team.delete(*restored, database, cluster)
+
+
+def test_snapshot_is_restored_alone_and_with_wal_archive(team: PostgresTenant) -> None:
+    demo, both = team.demo, apply_class(team, "snapshots", volumeSnapshot={})
+    cluster = team.apply_cluster("frozen", backup=BACKUP, **both)
+    team.wait_ready(cluster)
+    archive = demo.wait_for_backup(team.namespace, "frozen")
+    superuser = team.superuser("frozen")
+
+    def snapshots() -> set[str]:
+        listed = team.get("backups.postgresql.cnpg.io")["items"]
+        completed = (each["status"] for each in listed if each.get("status", {}).get("phase") == "completed")
+        return {part["name"] for each in completed for part in each.get("snapshotBackupStatus", {}).get("elements", ())}
+
+    first = snapshots()
+    write_mark(team, "frozen", "snapshot")
+    team.kubectl("annotate", cluster, "freehold.dev/backup=please")
+    demo.wait_for(lambda: snapshots() > first, TIMEOUT_SECONDS, "another snapshot")
+    (snapshot,) = snapshots() - first
+    write_mark(team, "frozen", "archived")
+    target = {"type": "time", "value": demo.current_time(superuser)}
+    write_mark(team, "frozen", "late")
+    demo.archive_wal(superuser)
+
+    alone = team.apply_cluster("alone", bootstrapFrom={"volumeSnapshot": {"storage": snapshot}})
+    with_archive = {"storage": snapshot, "walArchive": {"serverName": archive}}
+    replayed = team.apply_cluster("replayed", bootstrapFrom={"volumeSnapshot": with_archive, "recoveryTarget": target})
+    team.wait_ready(alone, replayed)
+    assert (read_marks(team, "alone"), read_marks(team, "replayed")) == (["snapshot"], ["snapshot", "archived"])
+    assert WRONG_PASSWORD in demo.sql_error(replace(superuser, host=team.superuser("alone").host))
+    team.delete(alone, replayed, cluster)

@@ -200,7 +200,7 @@ def test_role_moved_between_databases_of_one_resource_is_not_dropped() -> None:
     assert [each["ensure"] for each in result.items] == ["present"]
 
 
-@pytest.mark.parametrize("role", ["postgres", "pg_admin", "cnpg_admin", "streaming_replica"])
+@pytest.mark.parametrize("role", ["postgres", "pg_admin", "cnpg_admin", "streaming_replica", "pgbouncer"])
 def test_reserved_role_name_does_not_block_other_roles(role: str) -> None:
     result = merge_roles([claimant("a", role), claimant("b", "y")], RoleState({}))
     assert result.items == (item("b", "y"),)

@@ -182,6 +182,27 @@ async def test_copy_belongs_to_its_owner_and_does_not_depend_on_the_template(ten
     await tenant.app.delete_and_wait()
 
 
+@pytest.mark.parametrize("subscriber", ["grantee", "owner"])
+async def test_copy_does_not_take_over_a_subscription(tenant: Tenant, neighbor: Tenant, subscriber: str) -> None:
+    primary, role = tenant.primary, f"{tenant.name}_subscriber"
+    await tenant.provision(isTemplate=True)
+    primary.run(
+        f"CREATE ROLE {role} SUPERUSER",
+        f"CREATE SUBSCRIPTION {role} CONNECTION 'password=x' PUBLICATION p WITH (connect = false, slot_name = NONE)",
+        f"ALTER SUBSCRIPTION {role} OWNER TO {role}",
+        f"ALTER ROLE {role} NOSUPERUSER",
+    )
+    link = f"GRANT SELECT ON t TO {role}" if subscriber == "grantee" else f"ALTER TABLE t OWNER TO {role}"
+    primary.run("CREATE SCHEMA other", "SET search_path = other", "CREATE TABLE t ()", link, database=tenant.name)
+    neighbor.app.declare(neighbor.name, template=tenant.name)
+    await neighbor.app.world.run(SETTLE_SECONDS)
+    owners = primary.run(f"SELECT subowner::regrole::text FROM pg_subscription WHERE subname = '{role}'")
+    primary.run(f"DROP SUBSCRIPTION {role}")
+    assert owners == [(role,)]
+    assert neighbor.app.ready == (subscriber == "grantee"), neighbor.app.condition()
+    assert ("and a subscription" in neighbor.app.condition()) == (subscriber == "owner"), neighbor.app.condition()
+
+
 async def test_owner_cannot_open_a_copy_that_has_objects_of_other_roles(tenant: Tenant, neighbor: Tenant) -> None:
     await tenant.provision(isTemplate=True)
     world, admin = tenant.app.world, f"{neighbor.name}_admin"

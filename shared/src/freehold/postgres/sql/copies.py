@@ -11,6 +11,8 @@ from freehold.base.sql import Sql, keywords, literal, sql
 # REASSIGN OWNED also moves the databases and tablespaces of a role. They are returned in the same transaction, and the
 # intermediate role keeps their privileges from being merged with those of the new owner. DROP OWNED is not used,
 # because it also revokes privileges on other databases.
+# It moves subscriptions in all databases too. So it is not run for a role that only has privileges, which the author of
+# a template can grant to anyone, and the transfer fails if an owner has a subscription.
 _TRANSFER_CONTENTS = """
 DO $$
 DECLARE
@@ -24,7 +26,14 @@ DECLARE
   item record;
 BEGIN
   EXECUTE format('CREATE ROLE %I', intermediate);
-  FOREACH former_role IN ARRAY former LOOP
+  FOR former_role IN
+    SELECT DISTINCT refobjid FROM pg_shdepend WHERE dbid = this_database AND deptype = 'o' AND refobjid = ANY (former)
+  LOOP
+    IF EXISTS (SELECT FROM pg_shdepend WHERE dbid = 0 AND deptype = 'o' AND refobjid = former_role
+                 AND classid NOT IN ('pg_database'::regclass, 'pg_tablespace'::regclass)) THEN
+      RAISE 'role % owns objects in the copy and a subscription, which would be transferred with them; '
+            'give the subscription another owner, or use another template', former_role;
+    END IF;
     EXECUTE format('REASSIGN OWNED BY %s TO %I', former_role, intermediate);
     FOR item IN
       SELECT 'DATABASE' AS type, datname AS name FROM pg_database WHERE datdba = intermediate::regrole
@@ -73,7 +82,8 @@ $$"""
 def transfer_contents_statements(owner: str) -> tuple[Sql, ...]:
     """Return the idempotent statements that give `owner` all objects and revoke the privileges of other roles.
 
-    Run them in one transaction in the copy, before any role can connect to it. They change no other database.
+    Run them in one transaction in the copy, before any role can connect to it. They change no other database,
+    and fail if the owner of an object also owns a subscription.
     """
     # The name is passed as a setting, because it could end the quoted body of the DO statement.
     setting = sql("SELECT pg_catalog.set_config('freehold.new_owner', E{owner}, true)", owner=literal(owner))

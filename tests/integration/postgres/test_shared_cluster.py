@@ -235,7 +235,7 @@ async def test_adopted_database_reports_the_owner_of_its_tables(primary: RealPri
 
 
 async def test_settings_that_cloudnativepg_applies_once_are_restored(tenant: Tenant) -> None:
-    await tenant.provision(schemas=["audit"], connectionLimit=20, isTemplate=False, allowConnections=True)
+    await tenant.provision(schemas=["audit"], connectionLimit=20, allowConnections=True)
     name, world = tenant.name, tenant.app.world
     state = (
         "SELECT datconnlimit, datistemplate, datdba, nspowner FROM pg_database, pg_namespace "

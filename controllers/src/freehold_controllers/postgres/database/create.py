@@ -352,7 +352,7 @@ def _setting_drift(entry: DatabaseDefinition, observed: CatalogObject, *, grante
         "its owner": (entry.admin_role, observed.owner),
         "connectionLimit": (entry.connection_limit, observed.connection_limit),
         "allowConnections": (entry.allow_connections if granted else None, observed.can_connect),
-        "isTemplate": (entry.is_template, observed.template),
+        "isTemplate": (bool(entry.is_template), observed.template),
         "tablespace": (entry.tablespace, observed.tablespace),
     }
     return [f"{name} {declared}" for name, (declared, actual) in settings.items() if declared not in (None, actual)]

@@ -264,7 +264,7 @@ class DatabaseDefinition(Model):
     collation_version: ShortText | None = immutable()
     """Collation version stored with the database (COLLATION_VERSION)."""
     is_template: bool | None = None
-    """Whether any user who can create databases may copy this database."""
+    """Whether any user who can create databases may copy this database. Defaults to false."""
     allow_connections: bool | None = None
     """Whether the database accepts connections. If false, a new database accepts connections until its privileges are
     granted.

@@ -41,7 +41,7 @@ DATABASE_FIELDS = Struct(
                 "owner": Leaf(),
                 "ensure": Leaf(default="present"),
                 "databaseReclaimPolicy": Leaf(default="retain"),
-                "isTemplate": ResetToDefault(default=False),
+                "isTemplate": Leaf(),
                 "allowConnections": ResetToDefault(default=True),
                 "connectionLimit": ResetToDefault(default=-1),
                 "tablespace": ResetToDefault(default="pg_default"),
@@ -99,7 +99,8 @@ def build_database(
         icuRules=entry.icu_rules,
         builtinLocale=entry.builtin_locale,
         collationVersion=entry.collation_version,
-        isTemplate=entry.is_template,
+        # Always set, because a retained or adopted database may be a template, which every tenant can copy.
+        isTemplate=bool(entry.is_template),
         allowConnections=entry.allow_connections if granted else entry.allow_connections or None,
         connectionLimit=0 if new else entry.connection_limit,
         tablespace=entry.tablespace,

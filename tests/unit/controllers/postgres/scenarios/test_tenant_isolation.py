@@ -140,6 +140,13 @@ async def test_pending_copy_is_canceled_when_source_stops_being_template(app: Ap
     assert "copy" not in world.instance().databases
 
 
+async def test_retained_template_is_no_template_when_declared_without_the_field(app: Application) -> None:
+    await app.provision(isTemplate=True, deletionPolicy="Retain")
+    await app.delete_and_wait()
+    await app.provision()
+    assert not app.world.instance().databases["kv"].template
+
+
 async def test_resource_can_copy_own_database_that_is_not_a_template(app: Application) -> None:
     app.world.apply(DATABASES, app.name, databases=[{"name": "kv"}, {"name": "copy", "template": "kv"}])
     await app.world.run(SETTLE_SECONDS)

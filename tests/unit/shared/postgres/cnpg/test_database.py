@@ -79,7 +79,7 @@ def test_no_patch_without_drift(declared: DatabaseDefinition) -> None:
 
 
 def test_undeclared_setting_is_omitted() -> None:
-    assert "isTemplate" not in desired_database(entry())["spec"]
+    assert "tablespace" not in desired_database(entry())["spec"]
 
 
 @pytest.mark.parametrize(

@@ -244,7 +244,9 @@ class DatabaseDefinition(Model):
     )
     """Schemas and versions of extensions."""
     template: Annotated[ShortString, Names("DATABASE", "use")] | None = immutable()
-    """Database to copy on creation. It must have isTemplate set or belong to this resource. Defaults to template0."""
+    """Database to copy on creation. It must have isTemplate set or belong to this resource. Defaults to template0.
+    Copy only a database whose authors you trust: its functions and triggers can run as the owner of the copy.
+    """
     encoding: ShortText | None = immutable()
     """Character set encoding (ENCODING)."""
     locale: ShortText | None = immutable()

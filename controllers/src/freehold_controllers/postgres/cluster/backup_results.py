@@ -151,7 +151,7 @@ async def _delete_expired_snapshots(ctx: ClusterReconcileContext, live: Object, 
         return
     # Longer periods would overflow the calendar.
     cutoff = ctx.deps.now - timedelta(days=min(int(policy.removesuffix("d")), 100 * 365))
-    for backup in backup_history.expired_snapshot_backups(live, listed, cutoff):
+    for backup in backup_history.expired_snapshot_backups(live, ctx.names.snapshot_backup, listed, cutoff):
         with translate_write_errors(f"the deletion of expired Backup {backup.name}"):
             with suppress(NotServed):
                 selector = f"{BACKUP_NAME_LABEL}={backup.name}"

@@ -13,6 +13,7 @@ from datetime import UTC, datetime, timedelta
 
 from freehold.kube.objects import Object
 from freehold.postgres.api import recovery, versions
+from freehold.postgres.api.children import MANAGED_BY_LABELS
 from freehold.postgres.api.cluster import RecoveryWindow
 from freehold.postgres.cnpg import backups
 from freehold.postgres.cnpg.backups import OBJECT_STORAGE, SNAPSHOTS, BackupBackend
@@ -31,6 +32,7 @@ OVERDUE_AFTER = timedelta(hours=24)
 BACKUP_NAME_LABEL = "cnpg.io/backupName"
 """Label of a VolumeSnapshot with the name of its Backup."""
 
+_SCHEDULE_LABEL = "cnpg.io/scheduled-backup"
 _COMPLETED = "completed"
 _FAILED = frozenset({"failed", "walArchivingFailing", "invalid backup definition"})
 _EPOCH = datetime.fromtimestamp(0, UTC)
@@ -114,20 +116,29 @@ def recovery_windows(store: Object | None) -> dict[str, RecoveryWindow]:
     }
 
 
-def expired_snapshot_backups(live: Object, listed: Iterable[Object], cutoff: datetime) -> list[Object]:
+def expired_snapshot_backups(live: Object, schedule: str, listed: Iterable[Object], cutoff: datetime) -> list[Object]:
     """Return the Cluster's own snapshot Backups that are not needed to restore its state at `cutoff` or later.
 
     As in Barman's recovery window, the last successful backup before `cutoff` is kept, so one always remains.
+    Only Backups of the ScheduledBackup named `schedule` and those from `build_backup` count as the Cluster's own.
     """
     owned = [
         each
         for each in _of_method(SNAPSHOTS, live, listed)
         if any(owner.get("uid") == live.uid for owner in each.metadata.get("ownerReferences") or ())
+        and _is_requested_by_freehold(each, schedule)
         and each.status.get("phase") in {_COMPLETED, *_FAILED}
         and _finished(each) < cutoff
     ]
     kept = [each.uid for each in owned if each.status["phase"] == _COMPLETED][-1:]
     return [each for each in owned if each.uid not in kept]
+
+
+def _is_requested_by_freehold(backup: Object, schedule: str) -> bool:
+    # The Backups of another schedule can inherit our labels from the Cluster.
+    if _SCHEDULE_LABEL in backup.labels:
+        return backup.labels[_SCHEDULE_LABEL] == schedule
+    return MANAGED_BY_LABELS.items() <= backup.labels.items()
 
 
 def is_snapshot_of(snapshot: Object, live: Object) -> bool:

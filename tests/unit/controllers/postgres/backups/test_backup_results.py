@@ -6,6 +6,7 @@ import pytest
 
 from freehold.api.annotations import BACKUP_ANNOTATION
 from freehold.postgres.api.children import BACKUPS, CNPG_CLUSTERS, OBJECT_STORES, SCHEDULED_BACKUPS, VOLUME_SNAPSHOTS
+from freehold.postgres.api.common import ClusterNames
 from freehold.telemetry.metrics import REGISTRY
 from tests.harness.fakes.cnpg.world import NAMESPACE, PostgresWorld
 from tests.harness.postgres_specs import STORE
@@ -102,6 +103,23 @@ async def test_first_recoverability_point_follows_the_retention_of_the_plugin(fu
     full_cluster.edit(OBJECT_STORES, "orders-object-store", status={"serverRecoveryWindow": {server: window}})
     await full_cluster.run(0)
     assert full_cluster.get().status["backupStatus"]["objectStore"].items() >= window.items()
+
+
+async def test_snapshots_of_another_schedule_do_not_expire(full_cluster: PostgresWorld) -> None:
+    world, spec = full_cluster, {"cluster": {"name": "orders"}, "method": "volumeSnapshot"}
+    (first,) = _backups(world, "volumeSnapshot")
+    for name, schedule in (("ours", ClusterNames(NAMESPACE, "orders").snapshot_backup), ("theirs", "yearly")):
+        labels = {**first.labels, "cnpg.io/scheduled-backup": schedule}
+        metadata = {"labels": labels, "ownerReferences": first.metadata["ownerReferences"]}
+        world.api.put(BACKUPS, name, NAMESPACE, metadata=metadata, spec=spec)
+    await world.run(1)
+    world.api.advance(timedelta(hours=1))
+    annotate(world, {BACKUP_ANNOTATION: "later"})
+    await world.run(1)
+    world.api.advance(timedelta(days=2))
+    world.declare_class(backup={"volumeSnapshot": {"retentionPolicy": "1d"}, "barmanObjectStore": STORE})
+    await world.run(0)
+    assert {each.name for each in world.api.all(VOLUME_SNAPSHOTS)} & {"ours", "theirs"} == {"theirs"}
 
 
 async def test_only_own_snapshots_before_the_recovery_window_are_deleted(full_cluster: PostgresWorld) -> None:

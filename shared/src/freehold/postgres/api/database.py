@@ -278,7 +278,10 @@ class DatabaseDefinition(Model):
     password_config: DatabasePasswordConfig | None = immutable()
     """User-provided passwords for the roles. By default passwords are generated."""
     sessions_on_rotation: Literal["Keep", "Terminate"] = "Keep"
-    """Action on a role's open sessions after its password Secret changes: Keep (the default) or Terminate."""
+    """Action on a role's open sessions after its password Secret changes: Keep (the default) or Terminate.
+    Terminate does not end idle clients of a pooler in transaction mode. After a leak, also restart the poolers with
+    `kubectl delete pod -l cnpg.io/poolerName=CLUSTER-pooler-rw` (and `-ro`) in the cluster's namespace.
+    """
     table_privileges: Literal["Enforce", "GrantOnce"] = "Enforce"
     """Enforce (the default) restores the privileges of the read-write and read-only roles on all tables and sequences.
     GrantOnce grants them when a role first gets access to a schema, so that migrations can revoke them.

@@ -172,7 +172,9 @@ class BarmanObjectStore(Model):
     namespace has a subfolder. After a change, each cluster starts a new archive.
     """
     endpoint_url: ShortText | None = Field(default=None, alias="endpointURL")
-    """Endpoint URL of S3-compatible object storage. Defaults to AWS S3."""
+    """Endpoint URL of S3-compatible object storage. Defaults to AWS S3. After a change, each cluster starts a new
+    archive.
+    """
     endpoint_ca: KeySelector | None = Field(default=None, alias="endpointCA")
     """Secret key that contains the CA bundle of an S3 or Azure endpoint with a private CA."""
     s3_credentials: S3Credentials | None = None

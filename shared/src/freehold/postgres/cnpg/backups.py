@@ -98,7 +98,8 @@ def select_archive(
     """
     if effective.archive is None:
         return None
-    destination = digest(effective.archive.destination_path.rstrip("/"))[:8]
+    location = (effective.archive.endpoint_url, effective.archive.destination_path)
+    destination = digest(" ".join(each.rstrip("/") for each in location if each))[:8]
     recorded = live.annotations.get(ARCHIVE_ANNOTATION, "") if live and current_archive(live) else ""
     previous = live and versions.image_major_version(live.spec.get("imageName", ""))
     rolled_back = bool(major and previous and major < previous)

@@ -40,6 +40,10 @@ async def _move(world: PostgresWorld) -> None:
     world.declare_class(backup={"barmanObjectStore": {**STORE, "destinationPath": "s3://other"}})
 
 
+async def _change_endpoint(world: PostgresWorld) -> None:
+    world.declare_class(backup={"barmanObjectStore": {**STORE, "endpointURL": "https://other.example.com"}})
+
+
 async def _restore_under_same_name(world: PostgresWorld) -> None:
     source = _restore(_archive(world))
     world.declare(clusterDeletionPolicy="Delete")
@@ -52,6 +56,7 @@ NEW_ARCHIVES: Mapping[str, Callable[[PostgresWorld], Awaitable[None]]] = {
     "lost Cluster": _lose,
     "major upgrade": _upgrade,
     "gap in the WAL": _interrupt,
+    "other endpoint": _change_endpoint,
     "new destination": _move,
     "restore under the same name": _restore_under_same_name,
 }

@@ -196,7 +196,7 @@ async def test_copy_does_not_take_over_a_subscription(tenant: Tenant, neighbor: 
     primary.run("CREATE SCHEMA other", "SET search_path = other", "CREATE TABLE t ()", link, database=tenant.name)
     neighbor.app.declare(neighbor.name, template=tenant.name)
     await neighbor.app.world.run(SETTLE_SECONDS)
-    owners = primary.run(f"SELECT subowner::regrole::text FROM pg_subscription WHERE subname = '{role}'")
+    owners = primary.run("SELECT subowner::regrole::text FROM pg_subscription")
     primary.run(f"DROP SUBSCRIPTION {role}")
     assert owners == [(role,)]
     assert neighbor.app.ready == (subscriber == "grantee"), neighbor.app.condition()

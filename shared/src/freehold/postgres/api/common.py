@@ -126,10 +126,10 @@ NAME_RULES = (
     ),
 )
 
-# In CloudNativePG's poolers, the user pgbouncer is the administrator and the database pgbouncer is the admin console.
+# CloudNativePG makes the user pgbouncer the administrator of its poolers.
 _RESERVED_ROLES = frozenset({"postgres", "streaming_replica", "pgbouncer", "public", "none"})
 _RESERVED_PREFIXES = ("pg_", "cnpg_")
-_RESERVED_DATABASES = frozenset({"postgres", "template0", "template1", "pgbouncer"})
+_RESERVED_DATABASES = frozenset({"postgres", "template0", "template1"})
 _RESERVED_SCHEMAS = frozenset({"public", "information_schema"})
 
 
@@ -165,7 +165,7 @@ def database_name_error(name: str) -> str | None:
     A name such as `a dbname=b` would make it work in another database.
     """
     if name in _RESERVED_DATABASES:
-        return f"database name {name} is reserved by PostgreSQL or PgBouncer; choose another name"
+        return f"database name {name} is reserved by PostgreSQL; choose another name"
     if re.search(r"^'|[\s\\]", name):
         return (
             f"CloudNativePG cannot connect to database {quote(name)}, because the name has a space or a backslash, or "

@@ -12,7 +12,7 @@ from freehold.base.sql import Sql, keywords, literal, sql
 # intermediate role keeps their privileges from being merged with those of the new owner. DROP OWNED is not used,
 # because it also revokes privileges on other databases.
 # It moves subscriptions in all databases too. So it is not run for a role that only has privileges, which the author of
-# a template can grant to anyone, and the transfer fails if an owner has a subscription.
+# a template can grant to anyone, and an owner with a subscription raises `sqlstates.OWNS_SUBSCRIPTION`.
 _TRANSFER_CONTENTS = """
 DO $$
 DECLARE
@@ -31,8 +31,7 @@ BEGIN
   LOOP
     IF EXISTS (SELECT FROM pg_shdepend WHERE dbid = 0 AND deptype = 'o' AND refobjid = former_role
                  AND classid NOT IN ('pg_database'::regclass, 'pg_tablespace'::regclass)) THEN
-      RAISE 'role % owns objects in the copy and a subscription, which would be transferred with them; '
-            'give the subscription another owner, or use another template', former_role;
+      RAISE 'role % owns a subscription', former_role USING ERRCODE = 'FH100';
     END IF;
     EXECUTE format('REASSIGN OWNED BY %s TO %I', former_role, intermediate);
     FOR item IN

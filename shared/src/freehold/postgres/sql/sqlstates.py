@@ -32,6 +32,9 @@ UNTRUSTED_SERVER, RESPONSE_LIMIT_EXCEEDED, CONFLICT = "08001", "54000", "40001"
 MAX_RESPONSE_BYTES, MAX_RESPONSE_MESSAGES, MAX_SCRAM_ITERATIONS = 4 * 2**20, 50_000, 100_000
 """Limits for one connection. Each row is a message. A database or role takes one row of 100 to 200 bytes."""
 
+OWNS_SUBSCRIPTION = "FH100"
+"""SQLSTATE that the transfer of a copy's contents raises if it would also transfer a subscription."""
+
 _BY_SQLSTATE: Mapping[str, tuple[SqlRemedy, str]] = {
     RESPONSE_LIMIT_EXCEEDED: (
         SqlRemedy.USER_ACTION,
@@ -42,6 +45,10 @@ _BY_SQLSTATE: Mapping[str, tuple[SqlRemedy, str]] = {
         ),
     ),
     UNTRUSTED_SERVER: (SqlRemedy.RETRY, "the server's TLS certificate does not match the cluster, so nothing was sent"),
+    OWNS_SUBSCRIPTION: (
+        SqlRemedy.USER_ACTION,
+        "a role owns both copied objects and a subscription; give the subscription another owner",
+    ),
     "2BP01": (SqlRemedy.USER_ACTION, "other objects depend on it; drop them, or set deletionPolicy to Retain"),
     "3D000": (SqlRemedy.RETRY, "the database does not exist yet"),
     "3F000": (SqlRemedy.RETRY, "a schema does not exist yet"),

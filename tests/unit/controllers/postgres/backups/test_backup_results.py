@@ -107,7 +107,7 @@ async def test_first_recoverability_point_follows_the_retention_of_the_plugin(fu
 
 async def test_snapshots_of_another_schedule_do_not_expire(full_cluster: PostgresWorld) -> None:
     world, spec = full_cluster, {"cluster": {"name": "orders"}, "method": "volumeSnapshot"}
-    (first,) = _backups(world, "volumeSnapshot")
+    first = world.api.all(BACKUPS)[0]
     for name, schedule in (("ours", ClusterNames(NAMESPACE, "orders").snapshot_backup), ("theirs", "yearly")):
         labels = {**first.labels, "cnpg.io/scheduled-backup": schedule}
         metadata = {"labels": labels, "ownerReferences": first.metadata["ownerReferences"]}

@@ -46,7 +46,6 @@ def test_database_and_each_role_are_claimed() -> None:
         ({"name": "app", "adminRoleName": "postgres"}, ["adminRoleName"]),
         ({"name": "app", "rwRoleName": "streaming_replica"}, ["rwRoleName"]),
         ({"name": "app", "adminRoleName": "pgbouncer"}, ["adminRoleName"]),
-        ({"name": "pgbouncer"}, ["name"]),
         ({"name": "app", "rwRoleName": "cnpg_metrics_exporter"}, ["rwRoleName"]),
         ({"name": "app", "rwRoleName": "public"}, ["rwRoleName"]),
         ({"name": "app", "schemas": ["audit", "public", "pg_temp"]}, ["schemas[1]", "schemas[2]"]),

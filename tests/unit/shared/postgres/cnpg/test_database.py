@@ -46,6 +46,7 @@ def with_applied_status(live: Object, **status: Any) -> Object:
 def test_desired_database_has_owner_and_reclaim_policy() -> None:
     result = desired_database(entry(encoding="UTF8", localeCType="C", connectionLimit=5, deletionPolicy="Retain"))
     assert result["spec"] == {
+        "isTemplate": False,
         "cluster": {"name": "orders"},
         "name": "kv",
         "owner": "kv_admin",

@@ -398,7 +398,8 @@ spec:
                             maxLength: 1024
                             minLength: 1
                             type: string
-                            description: Endpoint URL of S3-compatible object storage. Defaults to AWS S3.
+                            description: Endpoint URL of S3-compatible object storage. Defaults to AWS S3. After a change,
+                              each cluster starts a new archive.
                           endpointCA:
                             description: Secret key that contains the CA bundle of an S3 or Azure endpoint with a private
                               CA.

@@ -192,8 +192,9 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: Database to copy on creation. It must have isTemplate set or belong to this resource. Defaults
-                        to template0. Immutable.
+                      description: 'Database to copy on creation. It must have isTemplate set or belong to this resource.
+                        Defaults to template0. Copy only a database whose authors you trust: its functions and triggers can
+                        run as the owner of the copy. Immutable.'
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: template is immutable; to change it, create a new resource
@@ -271,7 +272,7 @@ spec:
                         message: collationVersion is immutable; to change it, create a new resource
                     isTemplate:
                       type: boolean
-                      description: Whether any user who can create databases may copy this database.
+                      description: Whether any user who can create databases may copy this database. Defaults to false.
                     allowConnections:
                       type: boolean
                       description: Whether the database accepts connections. If false, a new database accepts connections
@@ -336,7 +337,9 @@ spec:
                         message: passwordConfig is immutable; to change it, create a new resource
                     sessionsOnRotation:
                       description: 'Action on a role''s open sessions after its password Secret changes: Keep (the default)
-                        or Terminate.'
+                        or Terminate. Terminate does not end idle clients of a pooler in transaction mode. After a leak, also
+                        restart the poolers with `kubectl delete pod -l cnpg.io/poolerName=CLUSTER-pooler-rw` (and `-ro`)
+                        in the cluster''s namespace.'
                       enum:
                       - Keep
                       - Terminate

@@ -177,7 +177,8 @@ def assert_final_state(env: ModelEnvironment, observer: Observer) -> None:
         left = set(observer.access.given()).difference(*(declared_access(users, snapshot, each) for each in grants))
         assert not left, f"all grants are Ready, but the role still has {left}"
     claims = [ClaimSpec.model_validate(each.spec) for each in users.claims]
-    owned = {each.identity.identity.parts for each in claims if each.ownership}
+    # If a resource is orphaned after the response to its CREATE was lost, the attempt is the proof for its successor.
+    owned = {each.identity.identity.parts for each in claims if each.ownership or (each.released and each.in_flight)}
     unclaimed = [
         each for each in snapshot.objects.values() if each in observer.data.namespaces and each.parts not in owned
     ]

@@ -384,10 +384,13 @@ async def test_reconcile_now_on_a_provider_config_starts_the_collection(rig: Rig
     assert not rig.claims
 
 
-async def test_recreation_with_a_lost_response_is_recognized_after_a_release() -> None:
-    rig, spec = Rig(), {**TABLE, "managementPolicies": {"missingPolicy": "Recreate"}}
-    key = await rig.create("Table", spec)
-    rig.sql("DROP TABLE D.S.T", role="R")
+@pytest.mark.parametrize("again", [False, True])
+async def test_creation_with_a_lost_response_is_recognized_after_a_release(again: bool) -> None:
+    rig = Rig()
+    key = rig.apply("Table", "x", {**TABLE, "managementPolicies": {"missingPolicy": "Recreate"}})
+    if again:
+        await rig.reconcile(key)
+        rig.sql("DROP TABLE D.S.T", role="R")
 
     def execute_and_crash(text: str) -> None:
         rig.sql(text, role="R")

@@ -177,8 +177,11 @@ def assert_final_state(env: ModelEnvironment, observer: Observer) -> None:
         left = set(observer.access.given()).difference(*(declared_access(users, snapshot, each) for each in grants))
         assert not left, f"all grants are Ready, but the role still has {left}"
     claims = [ClaimSpec.model_validate(each.spec) for each in users.claims]
-    # If a resource is orphaned after the response to its CREATE was lost, the attempt is the proof for its successor.
-    owned = {each.identity.identity.parts for each in claims if each.ownership or (each.released and each.in_flight)}
+    # If the response to a CREATE was lost, the attempt is the proof until a resource declares that name again.
+    blocked = (each for each in users.resources if not is_ready(each))
+    moved = {each.key for each in blocked if FinalState(env, observer, each).holds_other_name}
+    pending = [each for each in claims if each.in_flight and (each.released or holder_of(each) in moved)]
+    owned = {each.identity.identity.parts for each in claims if each.ownership or each in pending}
     unclaimed = [
         each for each in snapshot.objects.values() if each in observer.data.namespaces and each.parts not in owned
     ]

@@ -14,7 +14,7 @@ import socket
 import ssl
 import struct
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import ExitStack, asynccontextmanager, suppress
 
 from freehold.postgres.sql.sqlstates import (
     MAX_RESPONSE_BYTES,
@@ -114,16 +114,13 @@ _Stream = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 async def _open_socket(host: str, port: int) -> socket.socket:
     loop = asyncio.get_running_loop()
     for family, type_, protocol, _, address in await loop.getaddrinfo(host, port, type=socket.SOCK_STREAM):
-        with suppress(OSError):
-            connection = socket.socket(family, type_, protocol)
-            try:
-                connection.settimeout(0)
-                for option in _SOCKET_OPTIONS:
-                    connection.setsockopt(*option)
-                await loop.sock_connect(connection, address)
-            except BaseException:
-                connection.close()
-                raise
+        with suppress(OSError), ExitStack() as on_failure:
+            connection = on_failure.enter_context(socket.socket(family, type_, protocol))
+            connection.settimeout(0)
+            for option in _SOCKET_OPTIONS:
+                connection.setsockopt(*option)
+            await loop.sock_connect(connection, address)
+            on_failure.pop_all()
             return connection
     raise ConnectionError(host)
 

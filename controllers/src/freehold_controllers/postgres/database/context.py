@@ -204,14 +204,15 @@ class DatabaseContext:
             for each in roles
         }
         # Our roles lack CREATEDB until their database is owned, so a database that they own was created for them.
-        owned = (
-            self.observed is not None
-            and self.claims.ownership_state((ROLE_CLASS, self.observed.owner)) is OwnershipState.OWNED
-        )
+        owned = self.observed is not None and self.owns_role(self.observed.owner)
         return {
             self.key: await self.claims.resolve_ownership(self.key, requested=owned or self._is_new_copy()),
             **states,
         }
+
+    def owns_role(self, role: str) -> bool:
+        """Return True if the resource's claim proves that it owns the role."""
+        return self.claims.ownership_state((ROLE_CLASS, role)) is OwnershipState.OWNED
 
     def _is_new_copy(self) -> bool:
         """Return True if the database is in the state that we request for a copy. See `initial_owner`."""

@@ -313,7 +313,7 @@ def _is_new(database: DatabaseContext, entry: DatabaseDefinition) -> bool:
     observed, proof = database.observed, database.claims.ownership_proof(database.key)
     if observed is None or initial_owner(entry) == entry.admin_role:
         return observed is None or observed.is_new
-    # The contents of a copy change their owner, so it must be in a state that no tenant can bring about.
+    # The objects of a new copy get another owner. Check more here, so that a tenant cannot make a database look new.
     return (
         observed.is_new and observed.owner == initial_owner(entry) and proof is not None and proof.origin == "created"
     )

@@ -20,7 +20,7 @@ from freehold_controllers.postgres.database.roles import former_standard_roles
 
 def removed_roles(database: DatabaseContext) -> list[str]:
     """Return the roles of ours that are going to be dropped. The server must be reachable."""
-    roles = [each for each in _undeclared_roles(database) if _owns_role(database, each)]
+    roles = [each for each in _undeclared_roles(database) if database.owns_role(each)]
     if database.entry is not None:
         return roles
     if _is_retained(database):
@@ -72,7 +72,7 @@ async def prepare_removal(database: DatabaseContext) -> None:
 async def _enable_retained_roles(database: DatabaseContext) -> None:
     """Give LOGIN back to the roles of a database that is retained after its drop was blocked."""
     server = database.cluster.server()
-    roles = [each for each in _undeclared_roles(database) if database.roles[each].exists and _owns_role(database, each)]
+    roles = [each for each in _undeclared_roles(database) if database.roles[each].exists and database.owns_role(each)]
     # CloudNativePG would take LOGIN away again while the role list says so.
     if any(server.cnpg.is_login_disabled(each) and database.roles[each].secret_ref for each in roles):
         raise ReconcileError("Deleting", "enabling the roles of the retained database", retryable=True, waiting=True)
@@ -125,10 +125,6 @@ def _undeclared_roles(database: DatabaseContext) -> list[str]:
     return sorted(database.roles.keys() - database.parent.desired_roles)
 
 
-def _owns_role(database: DatabaseContext, role: str) -> bool:
-    return database.claims.ownership_state((ROLE_CLASS, role)) is OwnershipState.OWNED
-
-
 def _mark_moved_roles(database: DatabaseContext, roles: Collection[str]) -> set[str]:
     """Mark and return the former roles that another database of the resource now declares.
 
@@ -146,13 +142,13 @@ def _request_role_drop(database: DatabaseContext, roles: Collection[str]) -> Non
 async def _evict_role(database: DatabaseContext, entry: DatabaseDefinition, role: str) -> bool:
     """Remove a role's objects and privileges from a database. Return False if that is not possible yet."""
     server = database.cluster.server()
-    if database.observed is None or not _owns_role(database, role):
+    if database.observed is None or not database.owns_role(role):
         return True
     # Until its memberships are revoked and the sessions have ended, a role can connect and create objects.
     if database.status.revoking:
         return False
     # REASSIGN OWNED also transfers databases, including foreign ones.
-    if not _owns_role(database, entry.admin_role) or any(each.owner == role for each in server.observed.values()):
+    if not database.owns_role(entry.admin_role) or any(each.owner == role for each in server.observed.values()):
         return False
     await server.primary.execute([privileges.revoke_connect_statement(role, entry.name)], entry.name)
     await server.primary.execute(privileges.role_cleanup_statements(role, entry.admin_role), entry.name)
@@ -190,7 +186,7 @@ async def _release_dropped_roles(database: DatabaseContext, roles: Collection[st
     server = database.cluster.server()
     roles_status = server.status.current.managed_roles_status
     remaining = statements.roles_owned_by(database.parent.role_owner, roles, roles_status) | {
-        each for each in roles if _owns_role(database, each)
+        each for each in roles if database.owns_role(each)
     }
     await database.claims.release([(ROLE_CLASS, each) for each in roles if each not in remaining])
     database.request_roles(without=set(roles) - remaining)
@@ -201,7 +197,7 @@ async def _release_dropped_roles(database: DatabaseContext, roles: Collection[st
                 f"role {role} will be dropped when it no longer owns a database and this database has its new owner",
                 waiting=True,
             )
-        if roles_status and role in (roles_status.failed or ()) and _owns_role(database, role):
+        if roles_status and role in (roles_status.failed or ()) and database.owns_role(role):
             # CloudNativePG retries only when the Cluster changes, not when the dependent objects are gone.
             try:
                 await server.primary.execute([statements.drop_role_statement(role)])

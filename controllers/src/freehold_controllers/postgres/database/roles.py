@@ -39,7 +39,7 @@ def require_options_allowed(database: DatabaseContext, entry: DatabaseDefinition
 async def request_role(database: DatabaseContext, entry: DatabaseDefinition, role: str, secret: str) -> None:
     """Request a declared role with this password Secret, unless it is a new additional role that is not allowed."""
     additional = role not in entry.standard_roles.values()
-    if not _owns(database, role):
+    if not database.owns_role(role):
         if additional and "additionalRoles" not in allowed_options(database):
             return
         await database.claims.record_create_attempt((ROLE_CLASS, role))
@@ -77,7 +77,9 @@ async def end_revoked_sessions(database: DatabaseContext) -> None:
     server = database.cluster.state
     if not isinstance(server, ReachableServer):
         return
-    observed = {each: server.observed[ROLE_CLASS, each].attributes for each in database.roles if _owns(database, each)}
+    observed = {
+        each: server.observed[ROLE_CLASS, each].attributes for each in database.roles if database.owns_role(each)
+    }
     requested = {each: requested_attributes(database.parent, each) for each in observed}
     # The catalog is not the trigger: before PostgreSQL 15, a neighbor can make any role a member of its own.
     starting = {each for each in observed if server.cnpg.listed_attributes(each).exceeds(requested[each])}
@@ -164,8 +166,4 @@ def _rejected(change: ParameterChange, problem: str) -> ReconcileError:
 
 
 def _owned_roles(database: DatabaseContext, entry: DatabaseDefinition) -> list[str]:
-    return [each for each in entry.role_fields.values() if _owns(database, each)]
-
-
-def _owns(database: DatabaseContext, role: str) -> bool:
-    return database.claims.ownership_state((ROLE_CLASS, role)) is OwnershipState.OWNED
+    return [each for each in entry.role_fields.values() if database.owns_role(each)]

@@ -17,7 +17,7 @@ from freehold.postgres.api.roles import RoleOption
 from freehold.postgres.sql.catalog import METRICS_ROLE
 from freehold_controllers.postgres.schedule import RETRY_INTERVAL
 from tests.harness.fakes.cnpg.real_server import RealPrimary, run_primary
-from tests.harness.fakes.cnpg.world import PostgresWorld
+from tests.harness.fakes.cnpg.world import NAMESPACE, PostgresWorld
 from tests.harness.processes.postgres import SUCCESS
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
 
@@ -39,18 +39,18 @@ async def world(primary: RealPrimary) -> PostgresWorld:
 
 @dataclass
 class Tenant:
-    """A namespace with one PostgresDatabase. The namespace and the database have the same name."""
+    """A PostgresDatabase with one database. By default it is alone in a namespace with the name of the database."""
 
     primary: RealPrimary
     app: Application
+    name: str
 
     @classmethod
-    def of(cls, primary: RealPrimary, world: PostgresWorld) -> Tenant:
-        return cls(primary, Application(world, namespace=f"t{secrets.token_hex(4)}"))
-
-    @property
-    def name(self) -> str:
-        return self.app.namespace
+    def of(cls, primary: RealPrimary, world: PostgresWorld, namespace: str | None = None) -> Tenant:
+        name = f"t{secrets.token_hex(4)}"
+        return cls(
+            primary, Application(world, name, namespace) if namespace else Application(world, namespace=name), name
+        )
 
     async def provision(self, **fields: Any) -> Tenant:
         await self.app.provision(self.name, **fields)
@@ -75,6 +75,12 @@ class Tenant:
 @pytest.fixture
 async def tenant(primary: RealPrimary, world: PostgresWorld) -> Tenant:
     return await Tenant.of(primary, world).provision(schemas=["audit"], readOnlyRole=True)
+
+
+@pytest.fixture
+async def source(primary: RealPrimary, world: PostgresWorld) -> Tenant:
+    """A database of the cluster's owner, which tenants may copy once it is a template."""
+    return await Tenant.of(primary, world, NAMESPACE).provision(schemas=["audit"], readOnlyRole=True)
 
 
 @pytest.fixture
@@ -168,24 +174,24 @@ TEMPLATE_CONTENTS = (
 )
 
 
-async def test_copy_belongs_to_its_owner_and_does_not_depend_on_the_template(tenant: Tenant, neighbor: Tenant) -> None:
-    tenant.run(*(each.format(name=tenant.name) for each in TEMPLATE_CONTENTS))
-    await tenant.provision(schemas=["audit"], readOnlyRole=True, isTemplate=True)
+async def test_copy_belongs_to_its_owner_and_does_not_depend_on_the_template(source: Tenant, neighbor: Tenant) -> None:
+    source.run(*(each.format(name=source.name) for each in TEMPLATE_CONTENTS))
+    await source.provision(schemas=["audit"], readOnlyRole=True, isTemplate=True)
     template = "SELECT datdba, datacl::text FROM pg_database WHERE datname = current_database()"
-    before = tenant.run(template)
-    await neighbor.provision(template=tenant.name, schemas=["audit"], adminRoleName=f"{neighbor.name}_$$'")
+    before = source.run(template)
+    await neighbor.provision(template=source.name, schemas=["audit"], adminRoleName=f"{neighbor.name}_$$'")
     assert neighbor.run("ALTER TABLE audit.items ADD note text", "SELECT who()", role="$$'") == [
         (f"{neighbor.name}_$$'",)
     ]
     assert neighbor.run("SELECT id FROM audit.items", role="rw") == [(1,)]
-    assert (tenant.run(template), tenant.run("SELECT who()")) == (before, [(f"{tenant.name}_admin",)])
-    await tenant.app.delete_and_wait()
+    assert (source.run(template), source.run("SELECT who()")) == (before, [(f"{source.name}_admin",)])
+    await source.app.delete_and_wait()
 
 
 @pytest.mark.parametrize("subscriber", ["grantee", "owner"])
-async def test_copy_does_not_take_over_a_subscription(tenant: Tenant, neighbor: Tenant, subscriber: str) -> None:
-    primary, role = tenant.primary, f"{tenant.name}_subscriber"
-    await tenant.provision(isTemplate=True)
+async def test_copy_does_not_take_over_a_subscription(source: Tenant, neighbor: Tenant, subscriber: str) -> None:
+    primary, role = source.primary, f"{source.name}_subscriber"
+    await source.provision(isTemplate=True)
     primary.run(
         f"CREATE ROLE {role} SUPERUSER",
         f"CREATE SUBSCRIPTION {role} CONNECTION 'password=x' PUBLICATION p WITH (connect = false, slot_name = NONE)",
@@ -193,8 +199,8 @@ async def test_copy_does_not_take_over_a_subscription(tenant: Tenant, neighbor: 
         f"ALTER ROLE {role} NOSUPERUSER",
     )
     link = f"GRANT SELECT ON t TO {role}" if subscriber == "grantee" else f"ALTER TABLE t OWNER TO {role}"
-    primary.run("CREATE SCHEMA other", "SET search_path = other", "CREATE TABLE t ()", link, database=tenant.name)
-    neighbor.app.declare(neighbor.name, template=tenant.name)
+    primary.run("CREATE SCHEMA other", "SET search_path = other", "CREATE TABLE t ()", link, database=source.name)
+    neighbor.app.declare(neighbor.name, template=source.name)
     await neighbor.app.world.run(SETTLE_SECONDS)
     owners = primary.run("SELECT subowner::regrole::text FROM pg_subscription")
     primary.run(f"DROP SUBSCRIPTION {role}")
@@ -203,19 +209,38 @@ async def test_copy_does_not_take_over_a_subscription(tenant: Tenant, neighbor: 
     assert ("and a subscription" in neighbor.app.condition()) == (subscriber == "owner"), neighbor.app.condition()
 
 
-async def test_owner_cannot_open_a_copy_that_has_objects_of_other_roles(tenant: Tenant, neighbor: Tenant) -> None:
-    await tenant.provision(isTemplate=True)
-    world, admin = tenant.app.world, f"{neighbor.name}_admin"
-    neighbor.app.declare(neighbor.name, template=tenant.name)
+async def test_owner_cannot_open_a_copy_that_has_objects_of_other_roles(source: Tenant, neighbor: Tenant) -> None:
+    await source.provision(isTemplate=True)
+    world, admin = source.app.world, f"{neighbor.name}_admin"
+    neighbor.app.declare(neighbor.name, template=source.name)
     await world.run(1)
     world.cnpg.tick()
     opening = f"ALTER DATABASE {neighbor.name} CONNECTION LIMIT -1"
-    tenant.run(f"GRANT CONNECT ON DATABASE {tenant.name} TO {admin}")
-    assert tenant.primary.server.attempt(opening, database=tenant.name, role=admin) == {opening: DENIED}
-    assert not can_connect(tenant.primary, admin, neighbor.name)
-    tenant.run(f"REVOKE CONNECT ON DATABASE {tenant.name} FROM {admin}")
+    source.run(f"GRANT CONNECT ON DATABASE {source.name} TO {admin}")
+    assert source.primary.server.attempt(opening, database=source.name, role=admin) == {opening: DENIED}
+    assert not can_connect(source.primary, admin, neighbor.name)
+    source.run(f"REVOKE CONNECT ON DATABASE {source.name} FROM {admin}")
     await neighbor.app.delete_and_wait()
+    assert neighbor.name not in source.primary.databases()
+
+
+async def test_template_of_another_tenant_is_not_copied(tenant: Tenant, neighbor: Tenant) -> None:
+    await tenant.provision(isTemplate=True)
+    neighbor.app.declare(neighbor.name, template=tenant.name)
+    await neighbor.app.world.run(SETTLE_SECONDS)
+    assert neighbor.app.condition().startswith("False TemplateNotAllowed")
     assert neighbor.name not in tenant.primary.databases()
+
+
+@pytest.mark.parametrize("creator", ["superuser", "tenant"])
+async def test_unmanaged_template_is_copied_only_from_a_superuser(
+    tenant: Tenant, neighbor: Tenant, creator: str
+) -> None:
+    name, owner = f"{tenant.name}_template", "postgres" if creator == "superuser" else f"{tenant.name}_admin"
+    tenant.primary.run(f"CREATE DATABASE {name} OWNER {owner} IS_TEMPLATE true ALLOW_CONNECTIONS false")
+    neighbor.app.declare(neighbor.name, template=name)
+    await neighbor.app.world.run(SETTLE_SECONDS)
+    assert neighbor.app.condition().startswith("True" if creator == "superuser" else "False TemplateNotAllowed")
 
 
 async def test_adopted_database_reports_the_owner_of_its_tables(primary: RealPrimary, neighbor: Tenant) -> None:

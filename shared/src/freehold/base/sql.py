@@ -74,6 +74,11 @@ def literal(value: str, *, secret: bool = False) -> Sql:
     return Sql(text, MASK, (value,) if value else ()) if secret else keywords(text)
 
 
+def escape_string_literal(value: str) -> Sql:
+    """Return a PostgreSQL E'' literal, in which a backslash is an escape whatever standard_conforming_strings is."""
+    return keywords(f"E{literal(value).text}")
+
+
 def single_line_literal(value: str) -> Sql:
     """Return a string literal with line breaks and tabs written as escape sequences."""
     text = literal(value).text

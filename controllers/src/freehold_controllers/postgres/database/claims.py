@@ -79,6 +79,15 @@ class DatabaseClaims:
             claim.spec if claim else None, server.observed.get(key), server.uid, requested=requested
         )
 
+    async def owning_namespace(self, key: CatalogKey) -> str | None:
+        """Return the namespace of the resource that owns an object or is creating it, or None if there is none."""
+        server = self._cluster.server()
+        claim = await self._deps.store.read(_identity(self._account.key, key).hash) if self._account else None
+        if claim is None:
+            return None
+        state = classify_ownership(claim.spec, server.observed.get(key), server.uid, requested=True)
+        return claim.spec.holder.namespace if state in (OwnershipState.OWNED, OwnershipState.CREATED) else None
+
     async def acquire(self, key: CatalogKey) -> None:
         """Acquire a claim, or raise `ReconcileError` if another resource holds it.
 

@@ -1,7 +1,8 @@
 """Create and maintain a declared database: claims, Secrets, roles, the database and its privileges.
 
 CloudNativePG copies templates as the superuser, which can copy any database. This module therefore enforces
-PostgreSQL's rule for other roles (see "Template Databases" in the PostgreSQL documentation).
+PostgreSQL's rule for other roles (see "Template Databases" in the PostgreSQL documentation). It also refuses the
+templates of other tenants, because their functions and triggers would run as the owner of the copy.
 """
 
 from __future__ import annotations
@@ -44,15 +45,13 @@ from freehold_controllers.postgres.database.roles import (
 from freehold_controllers.postgres.database.secrets import reconcile_config_map, reconcile_secrets
 
 
-def require_template_allowed(resource: DatabaseResource, template: str | None) -> None:
-    """Raise `ReconcileError` unless the template is marked as a template or owned by the resource."""
-    if template is not None and not _may_copy(resource.cluster, resource, template):
-        remedy = (
-            "ask its owner to set isTemplate, or remove this database from the spec and add it with another template"
-        )
+async def _require_template_allowed(resource: DatabaseResource, template: str | None) -> None:
+    if template is not None and not await _may_copy(resource, template):
         raise ReconcileError(
             "TemplateNotAllowed",
-            f"template: {template} is not a template and does not belong to this resource; {remedy}",
+            f"template: {template} is neither a database of this resource, nor a template of this namespace or of the "
+            "cluster's owner; set isTemplate on it, or remove this database from the spec and add it with another "
+            "template",
         )
 
 
@@ -72,15 +71,23 @@ async def cancel_forbidden_copies(cluster: ClusterContext, resources: Sequence[D
     """
     by_uid = {each.resource.uid: each for each in resources}
     for copy in pending_copies(cluster):
-        if not _may_copy(cluster, by_uid.get(copy.requester_uid), copy.template):
+        requester = by_uid.get(copy.requester_uid)
+        if requester is None or not await _may_copy(requester, copy.template):
             await cluster.cnpg_databases.delete(copy.request)
 
 
-def _may_copy(cluster: ClusterContext, resource: DatabaseResource | None, template: str) -> bool:
-    key = (DATABASE_CLASS, template)
-    source = cluster.server().observed.get(key)
-    owned = resource is not None and resource.claims.ownership_state(key) is OwnershipState.OWNED
-    return owned or (source is not None and source.template)
+async def _may_copy(resource: DatabaseResource, template: str) -> bool:
+    key, cluster = (DATABASE_CLASS, template), resource.cluster
+    if resource.claims.ownership_state(key) is OwnershipState.OWNED:
+        return True
+    observed = cluster.server().observed
+    if key not in observed or not observed[key].template:
+        return False
+    if (namespace := await resource.claims.owning_namespace(key)) is not None:
+        return namespace in (resource.resource.namespace, cluster.key.namespace)
+    # A retained database, or one that a role with CREATEDB has created, also has no claim.
+    owner = observed.get((ROLE_CLASS, observed[key].owner))
+    return owner is not None and owner.privileged
 
 
 _UNOWNED_REASONS = {
@@ -274,7 +281,7 @@ async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition)
     _require_extensions_usable(database.cluster, entry)
     observed = database.observed
     if observed is None:
-        require_template_allowed(database.parent, entry.template)
+        await _require_template_allowed(database.parent, entry.template)
         await database.claims.record_create_attempt(database.key)
     elif observed.connection_limit == 0 and entry.connection_limit is None:
         # The CloudNativePG Database that set this limit may be gone.

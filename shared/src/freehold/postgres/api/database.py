@@ -244,8 +244,8 @@ class DatabaseDefinition(Model):
     )
     """Schemas and versions of extensions."""
     template: Annotated[ShortString, Names("DATABASE", "use")] | None = immutable()
-    """Database to copy on creation. It must have isTemplate set or belong to this resource. Defaults to template0.
-    Copy only a database whose authors you trust: its functions and triggers can run as the owner of the copy.
+    """Database to copy on creation. Defaults to template0. It must belong to this resource, or have isTemplate set
+    and belong to this namespace, the cluster's namespace or a superuser.
     """
     encoding: ShortText | None = immutable()
     """Character set encoding (ENCODING)."""
@@ -266,7 +266,9 @@ class DatabaseDefinition(Model):
     collation_version: ShortText | None = immutable()
     """Collation version stored with the database (COLLATION_VERSION)."""
     is_template: bool | None = None
-    """Whether any user who can create databases may copy this database. Defaults to false."""
+    """Whether this database can be copied by other resources of this namespace, and by any role with CREATEDB. In the
+    cluster's namespace, it can be copied by every namespace. Defaults to false.
+    """
     allow_connections: bool | None = None
     """Whether the database accepts connections. If false, a new database accepts connections until its privileges are
     granted.

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum, StrEnum
 
-from freehold.base.sql import Sql, join, keywords, literal, sql
+from freehold.base.sql import Sql, escape_string_literal, join, keywords, literal, sql
 from freehold.claims.model import ClaimSpec
 from freehold.postgres.api.roles import RoleAttributes
 
@@ -103,8 +103,7 @@ def build_privileges_query(schemas: Iterable[str]) -> Sql:
 
     Other schemas are excluded, because an owner could create enough of them to exhaust the controller's memory.
     """
-    # In an E'' string a backslash is always an escape, whatever settings the database owner has preset.
-    names = (sql("E{name}", name=literal(each)) for each in ("", "public", *schemas))
+    names = map(escape_string_literal, ("", "public", *schemas))
     return sql(
         _PRIVILEGES_QUERY,
         schemas=join(names, ", "),

@@ -6,7 +6,7 @@ copy could then run as a role of the template, and that role could not be droppe
 
 from __future__ import annotations
 
-from freehold.base.sql import Sql, keywords, literal, sql
+from freehold.base.sql import Sql, escape_string_literal, keywords, sql
 
 # REASSIGN OWNED also moves the databases and tablespaces of a role. They are returned in the same transaction, and the
 # intermediate role keeps their privileges from being merged with those of the new owner. DROP OWNED is not used,
@@ -85,5 +85,7 @@ def transfer_contents_statements(owner: str) -> tuple[Sql, ...]:
     and fail if the owner of an object also owns a subscription.
     """
     # The name is passed as a setting, because it could end the quoted body of the DO statement.
-    setting = sql("SELECT pg_catalog.set_config('freehold.new_owner', E{owner}, true)", owner=literal(owner))
+    setting = sql(
+        "SELECT pg_catalog.set_config('freehold.new_owner', {owner}, true)", owner=escape_string_literal(owner)
+    )
     return setting, keywords(_TRANSFER_CONTENTS)

@@ -12,7 +12,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from freehold.base.sql import Sql, identifier, join, literal, number, sql
+from freehold.base.sql import Sql, escape_string_literal, identifier, join, number, sql
 from freehold.postgres.api.roles import MAX_PARAMETER_LENGTH
 
 _LIST_PARAMETERS = frozenset({"search_path", "temp_tablespaces", "local_preload_libraries"})
@@ -59,9 +59,9 @@ def build_parameters_query(database: str, managed: Mapping[str, Collection[str]]
     return sql(
         _QUERY,
         length=number(_MAX_STORED_LENGTH),
-        database=_string(database),
-        roles=join(map(_string, sorted(managed)), ", "),
-        names=join(map(_string, names), ", "),
+        database=escape_string_literal(database),
+        roles=join(map(escape_string_literal, sorted(managed)), ", "),
+        names=join(map(escape_string_literal, names), ", "),
     )
 
 
@@ -102,7 +102,7 @@ def _alter_role(role: str, database: str, name: str, items: Sequence[str] | None
     if items is None:
         statement = sql("ALTER ROLE {role} IN DATABASE {database} RESET {name}", **parts)
     else:
-        value = join(map(_string, items), ", ")
+        value = join(map(escape_string_literal, items), ", ")
         statement = sql("ALTER ROLE {role} IN DATABASE {database} SET {name} TO {value}", value=value, **parts)
     return sql("SET LOCAL ROLE {role}", role=identifier(role)), statement
 
@@ -113,8 +113,3 @@ def _items(name: str, value: str) -> list[str]:
         return [value]
     items = _LIST_ITEM.findall(value)
     return [plain.encode().lower().decode() or quoted.replace('""', '"') for quoted, plain in items] or [""]
-
-
-def _string(value: str) -> Sql:
-    # In an E'' string a backslash is always an escape, whatever standard_conforming_strings is.
-    return sql("E{value}", value=literal(value))

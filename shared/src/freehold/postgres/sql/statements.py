@@ -68,7 +68,7 @@ def terminate_sessions_statement(roles: Iterable[str]) -> Sql:
     """Return the statement that ends all sessions of these roles on the primary."""
     return sql.sql(
         "SELECT pg_catalog.pg_terminate_backend(pid, 1000) FROM pg_catalog.pg_stat_activity WHERE usename IN ({roles})",
-        roles=sql.join((sql.sql("E{role}", role=sql.literal(each)) for each in sorted(roles)), ", "),
+        roles=sql.join(map(sql.escape_string_literal, sorted(roles)), ", "),
     )
 
 

@@ -104,7 +104,7 @@ async def test_object_managed_directly_through_cnpg_is_not_adopted(running: Post
     assert app.footprint() == before
 
 
-async def test_other_tenants_database_is_copied_only_if_it_is_a_template(app: Application) -> None:
+async def test_database_of_another_resource_is_copied_only_if_it_is_a_template(app: Application) -> None:
     other = Application(app.world, "other")
     other.declare("copy", template="kv")
     await app.world.run(SETTLE_SECONDS)

@@ -192,9 +192,8 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                      description: 'Database to copy on creation. It must have isTemplate set or belong to this resource.
-                        Defaults to template0. Copy only a database whose authors you trust: its functions and triggers can
-                        run as the owner of the copy. Immutable.'
+                      description: Database to copy on creation. Defaults to template0. It must belong to this resource, or
+                        have isTemplate set and belong to this namespace, the cluster's namespace or a superuser. Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: template is immutable; to change it, create a new resource
@@ -272,7 +271,8 @@ spec:
                         message: collationVersion is immutable; to change it, create a new resource
                     isTemplate:
                       type: boolean
-                      description: Whether any user who can create databases may copy this database. Defaults to false.
+                      description: Whether this database can be copied by other resources of this namespace, and by any role
+                        with CREATEDB. In the cluster's namespace, it can be copied by every namespace. Defaults to false.
                     allowConnections:
                       type: boolean
                       description: Whether the database accepts connections. If false, a new database accepts connections

@@ -56,6 +56,13 @@ class Tenant:
         await self.app.provision(self.name, **fields)
         return self
 
+    async def start_copy(self, template: str, **fields: Any) -> None:
+        """Declare a copy, and stop when CloudNativePG has created it and before the controller sees it."""
+        self.app.declare(self.name, template=template, **fields)
+        await self.app.world.run(1)
+        self.app.world.cnpg.tick()
+        assert self.name in self.primary.databases()
+
     async def resync(self) -> None:
         self.app.world.start()
         await self.app.world.run(SETTLE_SECONDS)
@@ -211,10 +218,8 @@ async def test_copy_does_not_take_over_a_subscription(source: Tenant, neighbor: 
 
 async def test_owner_cannot_open_a_copy_that_has_objects_of_other_roles(source: Tenant, neighbor: Tenant) -> None:
     await source.provision(isTemplate=True)
-    world, admin = source.app.world, f"{neighbor.name}_admin"
-    neighbor.app.declare(neighbor.name, template=source.name)
-    await world.run(1)
-    world.cnpg.tick()
+    admin = f"{neighbor.name}_admin"
+    await neighbor.start_copy(source.name)
     opening = f"ALTER DATABASE {neighbor.name} CONNECTION LIMIT -1"
     source.run(f"GRANT CONNECT ON DATABASE {source.name} TO {admin}")
     assert source.primary.server.attempt(opening, database=source.name, role=admin) == {opening: DENIED}
@@ -222,6 +227,36 @@ async def test_owner_cannot_open_a_copy_that_has_objects_of_other_roles(source: 
     source.run(f"REVOKE CONNECT ON DATABASE {source.name} FROM {admin}")
     await neighbor.app.delete_and_wait()
     assert neighbor.name not in source.primary.databases()
+
+
+async def test_copy_belongs_to_its_owner_even_if_template_is_removed_from_the_spec(
+    source: Tenant, neighbor: Tenant
+) -> None:
+    source.run("CREATE SCHEMA other", "CREATE TABLE other.t ()")
+    await source.provision(isTemplate=True)
+    await neighbor.start_copy(source.name)
+    await neighbor.provision()
+    assert neighbor.run("SELECT tableowner FROM pg_tables WHERE tablename = 't'") == [(f"{neighbor.name}_admin",)]
+
+
+@pytest.mark.parametrize("origin", ["copied", "reclaimed"])
+async def test_dropped_database_is_not_copied_again(tenant: Tenant, source: Tenant, origin: str) -> None:
+    primary, world, name = tenant.primary, tenant.app.world, f"{tenant.name}_copy"
+    app = Application(world, "copy", tenant.name)
+    source.run("CREATE TABLE t ()")
+    await source.provision(isTemplate=origin == "copied")
+    if origin == "reclaimed":
+        await app.provision(name, deletionPolicy="Retain")
+        await app.delete_and_wait()
+    await app.provision(name, template=source.name)
+    await source.provision(isTemplate=False)
+    app.declare(name, template=source.name, connectionLimit=5)
+    await world.run(0)
+    primary.run(f"DROP DATABASE {name}")
+    world.cnpg.tick()
+    copied = primary.run("SELECT to_regclass('t')", database=name)
+    primary.run(f"DROP DATABASE {name}")
+    assert copied == [(None,)]
 
 
 async def test_template_of_another_tenant_is_not_copied(tenant: Tenant, neighbor: Tenant) -> None:

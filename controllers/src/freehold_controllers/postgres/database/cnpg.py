@@ -213,9 +213,18 @@ class CnpgDatabases:
     async def ensure(
         self, entry: DatabaseDefinition, names: DatabaseNames, owner: ChildOwner, *, granted: bool, new: bool
     ) -> DatabaseProgress:
-        """Create or update the Database and return its progress. See `build_database` and `ChildClient.ensure`."""
+        """Create or update the Database and return its progress. See `build_database` and `ChildClient.ensure`.
+
+        A Database with another template is deleted first, because that field is immutable.
+        """
         live = self.live.get(names.cnpg_database)
         desired = database.build_database(entry, names, self.cluster.name, owner, live, granted=granted, new=new)
+        if (
+            live
+            and live.spec.get("template") != desired["spec"]["template"]
+            and await self.delete_if_owned(names, owner)
+        ):
+            return DatabaseProgress(done=False, message="waiting for the CloudNativePG Database to be replaced")
         result = await self.children.ensure(
             CNPG_DATABASES, desired, database.DATABASE_FIELDS, child_ownership(owner), live
         )

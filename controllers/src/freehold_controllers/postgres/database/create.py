@@ -11,10 +11,10 @@ from collections.abc import Mapping, Sequence
 
 from freehold.base.sql import identifier
 from freehold.postgres.api.cluster import adoption_denial, extension_denial
+from freehold.postgres.api.common import SUPERUSER
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition
 from freehold.postgres.api.parameters import disabled_extensions
 from freehold.postgres.cnpg import roles, secrets
-from freehold.postgres.cnpg.database import initial_owner
 from freehold.postgres.sql.catalog import Catalog, CatalogObject, OwnershipState
 from freehold.postgres.sql.copies import transfer_contents_statements
 from freehold.postgres.sql.privileges import DatabaseAccess
@@ -283,11 +283,15 @@ async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition)
     if observed is None:
         await _require_template_allowed(database.parent, entry.template)
         await database.claims.record_create_attempt(database.key)
-    elif observed.connection_limit == 0 and entry.connection_limit is None:
-        # The CloudNativePG Database that set this limit may be gone.
-        entry = entry.model_copy(update={"connection_limit": -1})
+    else:
+        await _transfer_new_copy(database, entry, observed)
+        # An owner can drop its database. CloudNativePG would then copy the template again, without any check.
+        entry = entry.model_copy(update={"template": None})
+        if observed.connection_limit == 0 and entry.connection_limit is None:
+            # The CloudNativePG Database that set this limit may be gone.
+            entry = entry.model_copy(update={"connection_limit": -1})
     closed = observed is not None and not observed.can_connect and entry.allow_connections is False
-    new = _is_new(database, entry)
+    new = observed is None or observed.is_new
     progress = await cnpg_databases.ensure(
         entry, names, owner, granted=closed or database.status.database_ref is not None, new=new
     )
@@ -296,7 +300,7 @@ async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition)
     if observed is not None and (progress.done or progress.failed):
         drift = [] if new else _setting_drift(entry, observed, granted=database.status.database_ref is not None)
         with database.step(PRIVILEGES_READY):
-            contents = None if closed else await _ensure_privileges(database, entry, new=new)
+            contents = None if closed else await _ensure_privileges(database, entry)
             new = False
             database.update_status(database_ref=cnpg_databases.reference(names))
             if contents:
@@ -315,22 +319,19 @@ async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition)
         raise ReconcileError(roles.WAITING_FOR_CNPG, progress.message or "it has not been created yet", waiting=True)
 
 
-def _is_new(database: DatabaseContext, entry: DatabaseDefinition) -> bool:
-    """Return True until the privileges of a database are first set. The status is not trusted."""
-    observed, proof = database.observed, database.claims.ownership_proof(database.key)
-    if observed is None or initial_owner(entry) == entry.admin_role:
-        return observed is None or observed.is_new
-    # The objects of a new copy get another owner. Check more here, so that a tenant cannot make a database look new.
-    return (
-        observed.is_new and observed.owner == initial_owner(entry) and proof is not None and proof.origin == "created"
-    )
+async def _transfer_new_copy(database: DatabaseContext, entry: DatabaseDefinition, observed: CatalogObject) -> None:
+    """Give the contents of a new copy to the owner role, before that role gets the database. See `initial_owner`.
+
+    Only the catalog and the claim identify a copy, because a tenant can remove `template` from the spec.
+    """
+    proof = database.claims.ownership_proof(database.key)
+    if observed.is_new and observed.owner == SUPERUSER and proof is not None and proof.origin == "created":
+        await database.cluster.server().primary.execute(transfer_contents_statements(entry.admin_role), entry.name)
 
 
-async def _ensure_privileges(database: DatabaseContext, entry: DatabaseDefinition, *, new: bool) -> Catalog:
+async def _ensure_privileges(database: DatabaseContext, entry: DatabaseDefinition) -> Catalog:
     """Correct the privileges and return the resulting catalog."""
     primary = database.cluster.server().primary
-    if new and initial_owner(entry) != entry.admin_role:
-        await primary.execute(transfer_contents_statements(entry.admin_role), entry.name)
     observed, statements = await correct_privileges(primary, DatabaseAccess.from_entry(entry))
     if statements and database.status.database_ref is not None:
         database.record_event("PrivilegesRepaired", "; ".join(map(str, statements)))

@@ -57,7 +57,7 @@ DATABASE_FIELDS = Struct(
 
 
 def initial_owner(entry: DatabaseDefinition) -> str:
-    """Return the owner of a database until its privileges are set.
+    """Return the owner with which a database is created.
 
     An owner can raise the connection limit, so the superuser owns a copy while it has objects of other roles.
     """

@@ -267,6 +267,18 @@ async def test_template_of_another_tenant_is_not_copied(tenant: Tenant, neighbor
     assert neighbor.name not in tenant.primary.databases()
 
 
+async def test_unfinished_copy_is_not_a_template_of_the_superuser(
+    source: Tenant, neighbor: Tenant, primary: RealPrimary, world: PostgresWorld
+) -> None:
+    await source.provision(isTemplate=True)
+    abandoned = Tenant.of(primary, world)
+    await abandoned.start_copy(source.name, isTemplate=True, deletionPolicy="Retain")
+    await abandoned.app.provision(f"{abandoned.name}_other")
+    neighbor.app.declare(neighbor.name, template=abandoned.name)
+    await world.run(SETTLE_SECONDS)
+    assert neighbor.app.condition().startswith("False TemplateNotAllowed")
+
+
 @pytest.mark.parametrize("creator", ["superuser", "tenant"])
 async def test_unmanaged_template_is_copied_only_from_a_superuser(
     tenant: Tenant, neighbor: Tenant, creator: str

@@ -100,7 +100,8 @@ def build_database(
         builtinLocale=entry.builtin_locale,
         collationVersion=entry.collation_version,
         # Always set, because a retained or adopted database may be a template, which every tenant can copy.
-        isTemplate=bool(entry.is_template),
+        # A new copy belongs to the superuser, and would count as an administrator's template if it were abandoned.
+        isTemplate=bool(entry.is_template) and not new,
         allowConnections=entry.allow_connections if granted else entry.allow_connections or None,
         connectionLimit=0 if new else entry.connection_limit,
         tablespace=entry.tablespace,

@@ -419,6 +419,19 @@ async def test_parameters_follow_the_spec_but_never_override_a_superuser(tenant:
     assert stored == [("jit",), ("log_statement",)]
 
 
+async def test_parameter_in_another_encoding_does_not_block_a_neighbor(tenant: Tenant, neighbor: Tenant) -> None:
+    await tenant.provision(parameters={"search_path": "audit"})
+    primary, other = tenant.primary, f"{tenant.name}_ascii"
+    primary.run(f"CREATE DATABASE {other} TEMPLATE template0 ENCODING SQL_ASCII")
+    change = f"ALTER ROLE CURRENT_USER IN DATABASE {tenant.name} SET search_path = E'\\xff'"
+    primary.run(change, role=f"{tenant.name}_rw", database=other)
+    primary.run(f"DROP DATABASE {other}")
+    tenant.app.world.start()
+    await neighbor.provision()
+    assert tenant.app.condition().startswith("False ServerError")
+    assert "not valid UTF-8" in tenant.app.condition()
+
+
 async def test_role_that_cannot_be_dropped_cannot_log_in(tenant: Tenant) -> None:
     primary, role, other = tenant.primary, f"{tenant.name}_rw", f"{tenant.name}_other"
     primary.run(f"CREATE DATABASE {other}")

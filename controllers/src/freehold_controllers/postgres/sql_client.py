@@ -120,6 +120,9 @@ async def _connection(
             await _connect(login, port, database, pooled=pooled) as connection,
         ):
             yield connection
+    except UnicodeDecodeError:
+        # Any role can write to a shared catalog in the encoding of its own database.
+        raise SqlError(sqlstates.INVALID_ENCODING) from None
     except psycopg.Error as error:
         reported = error.sqlstate and sqlstates.refine_sqlstate(error.sqlstate, error.diag.message_primary or "")
         raise SqlError(relay.sqlstate or reported or sqlstates.infer_sqlstate(str(error))) from None

@@ -26,7 +26,7 @@ class SqlFailure:
     message: str
 
 
-UNTRUSTED_SERVER, RESPONSE_LIMIT_EXCEEDED, CONFLICT = "08001", "54000", "40001"
+UNTRUSTED_SERVER, RESPONSE_LIMIT_EXCEEDED, CONFLICT, INVALID_ENCODING = "08001", "54000", "40001", "22021"
 """Codes that the client also assigns itself."""
 
 MAX_RESPONSE_BYTES, MAX_RESPONSE_MESSAGES, MAX_SCRAM_ITERATIONS = 4 * 2**20, 50_000, 100_000
@@ -48,6 +48,10 @@ _BY_SQLSTATE: Mapping[str, tuple[SqlRemedy, str]] = {
     OWNS_SUBSCRIPTION: (
         SqlRemedy.USER_ACTION,
         "a role owns both copied objects and a subscription; give the subscription another owner",
+    ),
+    INVALID_ENCODING: (
+        SqlRemedy.USER_ACTION,
+        "a name or a role's parameter in the catalog is not valid UTF-8; rename the object, or reset the parameter",
     ),
     "2BP01": (SqlRemedy.USER_ACTION, "other objects depend on it; drop them, or set deletionPolicy to Retain"),
     "3D000": (SqlRemedy.RETRY, "the database does not exist yet"),

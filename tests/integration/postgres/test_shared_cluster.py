@@ -470,3 +470,20 @@ async def test_password_change_ends_sessions_only_if_declared(tenant: Tenant) ->
     with tenant.log_in() as session:
         await tenant.resync()
         assert not is_terminated(session)
+
+
+async def test_session_cannot_outlast_a_rotation_by_changing_the_password(tenant: Tenant) -> None:
+    await tenant.provision(sessionsOnRotation="Terminate")
+    world = tenant.app.world
+    with tenant.log_in() as session:
+        tenant.app.annotate(ROTATE_ANNOTATION, "leaked")
+        await world.run(0)
+        world.cnpg.tick()
+        session.execute("ALTER ROLE CURRENT_USER PASSWORD 'mine'")
+        await world.run(0)
+        assert is_terminated(session)
+    with pytest.raises(psycopg.OperationalError):
+        tenant.primary.connect(f"{tenant.name}_rw", tenant.name, "mine").close()
+    await world.run(SETTLE_SECONDS)
+    assert tenant.app.ready
+    tenant.log_in().close()

@@ -7,7 +7,7 @@ templates of other tenants, because their functions and triggers would run as th
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from freehold.base.sql import identifier
 from freehold.postgres.api.cluster import adoption_denial, extension_denial
@@ -15,7 +15,7 @@ from freehold.postgres.api.common import SUPERUSER
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition
 from freehold.postgres.api.parameters import disabled_extensions
 from freehold.postgres.cnpg import roles, secrets
-from freehold.postgres.sql.catalog import Catalog, CatalogObject, OwnershipState
+from freehold.postgres.sql.catalog import Catalog, CatalogObject, CatalogObjects, OwnershipState
 from freehold.postgres.sql.copies import transfer_contents_statements
 from freehold.postgres.sql.privileges import DatabaseAccess
 from freehold.postgres.sql.statements import terminate_sessions_statement
@@ -36,6 +36,7 @@ from freehold_controllers.postgres.database.context import (
 )
 from freehold_controllers.postgres.database.roles import (
     allowed_options,
+    disable_roles,
     reconcile_parameters,
     request_role,
     request_role_check,
@@ -132,7 +133,7 @@ async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) 
         with database.step(ROLES_READY):
             await reconcile_parameters(database, entry)
         with database.step(ROLES_READY):
-            await _restore_changed_roles(database)
+            await _restore_roles(database, _changed_roles(database, database.secrets, database.cluster.state.observed))
             await require_attributes_applied(database)
     observed = database.observed
     opened = observed is None or observed.connection_limit != 0 or entry.connection_limit == 0
@@ -261,17 +262,27 @@ async def _record_password_versions(database: DatabaseContext, entry: DatabaseDe
     earlier = database.status.password_versions or {}
     versions = {role: secret.resource_version for role, secret in database.secrets.items()}
     changed = [role for role, version in versions.items() if earlier.get(role, version) != version]
+    overridden: dict[str, int] = {}
     if changed and entry.sessions_on_rotation == "Terminate":
-        await database.cluster.server().primary.execute([terminate_sessions_statement(changed)])
+        primary = database.cluster.server().primary
+        await primary.execute([terminate_sessions_statement(changed)])
+        # A session may have set its own password before it ended, and could log in again with that.
+        if overridden := _changed_roles(database, changed, await primary.observe()):
+            await disable_roles(primary, overridden)
     database.update_status(password_versions=versions)
+    await _restore_roles(database, overridden)
 
 
-async def _restore_changed_roles(database: DatabaseContext) -> None:
-    """Have CloudNativePG restore the roles whose password or attributes were changed with SQL."""
-    server = database.cluster.server()
-    changes = {role: server.observed[ROLE_CLASS, role].transaction_id for role in database.secrets}
-    if changed := {role: each for role, each in changes.items() if server.cnpg.is_role_changed(role, each)}:
-        await server.cnpg.request_role_check(str(max(changed.values())))
+def _changed_roles(database: DatabaseContext, names: Iterable[str], observed: CatalogObjects) -> dict[str, int]:
+    """Return the roles whose password or attributes were changed with SQL, each with the ID of that transaction."""
+    changes = {role: each.transaction_id for role in names if (each := observed.get((ROLE_CLASS, role)))}
+    return {role: each for role, each in changes.items() if database.cluster.server().cnpg.is_role_changed(role, each)}
+
+
+async def _restore_roles(database: DatabaseContext, changed: Mapping[str, int]) -> None:
+    """Have CloudNativePG restore the result of `_changed_roles`. Raise `ReconcileError` unless it is empty."""
+    if changed:
+        await database.cluster.server().cnpg.request_role_check(str(max(changed.values())))
         message = f"restoring the password and attributes of {', '.join(changed)}"
         raise ReconcileError("DriftDetected", message, retryable=True, waiting=True)
 

@@ -15,7 +15,7 @@ from freehold.postgres.sql.catalog import OwnershipState
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database import secrets
 from freehold_controllers.postgres.database.context import DatabaseContext
-from freehold_controllers.postgres.database.roles import former_standard_roles
+from freehold_controllers.postgres.database.roles import disable_roles, former_standard_roles
 
 
 def removed_roles(database: DatabaseContext) -> list[str]:
@@ -37,10 +37,7 @@ async def disable_removed_roles(database: DatabaseContext) -> None:
     server = database.cluster.server()
     observed = {each: server.observed[ROLE_CLASS, each] for each in removed_roles(database)}
     if roles := [role for role, each in observed.items() if each.can_connect or each.has_stale_sessions]:
-        terminate = statements.terminate_sessions_statement(roles)
-        # A session can block ALTER ROLE by changing its own password in an open transaction.
-        await server.primary.execute([terminate, *(statements.login_statement(each, allowed=False) for each in roles)])
-        await server.primary.execute([terminate])
+        await disable_roles(server.primary, roles)
 
 
 async def prepare_removal(database: DatabaseContext) -> None:

@@ -5,7 +5,7 @@ CloudNativePG applies attributes and memberships from the Cluster's role list. P
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from freehold.postgres.api.cluster import allowed_role_options, role_option_denial
 from freehold.postgres.api.common import LocalReference
@@ -16,7 +16,7 @@ from freehold.postgres.sql import parameters, statements
 from freehold.postgres.sql.catalog import OwnershipState
 from freehold.postgres.sql.parameters import ParameterChange
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.postgres.database.cluster_context import ReachableServer
+from freehold_controllers.postgres.database.cluster_context import PrimaryClient, ReachableServer
 from freehold_controllers.postgres.database.context import DatabaseContext, DatabaseResource
 from freehold_controllers.postgres.sql_client import SqlError
 
@@ -100,6 +100,14 @@ async def end_revoked_sessions(database: DatabaseContext) -> None:
 def _with_members(roles: set[str], observed: Mapping[str, RoleAttributes]) -> set[str]:
     members = {role for role, each in observed.items() if each.in_roles & roles}
     return roles if members <= roles else _with_members(roles | members, observed)
+
+
+async def disable_roles(primary: PrimaryClient, roles: Collection[str]) -> None:
+    """Take LOGIN from the roles and terminate their sessions in all databases."""
+    terminate = statements.terminate_sessions_statement(roles)
+    # A session can block ALTER ROLE by changing its own password in an open transaction.
+    await primary.execute([terminate, *(statements.login_statement(each, allowed=False) for each in roles)])
+    await primary.execute([terminate])
 
 
 async def require_attributes_applied(database: DatabaseContext) -> None:

@@ -18,6 +18,7 @@ from freehold.postgres.sql.catalog import METRICS_ROLE
 from freehold_controllers.postgres.schedule import RETRY_INTERVAL
 from tests.harness.fakes.cnpg.real_server import RealPrimary, run_primary
 from tests.harness.fakes.cnpg.world import NAMESPACE, PostgresWorld
+from tests.harness.polling import until
 from tests.harness.processes.postgres import SUCCESS
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
 
@@ -487,3 +488,21 @@ async def test_session_cannot_outlast_a_rotation_by_changing_the_password(tenant
     await world.run(SETTLE_SECONDS)
     assert tenant.app.ready
     tenant.log_in().close()
+
+
+@pytest.mark.parametrize(("application", "terminated"), [("cnpg-instance-manager", True), ("psql", False)])
+async def test_open_transaction_does_not_block_cloudnativepg(
+    tenant: Tenant, application: str, terminated: bool
+) -> None:
+    primary = tenant.primary
+    with primary.connect() as superuser, tenant.log_in() as blocker, tenant.log_in() as other:
+        superuser.execute(f"SET application_name = '{application}'".encode())
+        blocker.execute("BEGIN; ALTER ROLE CURRENT_USER PASSWORD 'mine'")
+        superuser.pgconn.send_query(f"ALTER ROLE {tenant.name}_rw LOGIN".encode())
+        waiting = "SELECT count(*) FROM pg_locks WHERE NOT granted"
+        await until(lambda: primary.run(waiting) == [(1,)], "the superuser to wait for a lock")
+        await tenant.resync()
+        assert (is_terminated(blocker), is_terminated(other)) == (terminated, False)
+        blocker.close()
+        while superuser.pgconn.get_result():
+            pass

@@ -1,6 +1,11 @@
-"""Read and correct the privileges of a database, and of the databases that every server has."""
+"""Read and correct the privileges of a database, and of the databases that every server has.
+
+This includes ending the sessions that keep CloudNativePG from changing passwords and memberships.
+"""
 
 from __future__ import annotations
+
+from contextlib import suppress
 
 from freehold.base.sql import Sql
 from freehold.postgres.api.database import DATABASE_CLASS
@@ -11,6 +16,7 @@ from freehold.postgres.sql.privileges import (
     DatabaseAccess,
     SystemDatabaseAccess,
 )
+from freehold.postgres.sql.statements import TERMINATE_BLOCKING_SESSIONS
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, PrimaryClient, ReachableServer
 
@@ -30,6 +36,16 @@ async def restrict_system_databases(cluster: ClusterContext) -> None:
                 await correct_privileges(server.primary, access)
     except ReconcileError as error:
         cluster.state = error
+
+
+async def end_blocking_sessions(cluster: ClusterContext) -> None:
+    """Terminate the sessions that block CloudNativePG. After a failure, the next reconcile finds them again."""
+    server = cluster.state
+    if not isinstance(server, ReachableServer) or cluster.paused:
+        return
+    if any(each.has_blocking_sessions for each in server.observed.values()):
+        with suppress(ReconcileError):
+            await server.primary.execute([TERMINATE_BLOCKING_SESSIONS])
 
 
 async def correct_privileges(

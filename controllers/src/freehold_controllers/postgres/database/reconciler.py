@@ -84,6 +84,7 @@ async def reconcile_databases(
     deps.tracker.start_cluster(key, [each.resource.key for each in resources], deps.now)
     inputs = ClusterInputs(cluster)
     due = _start_due(cluster, resources, inputs)
+    await access.end_blocking_sessions(cluster)
     if due:
         await access.restrict_system_databases(cluster)
     failed: dict[DatabaseResource, ApiError] = {}

@@ -196,19 +196,33 @@ class Catalog:
         ]
 
 
-OBJECTS_QUERY: Sql = keywords(
+BLOCKING_SESSIONS: Sql = keywords(
+    "pg_catalog.pg_stat_activity WHERE usesysid IN (SELECT oid FROM pg_catalog.pg_roles WHERE NOT rolsuper) "
+    "AND pid IN (SELECT pg_catalog.unnest(pg_catalog.pg_blocking_pids(pid)) FROM pg_catalog.pg_stat_activity "
+    "WHERE wait_event_type = 'Lock' AND usename = 'postgres' AND datname = 'postgres' "
+    "AND application_name = 'cnpg-instance-manager')"
+)
+"""FROM clause for the sessions, except those of superusers, that block CloudNativePG's change of a role or database.
+
+CloudNativePG changes the roles of all tenants one after another, and has no lock timeout.
+"""
+
+OBJECTS_QUERY: Sql = sql(
     "SELECT 'DATABASE' AS class, datname AS name, oid::bigint, pg_catalog.pg_get_userbyid(datdba) AS owner, "
     "datallowconn AS open, datistemplate AS template, false AS privileged, datconnlimit AS connection_limit, "
     "datacl IS NULL AS default_privileges, (SELECT spcname::text FROM pg_catalog.pg_tablespace AS t "
     "WHERE t.oid = dattablespace) AS tablespace, 0 AS transaction_id, "
-    "false AS createdb, false AS replication, '{}'::text[] AS in_roles, false AS has_stale_sessions "
+    "false AS createdb, false AS replication, ARRAY[]::text[] AS in_roles, false AS has_stale_sessions, "
+    "false AS has_blocking_sessions "
     "FROM pg_catalog.pg_database "
     "UNION ALL SELECT 'ROLE', rolname, oid::bigint, '', rolcanlogin, false, "
     "rolsuper OR rolcreaterole OR rolbypassrls, rolconnlimit, false, '', xmin::text::bigint, "
     "rolcreatedb, rolreplication, ARRAY(SELECT pg_catalog.pg_get_userbyid(roleid)::text "
     "FROM pg_catalog.pg_auth_members WHERE member = pg_authid.oid ORDER BY roleid), "
-    "NOT rolcanlogin AND EXISTS (SELECT FROM pg_catalog.pg_stat_activity WHERE usesysid = pg_authid.oid) "
-    "FROM pg_catalog.pg_authid"
+    "NOT rolcanlogin AND EXISTS (SELECT FROM pg_catalog.pg_stat_activity WHERE usesysid = pg_authid.oid), "
+    "oid IN (SELECT usesysid FROM {blocking_sessions}) "
+    "FROM pg_catalog.pg_authid",
+    blocking_sessions=BLOCKING_SESSIONS,
 )
 """Returns the namespace class, name and `CatalogObject` columns of every database and role."""
 
@@ -229,6 +243,7 @@ class CatalogObject:
         transaction_id: The transaction that last changed a role or its password.
         in_roles: The roles that a role is a direct member of.
         has_stale_sessions: True if a role without LOGIN still has a session.
+        has_blocking_sessions: True if a role has one of the `BLOCKING_SESSIONS`.
     """
 
     oid: int
@@ -244,6 +259,7 @@ class CatalogObject:
     replication: bool = False
     in_roles: Sequence[str] = field(default_factory=list)
     has_stale_sessions: bool = False
+    has_blocking_sessions: bool = False
 
     @property
     def attributes(self) -> RoleAttributes:

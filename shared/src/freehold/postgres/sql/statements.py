@@ -19,7 +19,7 @@ from freehold.base.sql import Sql, identifier, keywords
 from freehold.claims.model import Retention
 from freehold.postgres.api.cluster import CredentialSweep, ManagedRolesStatus, RoleOwner
 from freehold.postgres.api.common import SUPERUSER
-from freehold.postgres.sql.catalog import CNPG_ROLES
+from freehold.postgres.sql.catalog import BLOCKING_SESSIONS, CNPG_ROLES
 
 
 def should_retain(policy: str | None) -> bool:
@@ -71,6 +71,11 @@ def terminate_sessions_statement(roles: Iterable[str]) -> Sql:
         roles=sql.join(map(sql.escape_string_literal, sorted(roles)), ", "),
     )
 
+
+TERMINATE_BLOCKING_SESSIONS: Sql = sql.sql(
+    "SELECT pg_catalog.pg_terminate_backend(pid, 1000) FROM {sessions}", sessions=BLOCKING_SESSIONS
+)
+"""Terminates the sessions that CloudNativePG is waiting for."""
 
 LOGIN_ROLES_QUERY: Sql = keywords(
     "SELECT rolname, rolpassword IS NOT NULL AS password FROM pg_catalog.pg_authid "

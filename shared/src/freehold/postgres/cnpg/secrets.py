@@ -37,6 +37,9 @@ _MAX_PASSWORD_BYTES = 1024
 _PASSWORD_HASH = re.compile(r"md5[0-9a-f]{32}|SCRAM-SHA-256\$\d+:[^$]+\$[^:]+:.+")
 """A user-provided password in this form is stored as the hash of another password (see "pg_authid")."""
 
+_COSTLY_HASH = re.compile(r"SCRAM-SHA-256\$(?![0-9]{1,6}:)")
+"""The server computes all iterations of a hash when it is set. CloudNativePG changes no other role until then."""
+
 _PGBOUNCER_DATABASES = ("pgbouncer", "*")
 """Names that PgBouncer reserves for its console and its fallback database."""
 
@@ -93,7 +96,8 @@ class UnusableSecret:
             SecretProblem.MISSING_KEYS: "must have both keys, username and password",
             SecretProblem.INVALID_USERNAME: f"has the wrong username; set the key username to {self.role}",
             SecretProblem.INVALID_PASSWORD: (
-                f"has an unusable password; set the key password to UTF-8 text of 1 to {_MAX_PASSWORD_BYTES} bytes"
+                f"has an unusable password; set the key password to UTF-8 text of 1 to {_MAX_PASSWORD_BYTES} bytes, "
+                "or to a SCRAM hash with fewer than 1,000,000 iterations"
             ),
             SecretProblem.MISSING_RELOAD_LABEL: f"is not watched by CloudNativePG; add the label {label}={value}",
         }
@@ -116,7 +120,7 @@ def _find_problem(secret: Object | None, role: str) -> SecretProblem | None:
         return SecretProblem.MISSING_KEYS
     if _decode(data["username"]) != role:
         return SecretProblem.INVALID_USERNAME
-    if not 0 < len(_password(secret).encode()) <= _MAX_PASSWORD_BYTES:
+    if not 0 < len(_password(secret).encode()) <= _MAX_PASSWORD_BYTES or _COSTLY_HASH.search(_password(secret)):
         return SecretProblem.INVALID_PASSWORD
     return None if secret.labels.items() >= RELOAD_LABEL.items() else SecretProblem.MISSING_RELOAD_LABEL
 

@@ -20,6 +20,7 @@ from freehold.postgres.cnpg.secrets import (
     build_cnpg_copy,
     build_database_config_map,
     build_role_secret,
+    check_secret,
     cnpg_secret_name,
     is_rotation_due,
     rotation_patch,
@@ -103,6 +104,13 @@ def test_password_is_rotated_once_per_request() -> None:
     assert decoded(rotated.raw, "username") == "kv_rw"
     assert not is_rotation_due(rotated, "1")
     assert is_rotation_due(rotated, "2")
+
+
+@pytest.mark.parametrize(("iterations", "usable"), [("999999", True), ("1000000", False), ("+1000000", False)])
+def test_hash_with_too_many_iterations_is_unusable(iterations: str, usable: bool) -> None:
+    hashed = f"SCRAM-SHA-256${iterations}:c2FsdA==$c3RvcmVk:c2VydmVy"
+    secret = stored(build_role_secret(SAME_NAMESPACE, RW, hashed, OWNER))
+    assert (check_secret(secret.name, secret, RW.role) is None) is usable
 
 
 def test_new_secret_satisfies_rotation_request() -> None:

@@ -26,9 +26,13 @@ class PostgresTenant:
         """Apply a PostgresCluster, and return its resource name."""
         return self._apply("PostgresCluster", name, {"class": "standard", "clusterDeletionPolicy": "Delete", **spec})
 
-    def apply_database(self, name: str, cluster: str, /, **entry: object) -> str:
-        """Apply a PostgresDatabase with one database of the same name, and return its resource name."""
-        spec = {"clusterRef": {"name": cluster}, "databases": [{"name": name, "deletionPolicy": "Delete", **entry}]}
+    def apply_database(self, name: str, cluster: str, /, *, owner: str | None = None, **entry: object) -> str:
+        """Apply a PostgresDatabase with one database of the same name, and return its resource name.
+
+        `owner` is the namespace of the cluster, if it is another one.
+        """
+        reference = {"name": cluster, "namespace": owner or self.namespace}
+        spec = {"clusterRef": reference, "databases": [{"name": name, "deletionPolicy": "Delete", **entry}]}
         return self._apply("PostgresDatabase", name, spec)
 
     def login(self, database: str, role: str) -> PsqlLogin:

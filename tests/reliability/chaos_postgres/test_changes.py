@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, WRONG_PASSWORD
 from tests.harness.processes.postgres_tenant import PostgresTenant
 
@@ -42,6 +44,37 @@ def test_read_only_pooler_serves_reads_from_standby(team: PostgresTenant) -> Non
     assert "read-only transaction" in team.demo.sql_error(login, "DELETE FROM items")
     team.patch_spec(CLUSTER, instances=1, connectionPooler=None)
     team.wait_ready(CLUSTER)
+
+
+def test_role_name_of_removed_tenant_is_reserved_until_poolers_are_recreated(team: PostgresTenant) -> None:
+    team.patch_spec(CLUSTER, allowedNamespaces=["shop"], connectionPooler={"enabled": True})
+    team.wait_ready(CLUSTER)
+    guest = PostgresTenant(team.demo, "shop")
+    database = guest.apply_database("cart", "main", owner=team.namespace)
+    guest.wait_ready(database)
+    guest.delete(database)
+
+    team.wait_for_reason(team.apply_database("cart", "main"), "RoleNameReserved")
+    (remedy,) = set(re.findall(r"kubectl (delete [^;]+)", team.condition(database)["message"]))
+    team.kubectl(*remedy.split())
+    team.wait_ready(database, CLUSTER)
+    login = team.demo.login(team.namespace, "cart-cart", "rw", "CLUSTER_POOLER_RW_ENDPOINT")
+    assert team.query(login, "SELECT current_user") == "cart_rw"
+    team.delete(database)
+    team.patch_spec(CLUSTER, allowedNamespaces=None, connectionPooler=None)
+    team.wait_ready(CLUSTER)
+
+
+def test_template_is_copied_with_its_data_for_the_new_owner(team: PostgresTenant) -> None:
+    template = team.apply_database("seed", "main", isTemplate=True)
+    team.wait_ready(template)
+    team.insert_test_data("seed")
+    copy = team.apply_database("copy", "main", template="seed")
+    team.wait_ready(copy)
+    team.delete(template)
+    team.query(team.login("copy", "admin"), "ALTER TABLE items ALTER name SET NOT NULL")
+    assert team.has_test_data("copy")
+    team.delete(copy)
 
 
 def test_volume_has_grown_without_restart_when_ready(team: PostgresTenant) -> None:

@@ -67,7 +67,10 @@ async def reconcile_poolers(ctx: ClusterReconcileContext) -> None:
     enabled = ctx.desired.poolers
     ctx.status.update(
         connection_pooler_status=PoolerStatus(
-            enabled=bool(enabled), read_write_enabled="rw" in enabled, read_only_enabled="ro" in enabled
+            enabled=bool(enabled),
+            read_write_enabled="rw" in enabled,
+            read_only_enabled="ro" in enabled,
+            uids=[each.uid for each in live_poolers] or None,
         )
     )
     if not enabled:

@@ -15,6 +15,7 @@ from freehold.postgres.api.common import SUPERUSER
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition
 from freehold.postgres.api.parameters import disabled_extensions
 from freehold.postgres.cnpg import roles, secrets
+from freehold.postgres.cnpg.reserved_roles import reservation_denial
 from freehold.postgres.sql.catalog import Catalog, CatalogObject, CatalogObjects, OwnershipState
 from freehold.postgres.sql.copies import transfer_contents_statements
 from freehold.postgres.sql.privileges import DatabaseAccess
@@ -171,6 +172,7 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
         raise ReconcileError("ExternalObjectMissing", f"it was dropped outside Freehold; {remedy}")
     _require_unlisted(database, entry, states)
     _require_unprivileged(database, entry, states)
+    _require_unreserved(database, entry, states)
     foreign = [each for each in _declared_keys(database, entry) if states[each] in _UNOWNED_REASONS]
     denial = adoption_denial(database.cluster.server().spec, database.cluster.key, database.owner.namespace, foreign)
     for each in foreign:
@@ -224,6 +226,18 @@ def _require_unprivileged(
                 "are not declared or not allowed"
             )
             raise ReconcileError("PrivilegedRole", f"{field}: {role} {problem}; choose another name, or revoke them")
+
+
+def _require_unreserved(
+    database: DatabaseContext, entry: DatabaseDefinition, states: Mapping[CatalogKey, OwnershipState]
+) -> None:
+    """Reject new roles that the clients of another namespace could use through a pooler."""
+    cluster = database.cluster
+    for field, role in entry.role_fields.items():
+        if states[ROLE_CLASS, role] is OwnershipState.ABSENT and (
+            denial := reservation_denial(cluster.server().status.before, cluster.key, database.owner.namespace, role)
+        ):
+            raise ReconcileError("RoleNameReserved", f"{field}: {denial}", retryable=True)
 
 
 async def _require_roles_ready(database: DatabaseContext) -> None:

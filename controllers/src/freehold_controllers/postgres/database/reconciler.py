@@ -35,6 +35,7 @@ from freehold.postgres.api.database import (
     SecretBinding,
 )
 from freehold.postgres.cnpg.phases import Phase
+from freehold.postgres.cnpg.reserved_roles import reserve
 from freehold.postgres.cnpg.roles import RoleIntent, RoleRequester, RoleState
 from freehold.postgres.sql.catalog import OwnershipState
 from freehold.postgres.sql.statements import roles_owned_by
@@ -336,7 +337,8 @@ async def _sync_roles(server: ReachableServer, requesters: Sequence[RoleRequeste
         # Only resources that are waiting for a role change report this error.
         server.roles_error = error
         return
-    writer.update(managed_roles_status=status)
+    removed = {role: owner for role, owner in owners.items() if role not in merged.owners}
+    writer.update(managed_roles_status=status, reserved_roles=reserve(writer.before, writer.resource.key, removed))
     await writer.checkpoint()
 
 

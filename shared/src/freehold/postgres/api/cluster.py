@@ -47,6 +47,17 @@ class PoolerStatus(AtomicStatus):
     """Whether the pooler for the primary is enabled."""
     read_only_enabled: bool = False
     """Whether the pooler for the standbys is enabled. Always false without standbys."""
+    uids: list[str] | None = None
+    """UIDs of the CloudNativePG Poolers."""
+
+
+class ReservedRoles(AtomicStatus):
+    """Names of removed roles whose clients may still be logged in to a pooler."""
+
+    namespaces: dict[str, str]
+    """The only namespace that can create each role again, keyed by role name."""
+    pooler_uids: list[str]
+    """UIDs of the CloudNativePG Poolers. The names are free once all of these are deleted."""
 
 
 class RoleOwner(AtomicStatus):
@@ -216,6 +227,8 @@ class PostgresClusterStatus(PhasedStatus):
     """Status of the connection poolers."""
     managed_roles_status: ManagedRolesStatus | None = None
     """Status of the roles of all PostgresDatabases on the cluster."""
+    reserved_roles: ReservedRoles | None = None
+    """Names of the removed roles of other namespaces. They are reserved until the poolers are recreated."""
     resources: ClusterResources | None = None
     """References to the connection details of the cluster."""
     backup_status: BackupStatus | None = None

@@ -8,9 +8,11 @@ import pytest
 
 from freehold.api.annotations import FINALIZER
 from freehold.claims.rules import GRACE_PERIOD
-from freehold.postgres.api.common import DATABASES
+from freehold.postgres.api.children import POOLERS
+from freehold.postgres.api.common import CLUSTERS, DATABASES
+from freehold.postgres.cnpg import reserved_roles
 from tests.harness.fakes.cnpg.instance import Database, Role
-from tests.harness.fakes.cnpg.world import PostgresWorld
+from tests.harness.fakes.cnpg.world import CLUSTER, NAMESPACE, PostgresWorld
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
 
 
@@ -138,6 +140,56 @@ async def test_pending_copy_is_canceled_when_source_stops_being_template(app: Ap
     world.instance().databases["kv"].sessions.clear()
     await world.run(40)
     assert "copy" not in world.instance().databases
+
+
+async def remove_guest(world: PostgresWorld) -> Application:
+    """Create and delete the default database in another namespace."""
+    world.declare(allowedNamespaces=["*"])
+    guest = Application(world, namespace="guest")
+    await guest.provision()
+    await guest.delete_and_wait()
+    return guest
+
+
+@pytest.mark.parametrize("namespace", ["other", NAMESPACE])
+async def test_name_of_removed_role_is_reserved_until_all_poolers_are_recreated(
+    full_cluster: PostgresWorld, namespace: str
+) -> None:
+    await remove_guest(full_cluster)
+    successor = Application(full_cluster, namespace=namespace)
+    successor.declare()
+    for pooler in ("orders-pooler-rw", "orders-pooler-ro"):
+        await full_cluster.run(60)
+        assert successor.condition().startswith("False RoleNameReserved")
+        assert pooler in successor.condition()
+        assert "guest" not in successor.condition()
+        assert not {"kv_admin", "kv_rw"} & full_cluster.instance().roles.keys()
+        full_cluster.delete(POOLERS, pooler)
+    await full_cluster.run(60)
+    assert successor.can_log_in()
+    assert "reservedRoles" not in full_cluster.get(CLUSTERS, CLUSTER).status
+
+
+async def test_namespace_reuses_its_own_role_names(full_cluster: PostgresWorld) -> None:
+    await (await remove_guest(full_cluster)).provision()
+
+
+async def test_role_names_are_not_reserved_without_poolers(running: PostgresWorld) -> None:
+    await remove_guest(running)
+    await Application(running, namespace="other").provision()
+
+
+async def test_tenants_get_no_new_role_names_once_too_many_are_reserved(
+    full_cluster: PostgresWorld, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(reserved_roles, "MAX_RESERVED_ROLES", 2)
+    guest = await remove_guest(full_cluster)
+    await guest.provision()
+    await Application(full_cluster).provision("owners")
+    guest.declare("kv", "more")
+    await full_cluster.run(SETTLE_SECONDS)
+    assert guest.condition().startswith("False RoleNameReserved")
+    assert "more_rw" not in full_cluster.instance().roles
 
 
 async def test_retained_template_is_no_template_when_declared_without_the_field(app: Application) -> None:

@@ -679,6 +679,11 @@ spec:
                     description: Whether the pooler for the standbys is enabled. Always false without standbys.
                     type: boolean
                     default: false
+                  uids:
+                    items:
+                      type: string
+                    type: array
+                    description: UIDs of the CloudNativePG Poolers.
                 required:
                 - enabled
                 type: object
@@ -774,6 +779,24 @@ spec:
                       x-kubernetes-map-type: atomic
                     type: array
                     description: Roles requested by more than one PostgresDatabase.
+                type: object
+                x-kubernetes-map-type: atomic
+              reservedRoles:
+                description: Names of the removed roles of other namespaces. They are reserved until the poolers are recreated.
+                properties:
+                  namespaces:
+                    description: The only namespace that can create each role again, keyed by role name.
+                    type: object
+                    additionalProperties:
+                      type: string
+                  poolerUids:
+                    description: UIDs of the CloudNativePG Poolers. The names are free once all of these are deleted.
+                    items:
+                      type: string
+                    type: array
+                required:
+                - namespaces
+                - poolerUids
                 type: object
                 x-kubernetes-map-type: atomic
               resources:

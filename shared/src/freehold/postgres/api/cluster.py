@@ -450,8 +450,8 @@ def role_option_denial(
             )
         if denied:
             return (
-                f"roles[{index}]: {cluster} does not allow {', '.join(sorted(denied))}, which {role.name} needs; "
-                "remove it, or ask the cluster's owner to add it to spec.allowedRoleOptions"
+                f"roles[{index}]: {cluster} does not allow {', '.join(sorted(denied))}, which role {role.name} needs; "
+                "change or remove the role, or ask the cluster's owner to extend spec.allowedRoleOptions"
             )
     return None
 

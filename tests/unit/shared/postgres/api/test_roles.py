@@ -89,5 +89,12 @@ def test_each_option_must_be_allowed_and_server_wide_ones_stay_in_the_namespace(
     assert (denial(role, [option], "guest") is None) is (option in ("additionalRoles", "inRoles"))
 
 
+def test_a_denial_names_the_role_all_missing_options_and_the_remedy() -> None:
+    assert str(denial({"name": "etl", "inRoles": ["kv_rw"]}, [])).endswith(
+        "does not allow additionalRoles, inRoles, which role etl needs; "
+        "change or remove the role, or ask the cluster's owner to extend spec.allowedRoleOptions"
+    )
+
+
 def test_connection_limit_and_parameters_need_no_permission() -> None:
     assert denial({"name": "kv_rw", "connectionLimit": 5, "parameters": {"jit": "off"}}, [], "guest") is None

@@ -303,3 +303,11 @@ def test_postgres_category_lists_clusters_and_databases(control_plane: ControlPl
     headers = [line.split() for line in listed.splitlines() if line.startswith("NAME")]
     assert ["NAME", "READY", "CLASS", "PHASE", "INSTANCES", "UP", "PRIMARY", "LAST-BACKUP", "REASON", "AGE"] in headers
     assert ["NAME", "READY", "CLUSTER", "PHASE", "REASON", "AGE"] in headers
+
+
+def test_wide_output_does_not_show_an_incomplete_list_of_databases(control_plane: ControlPlane, namespace: str) -> None:
+    # The API server prints only the first value that the path of a column matches.
+    spec = {**SPECS[DATABASE], "databases": [{"name": "first"}, {"name": "second"}]}
+    control_plane.kubectl("create", "-n", namespace, "-f", "-", input=_manifest(DATABASE, "orders", spec))
+    listed = control_plane.kubectl("get", "postgresdatabases", "-n", namespace, "-o", "wide").stdout
+    assert ("first" in listed) is ("second" in listed)

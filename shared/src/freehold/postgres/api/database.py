@@ -481,7 +481,6 @@ DATABASE = CustomKind(
         columns=(
             READY,
             PrinterColumn("CLUSTER", ".spec.clusterRef.name"),
-            PrinterColumn("DATABASES", ".spec.databases[*].name", priority=1),
             PHASE,
             *LAST_COLUMNS,
         ),

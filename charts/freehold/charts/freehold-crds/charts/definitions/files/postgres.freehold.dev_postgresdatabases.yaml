@@ -29,10 +29,6 @@ spec:
     - name: CLUSTER
       jsonPath: .spec.clusterRef.name
       type: string
-    - name: DATABASES
-      jsonPath: .spec.databases[*].name
-      type: string
-      priority: 1
     - name: PHASE
       jsonPath: .status.phase
       type: string

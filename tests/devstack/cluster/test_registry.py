@@ -1,4 +1,4 @@
-"""Tests that the image registry serves docker-archive files over the distribution protocol."""
+"""Tests that the image registry serves docker-archive files and accepts pushes over the distribution protocol."""
 
 from __future__ import annotations
 
@@ -11,10 +11,11 @@ import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from urllib.parse import urljoin
 
 import pytest
 
-from freehold_devstack.cluster.registry import MANIFEST, compute_digest, create_server
+from freehold_devstack.cluster.registry import BLOB, MANIFEST, compute_digest, create_server
 
 LAYER = b"content of a layer" * 1000
 
@@ -97,3 +98,33 @@ def test_added_or_replaced_image_is_served(registry: str, tmp_path: Path) -> Non
     assert manifest(registry, "team/app/manifests/1")["layers"][0]["digest"] == compute_digest(LAYER)
     write_archive(tmp_path / "second.tar", "team/app:1", b"another layer")
     assert manifest(registry, "team/app/manifests/1")["layers"][0]["digest"] == compute_digest(b"another layer")
+
+
+def send(method: str, url: str, body: bytes | Iterator[bytes] = b"", media_type: str = BLOB) -> str:
+    """Send a request, and return the URL in its `Location`. An iterator is sent with chunked encoding."""
+    request = urllib.request.Request(url, body, {"Content-Type": media_type}, method=method)  # noqa: S310
+    with urllib.request.urlopen(request) as response:  # noqa: S310
+        return urljoin(url, str(response.headers["Location"]))
+
+
+def test_blob_that_is_uploaded_in_parts_is_served(registry: str) -> None:
+    upload = send("PATCH", send("POST", f"{registry}/team/app/blobs/uploads/"), iter((b"one ", b"two ")))
+    blob = send("PUT", f"{upload}?digest={compute_digest(b'one two three')}", b"three")
+    assert get(blob)[2] == b"one two three"
+
+
+def test_upload_with_wrong_digest_is_rejected(registry: str) -> None:
+    upload, digest = send("POST", f"{registry}/team/app/blobs/uploads/"), compute_digest(LAYER)
+    with pytest.raises(urllib.error.HTTPError, match="400") as raised:
+        send("PUT", f"{upload}?digest={digest}", b"another layer")
+    raised.value.close()
+    assert get(f"{registry}/team/app/blobs/{digest}")[0] == 404
+
+
+def test_pushed_manifest_keeps_its_media_type_and_repository(registry: str) -> None:
+    index = "application/vnd.oci.image.index.v1+json"
+    send("PUT", f"{registry}/pushed/team/app/manifests/1", b"{}", index)
+    for reference in "1", compute_digest(b"{}"):
+        _, headers, body = get(f"{registry}/pushed/team/app/manifests/{reference}")
+        assert (headers["Content-Type"], body) == (index, b"{}")
+    assert get(f"{registry}/team/app/manifests/1")[0] == 404

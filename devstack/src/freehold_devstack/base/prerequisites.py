@@ -81,6 +81,27 @@ def ensure_promtool() -> str:
     return shutil.which("promtool", path=SYSTEM_PATH) or "promtool"
 
 
+def ensure_emulation(architecture: str) -> None:
+    """Check that the kernel runs programs of another architecture, such as `arm64`. Install QEMU if it does not.
+
+    Raises:
+        MissingPrerequisiteError: QEMU could not be installed, or is not registered with the kernel.
+    """
+
+    def runs() -> bool:
+        command = ("arch-test", architecture)
+        return _is_installed("arch-test") and not subprocess.run(command, capture_output=True, check=False).returncode
+
+    if not runs():
+        install(["arch-test", "qemu-user-static"])
+    if not runs():
+        raise MissingPrerequisiteError(
+            f"this machine cannot run {architecture} programs: QEMU is not registered with binfmt_misc",
+            "run `systemctl restart systemd-binfmt`; without systemd, mount binfmt_misc on /proc/sys/fs/binfmt_misc "
+            "and write the architecture's file in /usr/lib/binfmt.d to `register` there",
+        )
+
+
 def _check_permissions() -> None:
     alternatives = (
         "or run `make demo` and `make test`, which need no root; or install the chart on a cluster of your own, "

@@ -167,7 +167,13 @@ FLUX = CondaEnvironment("flux", "Flux", ("flux 2.8.*",), ("flux",))
 
 SEAWEEDFS = CondaEnvironment("seaweedfs", "SeaweedFS", ("seaweedfs 4.18.*",), ("weed",))
 
-WITHOUT_ROOT = (KUBERNETES, *POSTGRESQL.values(), FLUX)
+ACTIONLINT = CondaEnvironment(
+    "actionlint", "actionlint and ShellCheck", ("actionlint 1.7.*", "shellcheck 0.11.*"), ("actionlint", "shellcheck")
+)
+
+PUBLISHING = CondaEnvironment("publishing", "cosign and crane", ("cosign 3.0.*", "crane 0.21.*"), ("cosign", "crane"))
+
+WITHOUT_ROOT = (KUBERNETES, *POSTGRESQL.values(), FLUX, ACTIONLINT, PUBLISHING)
 """The environments of the tests that need no root."""
 
 ENVIRONMENTS = (*WITHOUT_ROOT, UPGRADE_POSTGRESQL[17], SEAWEEDFS)

@@ -42,8 +42,11 @@ SOURCES = {
 }
 """Additional files and folders that each image depends on."""
 
+NATIVE = {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
+"""This machine's architecture, as images and Debian name it."""
+
 MAX_CACHED_ARCHIVES = 4
-"""Archives kept in the cache per target. Other checkouts and the upgrade test's old release need their own."""
+"""Archives kept per target and architecture. Other checkouts and the upgrade test's old release need their own."""
 
 CERTIFICATES = "/etc/ssl/certs"
 """The machine's CA certificates. Builds mount them, in case the package index is behind a TLS proxy."""
@@ -102,12 +105,15 @@ class Layer:
     configuration: tuple[str, ...] = ()
 
 
-def project_images(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | None = None) -> list[Image]:
+def project_images(
+    repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | None = None, architecture: str = NATIVE
+) -> list[Image]:
     """Return the images `freehold/TARGET:VERSION` of the Dockerfile, rebuilding those whose inputs have changed.
 
     Args:
         targets: Stages of the Dockerfile.
         tag: Replaces the version. It is also set as a label, so each tag is a distinct image with the same layers.
+        architecture: `amd64` or `arm64`. If it is not this machine's, the build runs under QEMU.
 
     Raises:
         MissingPrerequisiteError: The user is not root, or the machine lacks a prerequisite.
@@ -116,22 +122,31 @@ def project_images(repository: Path, targets: Sequence[str] = TARGETS, *, tag: s
     prerequisites.ensure(Tier.CLUSTER)
     version = tomllib.loads((repository / "shared/pyproject.toml").read_text())["project"]["version"]
     label = f"org.opencontainers.image.version={tag}" if tag else ""
-    return [_ensure_target(repository, target, f"freehold/{target}:{tag or version}", label) for target in targets]
+    return [
+        _ensure_target(repository, target, f"freehold/{target}:{tag or version}", label, architecture)
+        for target in targets
+    ]
 
 
-def build(repository: Path, target: str, image: Image, *options: str, label: str = "") -> None:
+def build(
+    repository: Path, target: str, image: Image, *options: str, label: str = "", architecture: str = NATIVE
+) -> None:
     """Build a stage of the Dockerfile into the image's archive. `options` are passed to buildah.
 
     A label (`KEY=VALUE`) is added after the build, because buildah 1.28 ignores `--label` if the last step is cached.
 
     Raises:
+        MissingPrerequisiteError: The machine cannot run programs of the architecture.
         BuildError: The build failed.
     """
     file = repository / "Dockerfile"
     base, build_args = _base_image(file.read_text()), _build_args(file.read_text())
-    with progress.task(f"image {image.reference}") as show, cache.locked("images"):
+    if architecture != NATIVE:
+        prerequisites.ensure_emulation(architecture)
+        options = (*options, "--arch", architecture)
+    with progress.task(f"image {image.reference} for {architecture}") as show, cache.locked("images"):
         show(f"base image {base}")
-        _ensure_in_storage(base, Recipe(BASE_PACKAGES, "python3"))
+        base = _ensure_in_storage(base, Recipe(BASE_PACKAGES, "python3"), architecture)
         show("building")
         _buildah(
             *("bud", "--layers", "--pull-never", "--network", "host", "--timestamp", "0", *options),
@@ -224,15 +239,16 @@ def _build_once(reference: str, inputs: Sequence[str | Path], create: Callable[[
     return image
 
 
-def _ensure_target(repository: Path, target: str, reference: str, label: str) -> Image:
+def _ensure_target(repository: Path, target: str, reference: str, label: str, architecture: str) -> Image:
     dockerfile = (repository / "Dockerfile").read_text()
     inputs = [path for name in (*INPUTS, *SOURCES[target]) if (path := repository / name).exists()]
     key = cache.key(reference + label, _base_image(dockerfile), *_build_args(dockerfile), *inputs)
-    image = Image(reference, _folder() / f"{target}-{key}.tar")
+    name = target if architecture == NATIVE else f"{architecture}-{target}"
+    image = Image(reference, _folder() / f"{name}-{key}.tar")
     if not image.archive.exists():
-        build(repository, target, image, label=label)
+        build(repository, target, image, label=label, architecture=architecture)
     image.archive.touch()
-    _prune_archives(target)
+    _prune_archives(name)
     return image
 
 
@@ -251,18 +267,24 @@ def _base_image(dockerfile: str) -> str:
     return match[1] if _debian_sources() is None else local_base
 
 
-def _ensure_in_storage(base: str, recipe: Recipe) -> None:
-    if _buildah("images", "--quiet", "--filter", f"reference={base}"):
-        return
+def _ensure_in_storage(base: str, recipe: Recipe, architecture: str = NATIVE) -> str:
+    """Return the name of a base image in buildah's storage, where a name refers to only one architecture."""
+    name = base if architecture == NATIVE else f"{BASE_REPOSITORY}-{architecture}:{cache.key(base)}"
+    if _buildah("images", "--quiet", "--filter", f"reference={name}"):
+        return name
     if sources := _debian_sources():
-        _bootstrap(base, recipe, sources)
+        _bootstrap(name, recipe, sources, architecture)
     else:
-        _pull(base)
+        _pull(base, architecture)
+        if name != base:
+            _buildah("tag", base, name)
+            _buildah("rmi", base)  # only the name, which a native build must not find
+    return name
 
 
-def _pull(base: str) -> None:
+def _pull(base: str, architecture: str) -> None:
     try:
-        _buildah("pull", base)
+        _buildah("pull", "--policy", "always", "--arch", architecture, base)
     except BuildError as error:
         raise BuildError(
             f"cannot pull {base}, and a local replacement can be built only on Debian:\n{error}",
@@ -271,7 +293,7 @@ def _pull(base: str) -> None:
         ) from error
 
 
-def _bootstrap(base: str, recipe: Recipe, sources: Path) -> None:
+def _bootstrap(base: str, recipe: Recipe, sources: Path, architecture: str) -> None:
     with tempfile.TemporaryDirectory(dir=_folder()) as scratch:
         archive, release_sources = Path(scratch) / "root.tar", Path(scratch) / sources.name
         release_sources.write_text(re.sub(rf"\b{_codename()}\b", BASE_RELEASE, sources.read_text()))
@@ -279,9 +301,9 @@ def _bootstrap(base: str, recipe: Recipe, sources: Path) -> None:
             *("mmdebstrap", "--quiet", "--variant=minbase", f"--include={','.join(recipe.packages)}", *recipe.options),
             # The machine's clock or mirror may be out of date relative to the Debian archive.
             *("--aptopt=Acquire::Check-Valid-Until false", "--aptopt=Acquire::Check-Date false"),
-            *(BASE_RELEASE, str(archive), str(release_sources)),
+            *(f"--architectures={architecture}", BASE_RELEASE, str(archive), str(release_sources)),
         )
-        _commit(base, archive, "--env", f"PATH={recipe.path}", "--cmd", recipe.command)
+        _commit(base, archive, "--arch", architecture, "--env", f"PATH={recipe.path}", "--cmd", recipe.command)
 
 
 def _commit(reference: str, root: Path, *configuration: str) -> None:
@@ -312,8 +334,8 @@ def _export(image: Image) -> None:
     partial.rename(image.archive)
 
 
-def _prune_archives(target: str) -> None:
-    for path in sorted(_folder().glob(f"{target}-*.tar"), key=lambda path: path.stat().st_mtime)[:-MAX_CACHED_ARCHIVES]:
+def _prune_archives(name: str) -> None:
+    for path in sorted(_folder().glob(f"{name}-*.tar"), key=lambda path: path.stat().st_mtime)[:-MAX_CACHED_ARCHIVES]:
         path.unlink(missing_ok=True)
 
 

@@ -1,8 +1,10 @@
-"""A read-only image registry (OCI distribution specification) that serves a folder of docker-archive tars.
+"""An image registry (OCI distribution specification) that serves a folder of docker-archive tars, and accepts pushes.
 
 Images are matched by repository and tag, ignoring the registry in their name. Unmodified image names and
 `imagePullPolicy: Always` therefore work, and an unknown tag fails as usual. The folder is rescanned for each manifest
-request. If two tars have the same reference, the newer one is served.
+request. If two tars have the same reference, the newer one is served. Pushes are lost when the registry exits.
+
+Run it alone with `python -m freehold_devstack.cluster.registry FOLDER ADDRESS PORT`. It has no TLS or authentication.
 """
 
 import hashlib
@@ -11,46 +13,82 @@ import re
 import sys
 import tarfile
 import threading
+import uuid
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from urllib.parse import parse_qs, urlsplit
 
 MANIFEST = "application/vnd.oci.image.manifest.v1+json"
 CONFIG = "application/vnd.oci.image.config.v1+json"
 LAYER = "application/vnd.oci.image.layer.v1.tar"
 BLOB = "application/octet-stream"
+DIGEST_HEADER = "Docker-Content-Digest"
+
+_MANIFEST_PATH = r"/v2/(.+)/manifests/([^/]+)"
 
 
 @dataclass(frozen=True)
 class Blob:
-    """A byte range of a tar."""
+    """A byte range of a tar, or an uploaded file."""
 
     archive: Path
     offset: int
     size: int
 
 
+@dataclass(frozen=True)
+class Manifest:
+    """The manifest of an image or another artifact, or an index of manifests."""
+
+    content: bytes
+    media_type: str = MANIFEST
+
+
 class ImageStore:
-    """The images in a folder of docker-archive tars."""
+    """The images in a folder of docker-archive tars, and those that were pushed."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self._lock = threading.Lock()
         self._scanned: dict[Path, int] = {}
-        self._manifests: dict[str, bytes] = {}
+        self._manifests: dict[str, Manifest] = {}
         self._blobs: dict[str, Blob] = {}
 
-    def manifest(self, repository: str, reference: str) -> bytes | None:
+    def manifest(self, repository: str, reference: str) -> Manifest | None:
         """Return an image's manifest by tag or digest, or None."""
         self._scan()
-        return self._manifests.get(
-            reference if reference.startswith("sha256:") else f"{_strip_registry(repository)}:{reference}"
-        )
+        return self._manifests.get(_key(repository, reference))
 
     def blob(self, digest: str) -> Blob | None:
         """Return a layer or image configuration, or None. Its manifest must have been requested first."""
         return self._blobs.get(digest)
+
+    def add_manifest(self, repository: str, reference: str, manifest: Manifest) -> str:
+        """Store a manifest under a tag or digest, and return its digest."""
+        digest = compute_digest(manifest.content)
+        self._manifests[digest] = self._manifests[_key(repository, reference)] = manifest
+        return digest
+
+    def append(self, upload: str, chunks: Iterable[bytes]) -> int:
+        """Append to an upload, and return its size in bytes."""
+        with self._upload_file(upload).open("ab") as file:
+            file.writelines(chunks)
+            return file.tell()
+
+    def complete(self, upload: str, digest: str) -> bool:
+        """Serve an upload as a blob. Return False if its content has another digest."""
+        path = self._upload_file(upload)
+        with path.open("rb") as file:
+            if digest != f"sha256:{hashlib.file_digest(file, 'sha256').hexdigest()}":
+                return False
+        self._blobs[digest] = Blob(path, 0, path.stat().st_size)
+        return True
+
+    def _upload_file(self, upload: str) -> Path:
+        return self._folder / f"{upload}.upload"
 
     def _scan(self) -> None:
         with self._lock:
@@ -72,8 +110,8 @@ class ImageStore:
                 ]
                 config = self._add(archive, tar.getmember(image["Config"]), compute_digest(configuration), CONFIG)
                 description = {"schemaVersion": 2, "mediaType": MANIFEST, "config": config, "layers": layers}
-                manifest = json.dumps(description).encode()
-                self._manifests[compute_digest(manifest)] = manifest
+                manifest = Manifest(json.dumps(description).encode())
+                self._manifests[compute_digest(manifest.content)] = manifest
                 for reference in image["RepoTags"]:
                     self._manifests[_strip_registry(reference)] = manifest
 
@@ -85,6 +123,10 @@ class ImageStore:
 def compute_digest(data: bytes) -> str:
     """Return the OCI digest of the data."""
     return f"sha256:{hashlib.sha256(data).hexdigest()}"
+
+
+def _key(repository: str, reference: str) -> str:
+    return reference if reference.startswith("sha256:") else f"{_strip_registry(repository)}:{reference}"
 
 
 def _strip_registry(reference: str) -> str:
@@ -102,7 +144,7 @@ def _read_member(tar: tarfile.TarFile, name: str) -> bytes:
 
 
 class RegistryHandler(BaseHTTPRequestHandler):
-    """Implements the pull side of the distribution protocol."""
+    """Implements pull and push of the distribution protocol."""
 
     protocol_version = "HTTP/1.1"
     images: ImageStore
@@ -112,8 +154,8 @@ class RegistryHandler(BaseHTTPRequestHandler):
         path = self.path.partition("?")[0]
         if path == "/v2/":
             self._send(b"{}", "application/json")
-        elif match := re.fullmatch(r"/v2/(.+)/manifests/([^/]+)", path):
-            self._send(self.images.manifest(match[1], match[2]), MANIFEST)
+        elif (match := re.fullmatch(_MANIFEST_PATH, path)) and (manifest := self.images.manifest(match[1], match[2])):
+            self._send(manifest.content, manifest.media_type)
         elif match := re.fullmatch(r"/v2/.+/blobs/([^/]+)", path):
             self._send_blob(self.images.blob(match[1]))
         else:
@@ -121,10 +163,44 @@ class RegistryHandler(BaseHTTPRequestHandler):
 
     do_HEAD = do_GET  # noqa: N815 - name required by http.server
 
+    def do_PUT(self) -> None:
+        """Store a manifest, or start, continue or complete the upload of a blob."""
+        url = urlsplit(self.path)
+        if match := re.fullmatch(_MANIFEST_PATH, url.path):
+            manifest = Manifest(b"".join(self._read_body()), self.headers["Content-Type"])
+            digest = self.images.add_manifest(match[1], match[2], manifest)
+            self._send_headers(HTTPStatus.CREATED, 0, {"Location": url.path, DIGEST_HEADER: digest})
+        elif match := re.fullmatch(r"(/v2/.+/blobs)/uploads/([0-9a-f]{32})?", url.path):
+            self._upload(match[1], match[2] or uuid.uuid4().hex, parse_qs(url.query).get("digest", [""])[0])
+        else:
+            self.send_error(HTTPStatus.NOT_FOUND)
+
+    do_POST = do_PATCH = do_PUT  # noqa: N815 - names required by http.server
+
     def log_message(self, format: str, *arguments: object) -> None:  # noqa: A002 - signature of http.server
         """Log one line per request."""
         sys.stdout.write(f"{format % arguments}\n")
         sys.stdout.flush()
+
+    def _upload(self, blobs: str, upload: str, digest: str) -> None:
+        """Receive a part of a blob. The request with the last part has the digest."""
+        size = self.images.append(upload, self._read_body())
+        if not digest:
+            headers = {"Location": f"{blobs}/uploads/{upload}", "Range": f"0-{max(size - 1, 0)}"}
+            self._send_headers(HTTPStatus.ACCEPTED, 0, headers)
+        elif self.images.complete(upload, digest):
+            self._send_headers(HTTPStatus.CREATED, 0, {"Location": f"{blobs}/{digest}", DIGEST_HEADER: digest})
+        else:
+            self.send_error(HTTPStatus.BAD_REQUEST, "the content does not match the digest")
+
+    def _read_body(self) -> Iterator[bytes]:
+        if self.headers["Transfer-Encoding"] != "chunked":
+            yield self.rfile.read(int(self.headers["Content-Length"] or 0))
+            return
+        while size := int(self.rfile.readline(), 16):  # RFC 9112, section 7.1, which http.server does not implement
+            yield self.rfile.read(size)
+            self.rfile.readline()
+        self.rfile.readline()
 
     def _send(self, body: bytes | None, media_type: str) -> None:
         if body is None:
@@ -135,7 +211,7 @@ class RegistryHandler(BaseHTTPRequestHandler):
             )
         else:
             status = HTTPStatus.OK
-        self._send_headers(status, media_type, len(body), compute_digest(body))
+        self._send_headers(status, len(body), {"Content-Type": media_type, DIGEST_HEADER: compute_digest(body)})
         if self.command == "GET":
             self.wfile.write(body)
 
@@ -143,22 +219,20 @@ class RegistryHandler(BaseHTTPRequestHandler):
         if blob is None:
             self._send(None, "")
             return
-        self._send_headers(HTTPStatus.OK, BLOB, blob.size)
+        self._send_headers(HTTPStatus.OK, blob.size, {"Content-Type": BLOB})
         if self.command == "GET":
             with blob.archive.open("rb") as file:
                 self.connection.sendfile(file, blob.offset, blob.size)
 
-    def _send_headers(self, status: HTTPStatus, media_type: str, size: int, digest: str | None = None) -> None:
+    def _send_headers(self, status: HTTPStatus, size: int, headers: Mapping[str, str]) -> None:
         self.send_response(status)
-        self.send_header("Content-Type", media_type)
-        self.send_header("Content-Length", str(size))
-        if digest:
-            self.send_header("Docker-Content-Digest", digest)
+        for name, value in {"Content-Length": str(size), **headers}.items():
+            self.send_header(name, value)
         self.end_headers()
 
 
 def create_server(folder: Path, address: str, port: int) -> ThreadingHTTPServer:
-    """Return a registry server for the tars in a folder. Call `serve_forever` to start it."""
+    """Return a registry server that keeps its tars and uploads in a folder. Call `serve_forever` to start it."""
     handler = type("FolderHandler", (RegistryHandler,), {"images": ImageStore(folder)})
     return ThreadingHTTPServer((address, port), handler)
 

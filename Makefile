@@ -115,6 +115,22 @@ dist: $(READY) ## Write wheels, charts and a manifest for `kubectl apply -f` (wi
 	@rm -rf dist
 	@$(BIN)/python -m release.dist dist --registry $(REGISTRY)
 
+.PHONY: check-tag
+check-tag: $(READY) ## Check that the Git tag TAG names the version
+	@$(BIN)/python -m release.version --check --tag "$$TAG"
+
+ARCHITECTURES = amd64 arm64
+DIST = dist
+
+.PHONY: images
+images: $(READY) ## Build the images of a release for ARCHITECTURES into the cache; needs root
+	@$(BIN)/python -m release.publish build $(ARCHITECTURES)
+
+.PHONY: publish
+publish: $(READY) ## Push images and charts to REGISTRY, sign them with KEY, and write the release's files to DIST; needs root
+	@$(BIN)/python -m release.publish push $(ARCHITECTURES) --registry "$(REGISTRY)" --folder "$(DIST)" \
+	    $(if $(KEY),--key "$(KEY)") $(if $(PLAIN_HTTP),--plain-http)
+
 .PHONY: reproducible
 reproducible: $(READY) ## Rebuild the images from a copy of the source without a cache, and check that they are identical
 	@$(BIN)/python -m release.reproducible

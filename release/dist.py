@@ -5,6 +5,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated
 
@@ -35,35 +36,54 @@ def write(
     registry: Annotated[str, typer.Option(help="Image registry to use in the manifest.")],
 ) -> None:
     """Write the wheels, the two charts, the manifest for `kubectl apply -f`, and their checksums."""
-    helm = prebuilt_binaries().path("helm")
     with tempfile.TemporaryDirectory() as scratch:
-        output = Path(scratch)
-        for package in PACKAGES:
-            _run(
-                sys.executable, "-m", "hatchling", "build", "--target=wheel", f"--directory={output}", directory=package
-            )
-        _run(helm, "package", "charts/freehold", f"--destination={output}")
-        (chart,) = output.glob("*.tgz")
-        _run(helm, "package", "charts/freehold/charts/freehold-crds", f"--destination={output}")
-        objects = _run(
-            *(helm, "template", "freehold", str(chart), f"--namespace={NAMESPACE}", "--skip-tests"),
-            f"--set=image.registry={registry},certificates.mode=selfManaged",
-        )
-        preamble = PREAMBLE.format(version=version.current(), registry=registry, namespace=NAMESPACE)
-        (output / "freehold.yaml").write_text(preamble + objects)
-        sums = [f"{hashlib.sha256(each.read_bytes()).hexdigest()}  {each.name}\n" for each in sorted(output.iterdir())]
-        (output / "SHA256SUMS").write_text("".join(sums))
-        folder.mkdir(parents=True, exist_ok=True)
-        for each in sorted(output.iterdir()):
-            print(shutil.copy(each, folder))
+        build(Path(scratch), registry)
+        write_checksums(Path(scratch))
+        copy_files(Path(scratch), folder)
     print(f"freehold.yaml pulls the images from {registry}. To change it, run: make dist REGISTRY=HOST")
 
 
-def _run(*command: str, directory: str = ".") -> str:
-    result = subprocess.run(command, cwd=REPOSITORY / directory, capture_output=True, text=True, check=False)
+def build(output: Path, registry: str) -> None:
+    """Build the wheels, the charts and the manifest in an empty folder."""
+    helm = prebuilt_binaries().path("helm")
+    for package in PACKAGES:
+        run(sys.executable, "-m", "hatchling", "build", "--target=wheel", f"--directory={output}", directory=package)
+    run(helm, "package", "charts/freehold", f"--destination={output}")
+    (chart,) = output.glob("*.tgz")
+    run(helm, "package", "charts/freehold/charts/freehold-crds", f"--destination={output}")
+    objects = run(
+        *(helm, "template", "freehold", str(chart), f"--namespace={NAMESPACE}", "--skip-tests"),
+        f"--set=image.registry={registry},certificates.mode=selfManaged",
+    ).stdout
+    preamble = PREAMBLE.format(version=version.current(), registry=registry, namespace=NAMESPACE)
+    (output / "freehold.yaml").write_text(preamble + objects)
+
+
+def write_checksums(folder: Path) -> Path:
+    """Write the checksums of a folder's files to `SHA256SUMS` in it, and return that file."""
+    sums = [f"{hashlib.sha256(each.read_bytes()).hexdigest()}  {each.name}\n" for each in sorted(folder.iterdir())]
+    file = folder / "SHA256SUMS"
+    file.write_text("".join(sums))
+    return file
+
+
+def copy_files(source: Path, folder: Path) -> None:
+    """Copy the files of `source` to a folder, with default permissions, and print their paths."""
+    folder.mkdir(parents=True, exist_ok=True)
+    for each in sorted(source.iterdir()):
+        print(shutil.copyfile(each, folder / each.name))
+
+
+def run(
+    *command: str, directory: str = ".", environment: Mapping[str, str] | None = None, stdin: str = ""
+) -> subprocess.CompletedProcess[str]:
+    """Run a program in a folder of the repository, and capture its output. Exit if it fails."""
+    result = subprocess.run(
+        command, cwd=REPOSITORY / directory, env=environment, input=stdin, capture_output=True, text=True, check=False
+    )
     if result.returncode:
         raise SystemExit(f"`{' '.join(command)}` failed:\n{result.stderr}")
-    return result.stdout
+    return result
 
 
 if __name__ == "__main__":

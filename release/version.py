@@ -34,9 +34,12 @@ def stamp(
     root: Annotated[Path, typer.Argument(help="Root of the repository.")] = REPOSITORY,
     *,
     check: Annotated[bool, typer.Option(help="Fail if a file is out of date, without writing.")] = False,
+    tag: Annotated[str | None, typer.Option(help="Fail unless this Git tag names the version.")] = None,
 ) -> None:
     """Write the version into the chart and the other distributions."""
     version = current(root)
+    if tag not in (None, f"v{version}"):
+        raise SystemExit(f"the tag is {tag!r}, but {SOURCE} has the version {version}; tag the commit v{version}")
     for name, pattern in COPIES.items():
         text = (root / name).read_text()
         stamped = re.sub(pattern, rf"\g<1>{version}", text, flags=re.MULTILINE)

@@ -25,6 +25,8 @@ def main() -> None:
         cnpg_images.ensure()
         barman.ensure_images()
         conda.SEAWEEDFS.ensure()
+        conda.PUBLISHING.ensure()
+        conda.KUBERNETES.ensure()  # `make publish` runs its helm
         images.project_images(REPOSITORY, (*images.TARGETS, images.EMULATOR))
         images.project_images(REPOSITORY, tag=OLD_VERSION)
 

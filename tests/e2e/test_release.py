@@ -2,7 +2,7 @@
 
 Both releases are builds of the current source. The old one has its own version and images, and its CRDs lack one kind
 and one field. It creates four objects. Through all later steps, they must keep the same resources and proof of
-ownership, and Snowflake must only be read.
+ownership, and Snowflake must only be read. The last installation uses the chart and images that `make publish` pushed.
 """
 
 from __future__ import annotations
@@ -23,18 +23,21 @@ import yaml
 
 from freehold.kube.objects import Object
 from freehold.kube.sharding import SHARD_COUNT, ShardAssignment
+from freehold_devstack.build import conda
 from freehold_devstack.cluster import images
 from freehold_devstack.cluster.api import Manifest
+from freehold_devstack.cluster.node import HUB_ADDRESS, REGISTRY_PORT
 from freehold_devstack.demo.account import USER
 from freehold_devstack.demo.base import REPOSITORY, SYSTEM_NAMESPACE
 from freehold_devstack.demo.environment import SnowflakeDemo, start_cluster_demo
 from freehold_devstack.demo.screen import Screen
-from release import version
+from release import dist, version
 from tests.e2e.helm import UNINSTALL
 from tests.e2e.load import background_requests
 from tests.e2e.prepare import OLD_VERSION
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.controllers import BIN
+from tests.harness.processes.signing import PASSWORD, generate_key, verify
 
 TEAM = "team-b"
 DOMAINS = ("account", "schema", "postgres")
@@ -44,6 +47,9 @@ TIMEOUT_SECONDS = 300
 HELM = f"--namespace {SYSTEM_NAMESPACE} --wait --timeout {TIMEOUT_SECONDS}s"
 WAIT = f"--timeout={TIMEOUT_SECONDS}s"
 FREEHOLD_SELECTOR = "--selector=app.kubernetes.io/name=freehold"
+
+REGISTRY = f"{HUB_ADDRESS}:{REGISTRY_PORT}/published"
+"""The cluster's registry. Under this path, it has only the images and charts that were pushed."""
 
 SPECS: dict[str, dict[str, object]] = {
     "AccountRole": {"comment": "Outlives releases"},
@@ -81,12 +87,14 @@ class ReleaseLifecycle:
         completed_steps: Number of steps that have succeeded.
         statements: Number of statements that the account had received after its last intended change.
         initial_ownership: The ownership that the old release established.
+        signed_digests: The digest that cosign verified, for each published repository below `freehold/`.
     """
 
     demo: SnowflakeDemo
     completed_steps: int = 0
     statements: int = 0
     initial_ownership: dict[str, object] = field(default_factory=dict)
+    signed_digests: dict[str, str] = field(default_factory=dict)
 
     @property
     def values(self) -> str:
@@ -245,9 +253,33 @@ def uninstall_keeps_resources_claims_and_objects(lifecycle: ReleaseLifecycle) ->
     assert not lifecycle.changes()
 
 
-def reinstall_resumes_ownership_and_only_reads(lifecycle: ReleaseLifecycle) -> None:
-    lifecycle.demo.run(f"helm install freehold charts/freehold {HELM} {lifecycle.values}")
+def make_publish_pushes_signed_images_and_chart(lifecycle: ReleaseLifecycle) -> None:
+    cluster, folder = lifecycle.demo.cluster, lifecycle.demo.folder
+    key, environment = generate_key(folder), cluster.process_environment | {"COSIGN_PASSWORD": PASSWORD}
+    # Downloads need the machine's network. The cluster's has no external route, so signing reaches no service.
+    conda.KUBERNETES.ensure()
+    dist.run("make", "images", f"ARCHITECTURES={images.NATIVE}")
+    with cluster.enter_network():
+        variables = (f"ARCHITECTURES={images.NATIVE}", f"REGISTRY={REGISTRY}", f"KEY={key}", f"DIST={folder}/dist")
+        dist.run("make", "publish", *variables, "PLAIN_HTTP=1", environment=environment)
+        for name in (*images.TARGETS, "charts/freehold"):
+            reference = f"{REGISTRY}/freehold/{name}:{version.current()}"
+            signatures = json.loads(verify(key, "verify", "--allow-http-registry", reference, environment=environment))
+            lifecycle.signed_digests[name] = signatures[0]["critical"]["image"]["docker-manifest-digest"]
+
+
+def reinstall_from_registry_resumes_ownership_and_only_reads(lifecycle: ReleaseLifecycle) -> None:
+    repository, digests = f"{REGISTRY}/freehold", lifecycle.signed_digests
+    output = lifecycle.demo.run(
+        f"helm install freehold oci://{repository}/charts/freehold --version {version.current()} --plain-http {HELM}"
+        f" {lifecycle.values} --set image.registry={REGISTRY} --set image.digest.webhook={digests['webhook']}"
+    )
+    assert f"Digest: {digests['charts/freehold']}" in output
     lifecycle.assert_unchanged()
+    assert {each["spec"]["containers"][0]["image"] for each in lifecycle.wait_for_rollout()} == {
+        f"{repository}/webhook@{digests['webhook']}",
+        f"{repository}/controllers:{version.current()}",
+    }
 
 
 def helm_test_passes(lifecycle: ReleaseLifecycle) -> None:
@@ -334,7 +366,8 @@ STEPS = (
     changed_values_take_effect_in_pods,
     each_controller_scales,
     uninstall_keeps_resources_claims_and_objects,
-    reinstall_resumes_ownership_and_only_reads,
+    make_publish_pushes_signed_images_and_chart,
+    reinstall_from_registry_resumes_ownership_and_only_reads,
     helm_test_passes,
     doctor_reports_healthy,
     fields_set_by_old_release_are_still_managed,

@@ -1,0 +1,64 @@
+"""Static checks of the GitHub workflows, and the targets of the Makefile that they run."""
+
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+from freehold_devstack.build import conda
+from release import REPOSITORY, version
+
+WORKFLOWS = sorted((REPOSITORY / ".github/workflows").iterdir())
+
+workflows = pytest.mark.parametrize("workflow", WORKFLOWS, ids=lambda each: each.name)
+
+
+def step_values(workflow: Path, key: str) -> list[str]:
+    jobs = yaml.safe_load(workflow.read_text())["jobs"].values()
+    return [step[key] for job in jobs for step in job.get("steps", ()) if key in step]
+
+
+def make(*arguments: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(("make", *arguments), cwd=REPOSITORY, capture_output=True, text=True, check=False)
+
+
+def test_actionlint_finds_nothing() -> None:
+    programs = conda.ACTIONLINT.ensure() / "bin"
+    command = (programs / "actionlint", f"-shellcheck={programs / 'shellcheck'}", *WORKFLOWS)
+    result = subprocess.run(command, cwd=REPOSITORY, capture_output=True, text=True, check=False)
+    assert result.returncode == 0, result.stdout + result.stderr
+
+
+@workflows
+def test_actions_are_pinned_to_commits(workflow: Path) -> None:
+    assert not [each for each in step_values(workflow, "uses") if not re.fullmatch(r"[\w/-]+@[0-9a-f]{40}", each)]
+
+
+@workflows
+def test_token_is_read_only_unless_job_asks_for_more(workflow: Path) -> None:
+    assert yaml.safe_load(workflow.read_text())["permissions"] == {"contents": "read"}
+
+
+@workflows
+def test_no_expression_is_pasted_into_script(workflow: Path) -> None:
+    assert not [each for each in step_values(workflow, "run") if "${{" in each]
+
+
+@workflows
+def test_make_help_lists_every_target_that_is_run(workflow: Path) -> None:
+    targets = set(re.findall(r"\bmake ([a-z-]+)", "\n".join(step_values(workflow, "run"))))
+    assert targets
+    assert targets <= set(re.findall(r"^  make (\S+)", make("help").stdout, re.MULTILINE))
+
+
+def test_tag_of_version_is_accepted() -> None:
+    assert make("check-tag", f"TAG=v{version.current()}").returncode == 0
+
+
+@pytest.mark.parametrize("tag", ["", version.current(), f"v{version.current()}-rc1"])
+def test_other_tag_is_rejected(tag: str) -> None:
+    result = make("check-tag", f"TAG={tag}")
+    assert result.returncode
+    assert f"the tag is {tag!r}" in result.stderr

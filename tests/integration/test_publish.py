@@ -83,7 +83,9 @@ def test_version_is_signed_index_of_signed_images(published: Published) -> None:
         {"os": "linux", "architecture": each} for each in ("amd64", "arm64")
     ]
     for reference in published.image, *(f"{published.image}@{each['digest']}" for each in manifests):
-        verify(published.key, "verify", reference)
+        # An attestation alone would also pass `cosign verify`.
+        verified = json.loads(verify(published.key, "verify", reference))
+        assert [each for each in verified if each["critical"]["type"].endswith("/cosign/sign/v1")]
 
 
 def test_other_key_does_not_verify(published: Published, tmp_path: Path) -> None:

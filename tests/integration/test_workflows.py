@@ -26,7 +26,7 @@ def make(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 def test_actionlint_finds_nothing() -> None:
     programs = conda.ACTIONLINT.ensure() / "bin"
-    command = (programs / "actionlint", f"-shellcheck={programs / 'shellcheck'}", *WORKFLOWS)
+    command = (f"{programs}/actionlint", f"-shellcheck={programs}/shellcheck", *map(str, WORKFLOWS))
     result = subprocess.run(command, cwd=REPOSITORY, capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stdout + result.stderr
 

@@ -15,6 +15,7 @@ import tarfile
 import threading
 import uuid
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -148,6 +149,11 @@ class RegistryHandler(BaseHTTPRequestHandler):
 
     protocol_version = "HTTP/1.1"
     images: ImageStore
+
+    def handle(self) -> None:
+        """Serve a connection. Clients try TLS first, and reset the connection when that fails."""
+        with suppress(ConnectionError):
+            super().handle()
 
     def do_GET(self) -> None:
         """Send a manifest, a blob, or 404."""

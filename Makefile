@@ -89,6 +89,10 @@ model: $(READY) ## Model test: 5,000 random sequences of edits, drift and faults
 	$(BIN)/pytest tests/reliability/model/estate -q -s; commits=$$?; \
 	wait $$objects && exit $$commits
 
+.PHONY: verify
+verify: $(READY) ## Test Freehold against a real Snowflake account: run `freehold verify` with OPTIONS
+	@$(BIN)/freehold verify $(OPTIONS)
+
 .PHONY: lint
 lint: $(READY) ## Check style, types, import rules, generated files and CRD compatibility
 	$(BIN)/ruff check

@@ -3,10 +3,14 @@
 import re
 import subprocess
 from pathlib import Path
+from typing import Any
 
 import pytest
 import yaml
+from cryptography.hazmat.primitives import serialization
+from cryptography.hazmat.primitives.asymmetric import rsa
 
+from freehold.cli.login.connections import load_connection
 from freehold_devstack.build import conda
 from release import REPOSITORY, version
 
@@ -15,7 +19,7 @@ WORKFLOWS = sorted((REPOSITORY / ".github/workflows").iterdir())
 workflows = pytest.mark.parametrize("workflow", WORKFLOWS, ids=lambda each: each.name)
 
 
-def step_values(workflow: Path, key: str) -> list[str]:
+def step_values(workflow: Path, key: str) -> list[Any]:
     jobs = yaml.safe_load(workflow.read_text())["jobs"].values()
     return [step[key] for job in jobs for step in job.get("steps", ()) if key in step]
 
@@ -51,6 +55,23 @@ def test_make_help_lists_every_target_that_is_run(workflow: Path) -> None:
     targets = set(re.findall(r"\bmake ([a-z-]+)", "\n".join(step_values(workflow, "run"))))
     assert targets
     assert targets <= set(re.findall(r"^  make (\S+)", make("help").stdout, re.MULTILINE))
+
+
+def test_environment_of_verify_workflow_is_complete_login(monkeypatch: pytest.MonkeyPatch) -> None:
+    key = rsa.generate_private_key(65537, 2048).private_bytes(
+        serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
+    )
+    settings = {
+        "${{ secrets.SNOWFLAKE_ACCOUNT }}": "MYORG-TEST",
+        "${{ secrets.SNOWFLAKE_USER }}": "TESTER",
+        "${{ secrets.SNOWFLAKE_PRIVATE_KEY_RAW }}": key.decode(),
+        "${{ vars.SNOWFLAKE_ROLE }}": "",
+    }
+    _check, run, cleanup = step_values(REPOSITORY / ".github/workflows/verify.yaml", "env")
+    assert run == cleanup
+    monkeypatch.chdir(REPOSITORY)
+    login = load_connection("verify", {name: settings.get(value, value) for name, value in run.items()})
+    assert (login.account, login.user, login.role) == ("MYORG-TEST", "TESTER", None)
 
 
 def test_tag_of_version_is_accepted() -> None:

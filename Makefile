@@ -89,6 +89,10 @@ model: $(READY) ## Model test: 5,000 random sequences of edits, drift and faults
 	$(BIN)/pytest tests/reliability/model/estate -q -s; commits=$$?; \
 	wait $$objects && exit $$commits
 
+.PHONY: verify
+verify: $(READY) ## Test Freehold against a real Snowflake account: run `freehold verify` with OPTIONS
+	@$(BIN)/freehold verify $(OPTIONS)
+
 .PHONY: lint
 lint: $(READY) ## Check style, types, import rules, generated files and CRD compatibility
 	$(BIN)/ruff check
@@ -114,6 +118,22 @@ REGISTRY = registry.example.com
 dist: $(READY) ## Write wheels, charts and a manifest for `kubectl apply -f` (with images in REGISTRY) to dist/
 	@rm -rf dist
 	@$(BIN)/python -m release.dist dist --registry $(REGISTRY)
+
+.PHONY: check-tag
+check-tag: $(READY) ## Check that the Git tag TAG names the version
+	@$(BIN)/python -m release.version --check --tag "$$TAG"
+
+ARCHITECTURES = amd64 arm64
+DIST = dist
+
+.PHONY: images
+images: $(READY) ## Build the images of a release for ARCHITECTURES into the cache; needs root
+	@$(BIN)/python -m release.publish build $(ARCHITECTURES)
+
+.PHONY: publish
+publish: $(READY) ## Push images and charts to REGISTRY, sign them with KEY, and write the release's files to DIST; needs root
+	@$(BIN)/python -m release.publish push $(ARCHITECTURES) --registry "$(REGISTRY)" --folder "$(DIST)" \
+	    $(if $(KEY),--key "$(KEY)") $(if $(PLAIN_HTTP),--plain-http)
 
 .PHONY: reproducible
 reproducible: $(READY) ## Rebuild the images from a copy of the source without a cache, and check that they are identical

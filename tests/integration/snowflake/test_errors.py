@@ -21,7 +21,7 @@ from freehold.snowflake.client.errors import (
     OutcomeUnknown,
     SnowflakeError,
 )
-from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.client.settings import ConnectionSettings, SessionContext
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import diff
@@ -88,13 +88,55 @@ async def test_every_statement_error_has_class_number_and_remedy(
             case.error_class in (ErrorClass.TRANSIENT, ErrorClass.SESSION, ErrorClass.UNKNOWN) or case.number == 709
         )
         assert error.outcome_known is not outcome_unknown, case
-        assert case.remedy in str(error)
+        assert case.remedy.replace("<role>", '"OPERATOR"') in str(error)
         if case.error_class is not ErrorClass.SESSION:  # the driver replaces the text of most session errors
             assert " ".join(case.text.split()).removesuffix(".") in str(error)
     for index, _ in cases:
         assert len(emulator.journal.statements(f"'answer {index}'")) == 1
     # The first session serves all other errors and the first session error. Each later one needs a login.
     assert sum(entry.kind == "login" for entry in emulator.journal.since()) == len(session_cases)
+
+
+@pytest.mark.parametrize("number", [606, 391528, 391531, 391920])
+@pytest.mark.parametrize(
+    ("warehouse", "override", "remedy"),
+    [
+        (None, None, "Set spec.warehouse in the ProviderConfig, and run GRANT USAGE ON WAREHOUSE <warehouse>"),
+        ("Wh", None, 'Check that warehouse "Wh" exists, and run GRANT USAGE ON WAREHOUSE "Wh"'),
+        ("Wh", "OWN", 'Check that warehouse "OWN" exists, and run GRANT USAGE ON WAREHOUSE "OWN"'),
+    ],
+)
+async def test_error_about_missing_warehouse_names_warehouse_and_default_role(
+    snowflake: SnowflakeClient,
+    settings: ConnectionSettings,
+    emulator: SnowflakeEmulator,
+    number: int,
+    warehouse: str | None,
+    override: str | None,
+    remedy: str,
+) -> None:
+    emulator.faults.add(Fault(match="'answer'", action="error", number=number, message="No warehouse."))
+    settings = replace(settings, role=None, warehouse=warehouse, context=SessionContext(override))
+    with pytest.raises(SnowflakeError) as error:
+        await snowflake.query(settings, sql("SELECT 'answer'"), TAG)
+    assert str(error.value).endswith(f'No warehouse. {remedy} TO ROLE "OPERATOR".')
+
+
+async def test_open_session_uses_warehouse_that_became_available_after_login(
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
+) -> None:
+    settings = replace(settings, warehouse="LATER")
+    for statement in (sql("CREATE DATABASE D"), sql("CREATE PASSWORD POLICY D.PUBLIC.P")):
+        await snowflake.execute(settings, statement, TAG)
+    query = sql("SELECT * FROM TABLE(D.INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => 'D.PUBLIC.P'))")
+    # CREATE WAREHOUSE selects the warehouse, so it runs in another session.
+    await snowflake.execute(replace(settings, context=SessionContext(max_rows=1)), sql("CREATE WAREHOUSE LATER"), TAG)
+    before = len(emulator.journal.since())
+
+    with pytest.raises(SnowflakeError, match="000606"):
+        await snowflake.query(settings, query, TAG)
+    assert await snowflake.query(settings, query, TAG) == ()
+    assert "login" not in {entry.kind for entry in list(emulator.journal.since())[before:]}
 
 
 def login_error_cases() -> list[ErrorCase]:

@@ -135,12 +135,10 @@ class ExternalClient(Observer):
             return await Observer.observe(self, depth, not_before)
         except SnowflakeError as error:
             if error.number in NOT_VISIBLE_NUMBERS and self.target.binding is None:
-                error.name_role(self.role)
                 error.remedy = error.remedy or hidden_parent_remedy(self.target.parts, self.role)
             raise
 
     async def _add_remedy(self, statement: Sql, error: SnowflakeError) -> None:
-        error.name_role(self.role)
         if error.error_class is ErrorClass.PERMISSION and not isinstance(error, LoginFailed):
             remedy = await permission_remedy(self, statement, error, self.privileges, self._touched_objects())
             error.remedy = remedy or error.remedy

@@ -498,11 +498,7 @@ MISSING_ERRORS = (
         pattern="for parameter 'RUN_AS_ROLE'",
         refines=1008,
     ),
-    KnownError(
-        (606,),
-        "no warehouse is active",
-        "Set spec.warehouse in the ProviderConfig. If it is already set, grant USAGE on the warehouse to the role.",
-    ),
+    KnownError((606,), "no warehouse is active", _WAREHOUSE_REMEDY),
     KnownError((608,), "the warehouse is suspended", "Run ALTER WAREHOUSE ... RESUME, or enable AUTO_RESUME."),
     KnownError((1757, 2001, 2003, 2043), "an object does not exist, or the role cannot see it"),
     KnownError((1999,), "the account does not exist", "Use the format ORGANIZATION.ACCOUNT."),

@@ -30,6 +30,9 @@ NAME_TAKEN_NUMBERS = frozenset({2002, 3041})
 NOT_GRANTED_NUMBERS = frozenset({3011, 3102})
 """GRANT errors for a role that may not grant some (3011) or any (3102) of the privileges."""
 
+NO_WAREHOUSE_NUMBERS = frozenset({606, 391528, 391531, 391920})
+"""Errors for a statement that needs a warehouse, in a session that has none."""
+
 _MISSING_PRIVILEGE = re.compile(
     r'Your primary role (?P<role>"[^"]+"|\S+)(?: or one of your secondary roles)? must have '
     r"(?P<privilege>[A-Z][A-Z ]*[A-Z])(?: or any other privilege)? granted on "
@@ -133,6 +136,11 @@ class SnowflakeError(Exception):
     def name_role(self, role: str) -> None:
         """Replace the placeholder in the remedy with the role that ran the statement."""
         self.remedy = self.remedy.replace("<role>", str(sql.identifier(role)))
+
+    def name_warehouse(self, warehouse: str) -> None:
+        """Replace the remedy with one for a session that could not use its configured warehouse."""
+        name = sql.identifier(warehouse)
+        self.remedy = f"Check that warehouse {name} exists, and run GRANT USAGE ON WAREHOUSE {name} TO ROLE <role>."
 
     def redact_message(self, redact: Callable[[str], str]) -> None:
         """Remove sensitive text from the message, in place."""

@@ -16,6 +16,7 @@ from __future__ import annotations
 import asyncio
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import timedelta
 from typing import Protocol
 
@@ -25,8 +26,8 @@ from freehold.snowflake.client import metrics
 from freehold.snowflake.client.circuit_breaker import CircuitBreakers
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
-from freehold.snowflake.client.session import SessionPool
+from freehold.snowflake.client.errors import NO_WAREHOUSE_NUMBERS, LoginFailed, SnowflakeError
+from freehold.snowflake.client.session import Session, SessionPool, use_warehouse
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -113,8 +114,21 @@ class Executor:
                 if callable(statement):
                     statement, tag = statement()
                 tag_text = tag.render(self._installation, settings.query_tag) if tag else None
-                with metrics.track_statement(statement, tag):
-                    return await session.connection.execute(statement, tag_text, timeout)
+                try:
+                    with metrics.track_statement(statement, tag):
+                        return await session.connection.execute(statement, tag_text, timeout)
+                except SnowflakeError as error:
+                    if error.number in NO_WAREHOUSE_NUMBERS and (warehouse := settings.session_warehouse):
+                        error.name_warehouse(warehouse)
+                        await self._select_warehouse(session, warehouse)
+                    error.name_role(settings.role or session.info.role)
+                    raise
+
+    async def _select_warehouse(self, session: Session, warehouse: str) -> None:
+        """Try again to select a warehouse for the next statement. It may have been created or granted since login."""
+        self._fence()
+        with suppress(SnowflakeError):
+            await session.connection.execute(use_warehouse(warehouse))
 
     async def read(
         self, settings: ConnectionSettings, query: Sql | Callable[[], Statement], tag: QueryTag | None

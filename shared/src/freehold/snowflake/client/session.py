@@ -109,6 +109,11 @@ def count_setup_statements(settings: ConnectionSettings) -> int:
     return len([*_use_statements(settings), SESSION_INFO_QUERY])
 
 
+def use_warehouse(name: str) -> Sql:
+    """Return the statement that selects the warehouse with this exact name."""
+    return sql.sql("USE WAREHOUSE {name}", name=sql.identifier(name))
+
+
 def _use_statements(settings: ConnectionSettings) -> Mapping[Sql, Collection[ErrorClass]]:
     """Return the USE statements in order, each with the error classes to ignore."""
     ignored_by_statement: dict[Sql, Collection[ErrorClass]] = {}
@@ -116,10 +121,10 @@ def _use_statements(settings: ConnectionSettings) -> Mapping[Sql, Collection[Err
         ignored_by_statement[sql.sql("USE ROLE {role}", role=sql.identifier(settings.role))] = ()
     # The session of a role-restricted token rejects this with 003107. The roles are checked afterward in any case.
     ignored_by_statement[sql.keywords("USE SECONDARY ROLES NONE")] = (ErrorClass.PERMISSION,)
-    if warehouse := settings.context.warehouse or settings.warehouse:
+    if warehouse := settings.session_warehouse:
         # Few statements need a warehouse, and Freehold may not have created it yet.
         ignored = (ErrorClass.MISSING, ErrorClass.PERMISSION)
-        ignored_by_statement[sql.sql("USE WAREHOUSE {name}", name=sql.identifier(warehouse))] = ignored
+        ignored_by_statement[use_warehouse(warehouse)] = ignored
     if namespace := settings.context.namespace:
         object_type = sql.keywords("DATABASE" if len(namespace) == 1 else "SCHEMA")
         ignored_by_statement[sql.sql("USE {word} {name}", word=object_type, name=sql.identifier(*namespace))] = ()

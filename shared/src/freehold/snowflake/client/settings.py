@@ -117,6 +117,11 @@ class ConnectionSettings:
         """Return a copy with a resource-specific session context."""
         return replace(self, context=context)
 
+    @property
+    def session_warehouse(self) -> str | None:
+        """Exact name of the warehouse that the session selects, or None."""
+        return self.context.warehouse or self.warehouse
+
     def without_role(self) -> Self:
         """Return a copy without role and context, which identifies the login."""
         return replace(self, role=None, context=SessionContext())

@@ -50,8 +50,14 @@ def _parse_block(block: str) -> Mapping[str, Any]:
 
 
 def argo_health(resource: Mapping[str, Any]) -> tuple[str, str]:
-    """Return the status and message that Argo CD shows for a resource. Argo CD uses Lua 5.1."""
+    """Return the status and message that Argo CD 3.6 shows for a resource. Argo CD uses Lua 5.1.
+
+    For a resource that is being deleted, it ignores the script's `status` and `message`. Earlier versions do not run
+    the script at all. Source: argoproj/argo-cd, pull request 27596.
+    """
     runtime = LuaRuntime(unpack_returned_tuples=False)
     check: Any = runtime.execute(f"return function(obj) {argo_script()} end")
     health = check(runtime.table_from(resource, recursive=True))
+    if resource["metadata"].get("deletionTimestamp"):
+        return "Progressing", health.deletionMessage or "Pending deletion"
     return health.status, health.message

@@ -46,7 +46,7 @@ STATES = [
         "Suspended",
         "spec.paused is true",
     ),
-    ("going", resource(READY, metadata=DELETING), "Terminating", "Progressing", "being deleted"),
+    ("going", resource(READY, metadata=DELETING), "Terminating", "Progressing", "Pending deletion"),
     (
         "not going",
         resource([*FAILED, *build_conditions(DeleteBlocked="True")], metadata=DELETING),

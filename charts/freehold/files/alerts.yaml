@@ -64,6 +64,15 @@ groups:
       description: >-
         Renewal is overdue; by default it happens 30 days before expiry. Check the issuer. After expiry, requests are
         admitted without checks, or denied if strictAdmission is set.
+  - alert: FreeholdCertificateNotTrusted
+    expr: max by (namespace) (freehold_webhook_certificate_trusted{namespace="freehold"}) == 0
+    for: 10m
+    labels: {severity: critical}
+    annotations:
+      summary: The API server cannot call the webhook
+      description: >-
+        The caBundle verifies the certificate of no replica, or the webhook configuration is missing. Requests are
+        admitted without checks, or denied if strictAdmission is set. Run `freehold doctor` for the cause.
   - alert: FreeholdCertificateNotLoaded
     expr: increase(freehold_webhook_certificate_failures_total{namespace="freehold"}[1h]) > 0
     labels: {severity: warning}

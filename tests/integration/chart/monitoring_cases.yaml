@@ -43,6 +43,13 @@ alerts:
     quiet:
       freehold_webhook_certificate_expiry_timestamp_seconds{pod="a"}: 2000000+0x180
       freehold_webhook_certificate_expiry_timestamp_seconds{pod="b"}: 2000000+0x180
+  FreeholdCertificateNotTrusted:
+    fires:
+      freehold_webhook_certificate_trusted{pod="a"}: 1+0x160 0+0x19
+      freehold_webhook_certificate_trusted{pod="b"}: 1+0x160 0+0x19
+    quiet:
+      freehold_webhook_certificate_trusted{pod="a"}: 1+0x180
+      freehold_webhook_certificate_trusted{pod="b"}: 0+0x180
   FreeholdCertificateNotLoaded:
     fires:
       freehold_webhook_certificate_failures_total{pod="a"}: 0+0x150 1+0x29

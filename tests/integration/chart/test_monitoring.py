@@ -50,12 +50,32 @@ def test_prometheus_accepts_alerts_and_panel_queries(tmp_path: Path) -> None:
     promtool("check", "rules", "--lint-fatal", ALERTS, tmp_path / "panels.yaml")
 
 
+def test_every_alert_has_series_that_fire_it_and_series_that_do_not() -> None:
+    cases = {alert: {name for name, series in case.items() if series} for alert, case in CASES["alerts"].items()}
+    assert cases == {rule["alert"]: {"fires", "quiet"} for rule in RULES}
+
+
 @pytest.mark.root
 @pytest.mark.parametrize("alert", sorted({rule["alert"] for rule in RULES}))
 def test_alert_fires_once_across_replicas_and_not_when_healthy(alert: str, tmp_path: Path) -> None:
     case: dict[str, Any] = CASES["alerts"][alert]
     firing = f'count(ALERTS{{alertname="{alert}", alertstate="firing", namespace="freehold"}})'
     evaluate(tmp_path, (case["fires"], {firing: 1}), (case["quiet"], {firing: None}))
+
+
+@pytest.mark.root
+def test_each_component_fires_its_own_alert_when_it_is_down(tmp_path: Path) -> None:
+    healthy: dict[str, str] = CASES["alerts"]["FreeholdDown"]["quiet"]
+    components = [rule["labels"]["container"] for rule in RULES if rule["alert"] == "FreeholdDown"]
+    firing = 'count(ALERTS{{alertname="FreeholdDown", alertstate="firing", container="{}"}})'
+    cases: list[tuple[dict[str, str], dict[str, float | None]]] = [
+        (
+            {name: values for name, values in healthy.items() if f'container="{down}"' not in name},
+            {firing.format(each): 1 if each == down else None for each in components},
+        )
+        for down in components
+    ]
+    evaluate(tmp_path, *cases)
 
 
 @pytest.mark.root

@@ -17,6 +17,7 @@ from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
+from freehold.telemetry.metrics import REGISTRY
 from freehold_devstack.pki import LocalCA
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.readiness import Readiness, WebhookCertificate
@@ -147,7 +148,8 @@ async def test_ready_only_when_ca_bundle_verifies_certificate(
     url = "https://127.0.0.1:9443/validate"
 
     async def reports(text: str) -> bool:
-        return text in (readiness.error or "ready")
+        trusted = REGISTRY.get_sample_value("freehold_webhook_certificate_trusted")
+        return text in (readiness.error or "ready") and trusted == (text == "ready")
 
     running = asyncio.create_task(readiness.run(WebhookCertificate(unregistered.folder)))
     await eventually(

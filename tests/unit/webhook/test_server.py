@@ -262,6 +262,8 @@ def test_ready_when_ca_bundle_verifies_certificate(certificates: WebhookCertific
     assert ca_bundle_error(configuration(authority.pair.certificate), certificates) is None
     by_url = configuration(authority.pair.certificate, url="https://127.0.0.1:9443/validate")
     assert ca_bundle_error(by_url, certificates) is None
+    commented = "# Autorité\n".encode() + authority.pair.certificate
+    assert ca_bundle_error(configuration(commented), certificates) is None
 
 
 def test_not_ready_before_a_bundle_was_injected(certificates: WebhookCertificate) -> None:

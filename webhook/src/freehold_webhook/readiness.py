@@ -29,6 +29,11 @@ CERTIFICATE_FAILURES = Counter(
     "Failures to load a new certificate. The previous certificate remains in use.",
     registry=REGISTRY,
 )
+CERTIFICATE_TRUSTED = Gauge(
+    "freehold_webhook_certificate_trusted",
+    "1 if the webhook configuration exists and its caBundle verifies the serving certificate, otherwise 0.",
+    registry=REGISTRY,
+)
 
 
 class WebhookCertificate(ServingCertificate):
@@ -101,6 +106,7 @@ class Readiness:
             # A ready replica stays ready. Otherwise admission would be skipped after an API server restart.
             if self.error is not None:
                 self.error = f"cannot read the webhook configuration: {error}"
+        CERTIFICATE_TRUSTED.set(self.error is None)
         if self.error != before:
             _log.info("%s", "ready" if self.error is None else f"not ready: {self.error}")
 
@@ -109,7 +115,8 @@ def ca_bundle_error(configuration: Object, certificate: WebhookCertificate) -> s
     """Return the reason the API server would reject the certificate under a ValidatingWebhookConfiguration, or None."""
     for webhook in configuration.raw.get("webhooks") or ():
         client_config = webhook["clientConfig"]
-        bundle = base64.b64decode(client_config.get("caBundle") or "").decode()
+        # The API server skips any text around the certificates, but `ssl` accepts only ASCII.
+        bundle = base64.b64decode(client_config.get("caBundle") or "").decode("ascii", errors="ignore")
         if not bundle:
             return f"webhook {webhook['name']} has no caBundle yet; waiting for the certificate issuer to inject it"
         name = server_name(client_config)

@@ -21,6 +21,7 @@ theme:
       accent: teal
       toggle: {icon: material/weather-sunny, name: Switch to light mode}
 extra_css: [assets/site.css]
+hooks: [release/schemas.py]
 
 markdown_extensions:
   - pymdownx.highlight
@@ -58,6 +59,7 @@ nav:
       - guides/renaming.md
       - guides/new-cluster.md
       - guides/plan.md
+      - guides/schemas.md
       - guides/cli.md
       - guides/field-exports.md
       - guides/sql-statements.md

@@ -118,7 +118,8 @@ def page(resource: Resource, sample: str | None) -> str:
     version = build_crd(resource)["spec"]["versions"][0]
     spec = version["schema"]["openAPIV3Schema"]["properties"]["spec"]
     kind = KINDS.get(resource.kind)
-    common = structural_schema(SnowflakeSpec)["properties"].keys() if kind else set()
+    shared = (*structural_schema(SnowflakeSpec)["properties"], "access") if kind else ()
+    common = [each for each in shared if each in spec["properties"]]
     rows = list(_field_rows(spec, [each for each in spec["properties"] if each not in common]))
     lines = [f"# {resource.kind}", "", summary(resource), "", *_summary_lines(resource), ""]
     if sample:
@@ -283,7 +284,11 @@ def _format_type(node: dict[str, Any]) -> str:
 
 
 def _format_range(node: dict[str, Any], low: str, high: str, template: str) -> str:
-    return template.format(f"{node.get(low, '')}…{node.get(high, '')}") if low in node or high in node else ""
+    if low in node and high in node:
+        return template.format(f"{node[low]} to {node[high]}")
+    if low in node:
+        return template.format(f"at least {node[low]}")
+    return template.format(f"up to {node[high]}") if high in node else ""
 
 
 def _snowflake_cells(prop: Property) -> tuple[str, str, str, str]:

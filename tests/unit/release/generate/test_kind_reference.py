@@ -46,7 +46,7 @@ def test_when_removed_column(kind: str, field: str, expected: str) -> None:
 @pytest.mark.parametrize(
     ("kind", "field", "column", "expected"),
     [
-        ("Warehouse", "name", "Type", "string, 1…255 characters"),
+        ("Warehouse", "name", "Type", "string, 1 to 255 characters"),
         ("Warehouse", "name", "When changed", "must resolve to the same object"),
         ("Warehouse", "autoSuspend", "SQL", "`AUTO_SUSPEND`"),
         ("Warehouse", "autoSuspend", "When changed", "in place"),

@@ -32,6 +32,11 @@ demo-cluster: $(READY) ## Run the demo with real nodes, images and cert-manager;
 demo-postgres: $(READY) ## Run a tour of PostgreSQL on CloudNativePG, with a failover and a restore; needs root and Go
 	@$(BIN)/python -m freehold_devstack.demo.postgres
 
+.PHONY: recording
+recording: $(READY) ## Run the demo, and write its output to docs/demo.md and the README's recording; needs termtosvg
+	@FORCE_COLOR=1 NO_COLOR= TERM=xterm KEEP= $(MAKE) demo >.venv/demo.txt || { cat .venv/demo.txt; exit 1; }
+	@$(BIN)/python -m release.recording write .venv/demo.txt
+
 .PHONY: demo-down
 demo-down: $(READY) ## Stop a demo that KEEP=1 left running, and clean up after killed runs
 	@$(BIN)/devstack down --name demo

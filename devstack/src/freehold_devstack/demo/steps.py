@@ -105,7 +105,7 @@ def keep_unmanaged_database(demo: AnyDemo) -> None:
     already_exists = "--for=jsonpath='{.status.conditions[?(@.type==\"Ready\")].reason}'=ResourceAlreadyExists"
     demo.run(f"kubectl wait database/legacy --namespace team-b {already_exists} --timeout=60s")
     demo.run("kubectl get database/legacy --namespace team-b")
-    demo.run("kubectl events --namespace team-b --for database/legacy")
+    _show_events(demo, "team-b", "database/legacy", "ResourceAlreadyExists")
     demo.screen.explain("Snowflake rejected the CREATE, and Freehold changed nothing:")
     changes = _show_changes(demo, before)
     demo.expect(changes == ['CREATE DATABASE "LEGACY"'], "only a plain CREATE to have been sent")
@@ -125,7 +125,7 @@ def correct_drift(demo: AnyDemo) -> None:
     )
     changes = _show_changes(demo, before)
     demo.expect(changes == ['ALTER WAREHOUSE "LOADING" SET AUTO_SUSPEND = 60'], "only the drifted property to be set")
-    demo.run("kubectl events --namespace team-a --for warehouse/loading")
+    _show_events(demo, "team-a", "warehouse/loading", "DriftCorrected")
 
 
 def scale(demo: AnyDemo) -> None:
@@ -186,6 +186,17 @@ def _show_changes(demo: AnyDemo, since: int) -> list[str]:
         demo.screen.output(str(each))
     demo.screen.explain(f"and {len(sent) - len(changes)} statements that only read or set up a session")
     return [each.text for each in changes]
+
+
+def _show_events(demo: AnyDemo, namespace: str, resource: str, reason: str) -> None:
+    """Print the Events of a resource once one has the reason. Events are recorded in the background."""
+    selector = f"--field-selector=reason={reason}"
+    demo.wait_for(
+        lambda: bool(demo.kubectl_json("get", "events", f"--namespace={namespace}", selector)["items"]),
+        30,
+        f"the Event {reason}",
+    )
+    demo.run(f"kubectl events --namespace {namespace} --for {resource}")
 
 
 def _wait_for_rebalance(demo: AnyDemo, pods: int) -> None:

@@ -33,11 +33,11 @@ _OMITTED = re.compile(r"Waiting for |Start devstack-|Download |[IWE]\d{4} |make(
 
 _VARIABLE = re.compile(
     r"""
-    \b(\d+[hms])+\b                                           # an age
+    \b(\d+[hms])+\b(\ \(x\d+\ over\ \w+\))?                   # an age, also that of a repeated Event
     | (?<=127\.0\.0\.1:)\d+                                   # a port
     | (?<=LAST\ DEPLOYED:).* | \d{4}-\d\d-\d\dT[\d:]+Z        # a time
     | (?<=-)[a-z0-9]{6,10}-[a-z0-9]{5}\b | \b[a-z2-7]{52}\b   # the name of a pod or a claim
-    | \d+(?=\ statements\ that\ only\ read)
+    | \d+(?=\ statements\ that\ only\ read|\ more\ lines)
     | (?<=\[CustomResourceDefinition\]).*                     # Helm lists them in any order
     """,
     re.VERBOSE,

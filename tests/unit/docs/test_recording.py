@@ -24,6 +24,7 @@ def edit(pattern: str, replacement: str) -> str:
     ("pattern", "replacement"),
     [
         (r"  \d+s\n", "  2m13s\n"),
+        (r"\d+s +Warning", "2s (x2 over 9s)   Warning"),
         (r"127.0.0.1:\d+", "127.0.0.1:1"),
         (r"freehold-schema-\w+-\w+", "freehold-schema-5d8f7c9b4-x2x2x"),
         (r"and \d+ statements", "and 999 statements"),

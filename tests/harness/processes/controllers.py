@@ -58,6 +58,11 @@ class ControllerProcess:
         return self._process.pid
 
     @property
+    def health_port(self) -> int:
+        """The port of the probes and the metrics. It changes with each start."""
+        return self._port
+
+    @property
     def program(self) -> tuple[str, ...]:
         """The command without its options."""
         return (str(self._programs / f"freehold-{self._domain}"),)

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import secrets
 from collections.abc import Iterator
 from contextlib import ExitStack
+from unittest.mock import patch
 
 import pytest
 
@@ -92,11 +94,13 @@ def env(
         deployment = WebhookDeployment(control_plane, "freehold", LocalCA(), folder)
         stack.callback(deployment.close)
         deployment.mount(deployment.issue())
+        variables = {
+            "OTEL_EXPORTER_OTLP_ENDPOINT": f"http://127.0.0.1:{collector_port}",
+            "OTEL_BSP_SCHEDULE_DELAY": "200",
+            "SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES": emulator.host,
+        }
         # Set these only during startup, so that later processes of this worker do not inherit them.
-        with pytest.MonkeyPatch.context() as environment:
-            environment.setenv("OTEL_EXPORTER_OTLP_ENDPOINT", f"http://127.0.0.1:{collector_port}")
-            environment.setenv("OTEL_BSP_SCHEDULE_DELAY", "200")
-            environment.setenv("SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES", emulator.host)
+        with patch.dict(os.environ, variables):
             webhook = deployment.start_replica(*options, "--drain=0.5")
             for each in controllers:
                 each.launch()
@@ -113,6 +117,7 @@ def env(
             tenant=tenant,
             controllers=controllers,
             webhook=webhook,
+            variables=variables,
             traces=traces,
             workload_token=workload_token,
             access_token=access_token,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 from tests.harness.processes.controllers import ControllerProcess
@@ -19,6 +20,7 @@ class TelemetryEnvironment:
 
     Attributes:
         tenant: A tenant whose ProviderConfigs may also use workload identity.
+        variables: Environment variables with which the processes were started.
         traces: Request bodies received by the trace collector.
         workload_token: The workload identity token for Snowflake.
         access_token: The token that the token endpoint issues.
@@ -28,6 +30,7 @@ class TelemetryEnvironment:
     tenant: Tenant
     controllers: tuple[ControllerProcess, ...]
     webhook: WebhookProcess
+    variables: Mapping[str, str]
     traces: list[bytes]
     workload_token: str
     access_token: str

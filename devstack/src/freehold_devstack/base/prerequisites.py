@@ -69,6 +69,17 @@ def ensure(tier: Tier) -> None:
         install(sorted(missing))
 
 
+def ensure_prometheus() -> str:
+    """Return the path of the Prometheus server, installing it if necessary.
+
+    Raises:
+        MissingPrerequisiteError: The server is missing and could not be installed.
+    """
+    if not _is_installed("prometheus"):
+        install(["prometheus"])
+    return shutil.which("prometheus", path=SYSTEM_PATH) or "prometheus"
+
+
 def ensure_promtool() -> str:
     """Return the path of promtool, installing it if necessary.
 

@@ -1,0 +1,96 @@
+"""Tests the chart's dashboards with a Prometheus server that scrapes the webhook and the controllers."""
+
+from __future__ import annotations
+
+import itertools
+import json
+import math
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from unittest.mock import patch
+
+import pytest
+
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.api import ApiError
+from tests.harness.processes.chart import CHART, NAMESPACE
+from tests.harness.processes.controllers import START_SECONDS, ControllerProcess, run_controllers
+from tests.harness.processes.prometheus import run_prometheus
+from tests.harness.tenants.tenant import Tenant
+from tests.integration.telemetry.environment import TelemetryEnvironment
+
+pytestmark = pytest.mark.root
+
+DRIFT_POLICIES = {"corrected": "correct", "drifted": "detect-only"}
+"""The drift policy of each Warehouse."""
+
+
+def panel_queries() -> dict[str, str]:
+    """Return the query of each panel by title. A panel that lists only problems gets the series that are zero, too."""
+    return {
+        panel["title"]: target["expr"]
+        .replace("$namespace", NAMESPACE)
+        .replace("$__rate_interval", "5m")
+        .removesuffix(" > 0")
+        for file in CHART.glob("files/dashboards/*.json")
+        for panel in json.loads(file.read_text())["panels"]
+        for target in panel["targets"]
+    }
+
+
+@pytest.fixture
+def read_only(env: TelemetryEnvironment) -> Iterator[ControllerProcess]:
+    """Replace the schema controller with one in ReadOnly mode, which has metrics of its own."""
+    schema = env.controllers[1]
+    schema.stop()
+    try:
+        with run_controllers(replica := schema.new_replica("--mode=ReadOnly")):
+            yield replica
+            replica.stop()
+    finally:
+        with patch.dict(os.environ, env.variables):
+            schema.start()
+
+
+@pytest.fixture
+def tenant(env: TelemetryEnvironment) -> Iterator[Tenant]:
+    """Return the tenant, and delete the test's resources afterwards."""
+    yield env.tenant
+    for kind, names in (("warehouse", tuple(DRIFT_POLICIES)), ("sequence", ("planned",))):
+        env.tenant.delete(kind, *names)
+        env.tenant.wait_deleted(kind, *names)
+
+
+def test_every_panel_has_data(
+    env: TelemetryEnvironment, tenant: Tenant, read_only: ControllerProcess, tmp_path: Path
+) -> None:
+    for name, policy in DRIFT_POLICIES.items():
+        spec = {"name": name.upper(), "autoSuspend": 60, "managementPolicies": {"driftPolicy": policy}}
+        tenant.apply("Warehouse", name, spec=spec)
+    tenant.apply("Sequence", "planned", spec={"name": "PLANNED", "databaseName": "CANARY", "schemaName": "PUBLIC"})
+    tenant.wait_ready("warehouse", *DRIFT_POLICIES)
+    ports = {
+        "webhook": env.webhook.health_port,
+        "account": env.controllers[0].health_port,
+        "schema": read_only.health_port,
+    }
+    empty, rounds = panel_queries(), itertools.count()
+    assert empty
+
+    with run_prometheus(tenant.control_plane, tmp_path, ports) as prometheus:
+
+        def every_panel_has_data() -> bool:
+            # A quantile has a value only if there were requests between two scrapes.
+            for name in DRIFT_POLICIES:
+                tenant.emulator.sql(f"ALTER WAREHOUSE {name} SET AUTO_SUSPEND = 600", role="FREEHOLD")
+                tenant.annotate("warehouse", name, reconcile_now=str(next(rounds)))
+            with pytest.raises(ApiError, match="is owned by"):
+                tenant.apply("Warehouse", "second", spec={"name": "CORRECTED"})
+            for title, query in tuple(empty.items()):
+                if any(map(math.isfinite, prometheus.values(query))):
+                    del empty[title]
+            return not empty
+
+        wait_until(every_panel_has_data, START_SECONDS, "data in every panel", lambda: f"no data: {sorted(empty)}")
+        assert prometheus.values("freehold_webhook_certificate_trusted") == [1]

@@ -59,6 +59,7 @@ nav:
       - guides/new-cluster.md
       - guides/plan.md
       - guides/cli.md
+      - guides/verify.md
       - guides/field-exports.md
       - guides/sql-statements.md
   - Scenarios:

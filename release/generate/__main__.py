@@ -11,12 +11,16 @@ import yaml
 from freehold.api.model import Model
 from freehold.catalog import crd, rbac
 from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from release.generate import chart, dashboards, decision_table, kind_index, kind_reference, kustomize, metrics, pages
 from release.generate.chart_values import Crds, Values
 
 HEADER = "# Generated from the kind declarations by `make generate`. Do not edit.\n"
 _VALUES_HEADER = "# Generated from release/generate/chart_values.py by `make generate`. Do not edit.\n"
+_SAMPLES_HEADER = "# Generated from docs/samples by `make generate`. Do not edit.\n"
+
+_VERIFY_SAMPLES = Path("controllers/src/freehold_controllers/verify/samples.yaml")
 
 _CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold/charts/freehold-crds"): Crds}
 
@@ -41,6 +45,8 @@ def outputs(samples: Path) -> dict[Path, str]:
             resource, sample.read_text() if sample.exists() else None
         )
     files[Path("docs/reference/kinds/README.md")] = kind_index.index()
+    snowflake_samples = ((samples / f"{name.lower()}.yaml").read_text() for name in sorted(KINDS))
+    files[_VERIFY_SAMPLES] = _SAMPLES_HEADER + "---\n".join(snowflake_samples)
     files[Path("docs/reference/errors.md")] = pages.errors_page()
     files[Path("docs/reference/cli.md")] = pages.cli_page()
     files[Path("docs/reference/reasons.md")] = pages.reasons_page()

@@ -22,6 +22,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, Property, SpecField
 from freehold.snowflake.model.spec import SnowflakeSpec
 from release.generate.kind_access import privilege_rows, snowflake_page
+from release.generate.verification import verified_lines
 
 Destinations = Mapping[str, tuple[str, str]]
 """CloudNativePG kind and field path by spec path. An empty field path means the whole object."""
@@ -121,6 +122,7 @@ def page(resource: Resource, sample: str | None) -> str:
     common = structural_schema(SnowflakeSpec)["properties"].keys() if kind else set()
     rows = list(_field_rows(spec, [each for each in spec["properties"] if each not in common]))
     lines = [f"# {resource.kind}", "", summary(resource), "", *_summary_lines(resource), ""]
+    lines += verified_lines(resource.kind)
     if sample:
         lines += ["## Sample", "", "```yaml", sample.strip(), "```", ""]
     lines += ["## Spec", "", *_spec_table(rows, DESTINATIONS.get(resource.kind))]

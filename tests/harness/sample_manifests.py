@@ -14,7 +14,6 @@ from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, ClausePosition, SpecField, Target
 from freehold.snowflake.model.references import (
-    NamePartsResolver,
     find_references,
     find_secret_references,
     with_resolved_names,
@@ -22,6 +21,7 @@ from freehold.snowflake.model.references import (
 )
 from freehold.snowflake.model.secrets import build_secret_input
 from freehold.snowflake.sql.datatypes import signature
+from freehold_controllers.verify.samples import run_resolver
 from tests.harness.paths import SAMPLES
 
 PLATFORM_NAMESPACE = "platform"
@@ -65,7 +65,7 @@ def load_sample(kind: str) -> Mapping[str, Any]:
     return manifest
 
 
-def _secret_value(key: str) -> str:
+def secret_value(key: str) -> str:
     """Return a password, or the start of a private key, which is all that the emulator checks."""
     return "MIIEvQIBADANBgkq" if key.endswith(".pem") else "Correct-Horse-3"
 
@@ -76,7 +76,7 @@ def sample_secrets() -> Mapping[str, Mapping[str, str]]:
     secrets: dict[str, dict[str, str]] = {}
     for kind in KINDS.values():
         for each in find_secret_references(kind.spec.model_validate(load_sample(kind.name)["spec"])):
-            secrets.setdefault(each.name, {})[each.key] = _secret_value(each.key)
+            secrets.setdefault(each.name, {})[each.key] = secret_value(each.key)
     return secrets
 
 
@@ -189,14 +189,15 @@ def sample_target(kind: Kind, parts: tuple[str, ...]) -> Target:
 
 def _parts(kind: Kind) -> tuple[str, ...]:
     """Return the name parts of the sample's object, outermost first."""
-    return _resolve_parts(kind.resolve_name_parts(kind.spec.model_validate(load_sample(kind.name)["spec"]), "", KINDS))
+    resolver = kind.resolve_name_parts(kind.spec.model_validate(load_sample(kind.name)["spec"]), "", KINDS)
+    return run_resolver(resolver, lambda ref: load_sample(ref.kind)["spec"])
 
 
 def create_statement(kind: Kind, parts: tuple[str, ...]) -> str:
     """Return the CREATE statement for the sample with another name. It references the objects of other samples."""
     model = kind.spec.model_validate({**load_sample(kind.name)["spec"], "name": parts[-1]})
     names = {each.field: _parts(KINDS[each.kind]) for each in find_references(model, "")}
-    secrets = {each: build_secret_input(each, _secret_value(each.key), "uid") for each in find_secret_references(model)}
+    secrets = {each: build_secret_input(each, secret_value(each.key), "uid") for each in find_secret_references(model)}
     resolved = with_secret_values(with_resolved_names(model, names), secrets)
     return kind.build_create(sample_target(kind, parts), resolved).text
 
@@ -220,17 +221,6 @@ def _recreating_values(kind: Kind, field: SpecField) -> Iterator[Any]:
         options = get_args(kind.spec.model_fields[field.attribute].annotation)
         choices = [word for option in options for word in get_args(option) if isinstance(word, str)]
         yield from (word for word in choices if prop.recreate_when(prop.reset.value, word))
-
-
-def _resolve_parts(parts: NamePartsResolver) -> tuple[str, ...]:
-    try:
-        reference = next(parts)
-        while True:
-            kind = KINDS[reference.kind]
-            reference = parts.send(kind.spec.model_validate(load_sample(kind.name)["spec"]))
-    except StopIteration as end:
-        resolved: tuple[str, ...] = end.value
-        return resolved
 
 
 def grantable_kinds() -> list[Kind]:

@@ -31,6 +31,11 @@ def _packages(environment: Path) -> set[str]:
     return {each["name"] for each in json.loads(listed.stdout)}
 
 
+def _verify_error(environment: Path) -> str:
+    command = [str(environment / "bin/freehold"), "verify", "--prefix", "x"]
+    return subprocess.run(command, check=False, capture_output=True, text=True).stderr
+
+
 def test_webhook_installs_no_database_driver_or_operator_framework(tmp_path: Path) -> None:
     environment = _install(tmp_path, "./shared", "./webhook")
     assert _packages(environment) & {"snowflake-connector-python", "kopf", "psycopg"} == set()
@@ -42,6 +47,8 @@ def test_controllers_start_from_their_distribution(tmp_path: Path) -> None:
     assert "snowflake-connector-python" in _packages(environment)
     for program in ("freehold-account", "freehold-schema", "freehold-postgres"):
         subprocess.run([environment / "bin" / program, "--help"], check=True, capture_output=True)
+    assert next(environment.glob("lib/*/site-packages/freehold_controllers/verify/samples.yaml"), None)
+    assert "invalid prefix" in _verify_error(environment)
 
 
 def test_cli_works_without_snowflake_driver(tmp_path: Path) -> None:
@@ -54,3 +61,4 @@ def test_cli_works_without_snowflake_driver(tmp_path: Path) -> None:
     assert 'CREATE DATABASE "SALES"' in result.stdout
     assert "freehold[cel]" in result.stderr
     subprocess.run([environment / "bin/kubectl-freehold", "--version"], check=True, capture_output=True)
+    assert "pip install freehold-controllers==" in _verify_error(environment)

@@ -14,10 +14,8 @@ from typing import Any
 from freehold.api.annotations import TRANSFER_FROM_ANNOTATION
 from freehold.api.resource import ResourceType
 from freehold.base.sql import Sql
-from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import RESOURCES
 from freehold.claims.model import CLAIM, Account
-from freehold.kube.events import EventRecorder
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
@@ -34,18 +32,15 @@ from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.common.claim_gc import ClaimCollector
-from freehold_controllers.common.claim_index import ClaimIndex
-from freehold_controllers.common.dependencies import DependencyTracker
-from freehold_controllers.common.secrets import CachedSecret, SecretCache
 from freehold_controllers.runtime.sharding.peers import MAX_TRANSIT_TIME
 from freehold_controllers.runtime.worker import RetryableError
-from freehold_controllers.snowflake.managed.connector import Connector, ResyncIntervals, VerifiedLogin
+from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
-from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
-from freehold_controllers.snowflake.registry.guard import RegistryGuard, RegistryOptions
-from freehold_controllers.snowflake.registry.store import MarkingClaimStore
-from tests.harness.fakes.memory_kube import MemoryKube, deep_copy
+from freehold_controllers.snowflake.registry.guard import RegistryOptions
+from freehold_controllers.verify.memory_api import deep_copy
+from freehold_controllers.verify.standalone import FixedConnector, ListRecorder, StaticSecrets, standalone_dependencies
+from tests.harness.fakes.memory_kube import MemoryKube
 
 KEY = Key("Warehouse", "n", "x")
 IN_FLIGHT_SECONDS = (STATEMENT_TIMEOUT + MAX_TRANSIT_TIME).total_seconds()
@@ -134,33 +129,13 @@ class CrashingKube(MemoryKube):
         self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **_: Any
     ) -> Object:
         await self._before_request()
-        existing = self._find_unmodified(path, namespace, name, body)
-        stored = self._store(path, {**existing, "status": dict(body["status"])})
+        stored = await super().apply(path, name, namespace, body)
         self.crash_point.after()
         return stored
 
-    async def patch(
-        self,
-        path: ResourceType,
-        name: str,
-        namespace: str | None,
-        body: Any,
-        *,
-        subresource: str | None = None,
-        **_: Any,
-    ) -> Object:
+    async def patch(self, path: ResourceType, name: str, namespace: str | None, body: Any, **options: Any) -> Object:
         await self._before_request()
-        stored = self._find_unmodified(path, namespace, name, body)
-        if subresource:
-            changed = self._store(path, {**stored, "status": {**stored.get("status", {}), **body["status"]}})
-            self.crash_point.after()
-            return changed
-        metadata = {**stored["metadata"], "finalizers": body["metadata"]["finalizers"]}
-        if annotations := body["metadata"].get("annotations"):
-            metadata["annotations"] = {**metadata.get("annotations", {}), **annotations}
-        changed = self._store(path, {**stored, "metadata": metadata})
-        if changed.deleting and not changed.finalizers:
-            self.remove(path, name, namespace or "")
+        changed = await super().patch(path, name, namespace, body, **options)
         self.crash_point.after()
         return changed
 
@@ -311,50 +286,11 @@ class FrozenReflector(Reflector):
         return self._frozen
 
 
-class ListRecorder(EventRecorder):
-    """Records events in a list as (reason, message)."""
-
-    def __init__(self, events: list[tuple[str, str]]) -> None:
-        self._events = events
-
-    def record(self, regarding: Object, type: str, reason: str, note: str, **_: str) -> None:  # noqa: A002, ARG002
-        self._events.append((str(reason), note))
-
-
-class FakeConnector(Connector):
-    """A connector whose ProviderConfig is always verified.
-
-    Attributes:
-        configured_intervals: Resync intervals of the ProviderConfig.
-    """
+class FakeConnector(FixedConnector):
+    """A connector with the settings `SETTINGS` and the role R."""
 
     def __init__(self, account: Account) -> None:
-        self.configured_intervals = ResyncIntervals()
-        self._account = account
-
-    def intervals(self, *_: str) -> ResyncIntervals:
-        return self.configured_intervals
-
-    async def login(self, *_: Any, **__: Any) -> VerifiedLogin:
-        return VerifiedLogin(SETTINGS, "R", self._account)
-
-
-class FakeSecrets(SecretCache):
-    """Serves Secrets from a mapping.
-
-    Attributes:
-        data: UID and values by Secret name. Tests may change it.
-    """
-
-    def __init__(self, data: Mapping[str, tuple[str, Mapping[str, str]]]) -> None:
-        self.data = data
-
-    async def read(self, _requester: Key, namespace: str, name: str) -> CachedSecret:
-        if name not in self.data:
-            return CachedSecret(None, None)
-        uid, values = self.data[name]
-        head = Object({"metadata": {"namespace": namespace, "name": name, "uid": uid}})
-        return CachedSecret("1", {key: value.encode() for key, value in values.items()}, head)
+        super().__init__(VerifiedLogin(SETTINGS, "R", account))
 
 
 def build_dependencies(
@@ -373,29 +309,15 @@ def build_dependencies(
     reflectors[PROVIDER_CONFIG.kind] = FrozenReflector(kube, PROVIDER_CONFIG.path)
     for each in reflectors.values():
         each.synced.set()
-    connector, tracker, configs = FakeConnector(account), DependencyTracker(), reflectors[PROVIDER_CONFIG.kind].store
-    options = RegistryOptions("freehold/freehold", "test", frozenset({"n"}))
-    guard = RegistryGuard(
-        kube, snowflake, configs, connector.verified_settings, tracker, lambda: None, options, monotonic
-    )
-    return Dependencies(
-        kube=kube,
-        namespace="freehold",
-        platform_namespaces=frozenset({"freehold"}),
-        manager="freehold-account",
-        store=MarkingClaimStore(guard),
-        snowflake=snowflake,
-        connector=connector,
-        registry=guard,
-        secrets=FakeSecrets(secrets or {}),
-        recorder=ListRecorder(events),
-        tracker=tracker,
-        claim_index=ClaimIndex(KINDS),
-        reflectors=reflectors,
-        allowed_privileged_roles=frozenset(),
-        conflict_detail=OwnerDetail.NAMESPACE,
-        in_flight=InFlightStatements(STATEMENT_TIMEOUT, monotonic),
-        require_active=lambda: None,
+    return standalone_dependencies(
+        kube,
+        snowflake,
+        reflectors,
+        FakeConnector(account),
+        StaticSecrets(secrets or {}),
+        ListRecorder(events),
+        registry=RegistryOptions("freehold/freehold", "test", frozenset({"n"})),
+        monotonic=monotonic,
         read_only=read_only,
     )
 

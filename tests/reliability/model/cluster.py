@@ -7,7 +7,7 @@ from typing import Any
 
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import Object
-from tests.harness.fakes.memory_kube import deep_copy
+from freehold_controllers.verify.memory_api import deep_copy
 from tests.harness.fakes.reconciler import CrashingKube, FrozenReflector
 from tests.reliability.model.faults import FaultInjector
 

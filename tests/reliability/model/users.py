@@ -18,10 +18,10 @@ from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_controllers.verify.memory_api import StorageKey, deep_copy
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.emulated_account import ACCOUNT_FACTS
-from tests.harness.fakes.memory_kube import StorageKey, deep_copy
 from tests.reliability.model.cluster import NotifyingApi
 from tests.reliability.model.objects import ModelObjectName
 

@@ -23,7 +23,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.touched import name_attributes
-from tests.harness.fakes.memory_kube import deep_copy
+from freehold_controllers.verify.memory_api import deep_copy
 from tests.harness.hostile.specs import known_specs
 
 OTHER = "OTHER"

@@ -28,7 +28,7 @@ _STYLES = {
     **dict.fromkeys(("live", "ok"), "green"),
     **dict.fromkeys(("free", "unknown"), "yellow"),
     **dict.fromkeys(("created", "adopted"), "cyan"),
-    "denied": "red",
+    **dict.fromkeys(("denied", "failed"), "red"),
 }
 
 

@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 from typer.main import get_command
 
-from freehold.cli import claims, kinds, role_script, whoowns
+from freehold.cli import claims, kinds, role_script, verify, whoowns
 from freehold.cli.access.command import access
 from freehold.cli.doctor.command import doctor
 from freehold.cli.importing import command as import_command
@@ -22,6 +22,7 @@ app.command()(doctor)
 app.command()(kinds.kinds)
 app.command(cls=PlanCommand)(plan)
 app.command()(role_script.role_script)
+app.command()(verify.verify)
 app.command()(whoowns.whoowns)
 app.add_typer(claims.app)
 app.add_typer(import_command.app)

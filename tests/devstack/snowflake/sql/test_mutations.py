@@ -13,13 +13,13 @@ from dataclasses import dataclass, field
 
 import pytest
 
+from freehold_controllers.verify.memory_api import deep_copy
 from freehold_devstack.snowflake.catalog.effects import format_effects
 from freehold_devstack.snowflake.catalog.store import RecordChange
 from freehold_devstack.snowflake.engine.dispatch import execute
 from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.tokens import Token, TokenKind, tokenize
 from tests.devstack.snowflake.sql_cases import CaseRunner, load_cases
-from tests.harness.fakes.memory_kube import deep_copy
 
 MIN_KILL_RATIO = 0.95
 MUTANTS_PER_STATEMENT = 24

@@ -8,7 +8,7 @@ from typing import Any
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.common import CLUSTERS
-from tests.harness.fakes.memory_kube import deep_copy
+from freehold_controllers.verify.memory_api import deep_copy
 
 OWNER = ChildOwner(CLUSTERS, "dbs", "orders", "u-1")
 

@@ -29,7 +29,7 @@ class LoginOptions:
         ),
     ] = None
     login_role: Annotated[
-        str | None, typer.Option(help="Role that reads the account. Defaults to the role of the login.")
+        str | None, typer.Option(help="Role to use in the account. Defaults to the role of the login.")
     ] = None
     allowed_hosts: AllowedHostsOption = DEFAULT_ALLOWED_HOSTS
     context: ContextOption = None

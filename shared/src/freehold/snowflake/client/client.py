@@ -34,7 +34,7 @@ from freehold.snowflake.client.errors import (
     TruncatedResult,
     unrecognized_row_error,
 )
-from freehold.snowflake.client.executor import Executor, NoopLimiter, StatementLimiter
+from freehold.snowflake.client.executor import Executor, Interceptor, NoopLimiter, StatementLimiter
 from freehold.snowflake.client.login_guard import LoginGuard
 from freehold.snowflake.client.reads import show_cache
 from freehold.snowflake.client.reads.live_reads import LiveReads
@@ -175,6 +175,10 @@ class SnowflakeClient:
     def reuse_reads(self) -> None:
         """From now on, send each query only once and repeat its result or error. For a command that never writes."""
         self._executor.reuse_reads()
+
+    def intercept(self, interceptor: Interceptor) -> None:
+        """From now on, pass every statement through `interceptor`, except those that set up a session."""
+        self._executor.interceptor = interceptor
 
     def forget(self, provider: str) -> None:
         """Close the sessions and discard all state of a deleted ProviderConfig, given as `<namespace>/<name>`."""

@@ -15,8 +15,9 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from datetime import timedelta
+from functools import partial
 from typing import Protocol
 
 from freehold.base.backoff import Backoff
@@ -38,6 +39,9 @@ READ_RETRY_WINDOW_SECONDS = 5.0
 
 Statement = tuple[Sql, QueryTag | None]
 """A statement with its tag."""
+
+Interceptor = Callable[[Sql, Callable[[], Awaitable[StatementResult]]], Awaitable[StatementResult]]
+"""Receives a statement and a function that sends it, and returns the result. Raises to prevent sending."""
 
 
 class StatementLimiter(Protocol):
@@ -77,6 +81,7 @@ class Executor:
         self._clock = clock
         self._backoff = backoff
         self._results: dict[tuple[ConnectionSettings, str], asyncio.Task[tuple[Row, ...]]] | None = None
+        self.interceptor: Interceptor = lambda _statement, send: send()
 
     def reuse_reads(self) -> None:
         """From now on, send each query only once. See `SnowflakeClient.reuse_reads`."""
@@ -114,7 +119,8 @@ class Executor:
                     statement, tag = statement()
                 tag_text = tag.render(self._installation, settings.query_tag) if tag else None
                 with metrics.track_statement(statement, tag):
-                    return await session.connection.execute(statement, tag_text, timeout)
+                    send = partial(session.connection.execute, statement, tag_text, timeout)
+                    return await self.interceptor(statement, send)
 
     async def read(
         self, settings: ConnectionSettings, query: Sql | Callable[[], Statement], tag: QueryTag | None

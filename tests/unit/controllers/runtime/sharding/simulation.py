@@ -19,7 +19,8 @@ from freehold_controllers.runtime.settings import ManagerSettings
 from freehold_controllers.runtime.sharding.membership import Replica as Member
 from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.runtime.sharding.peers import OverlappingInstallations
-from tests.harness.fakes.memory_kube import MemoryKube, StorageKey
+from freehold_controllers.verify.memory_api import StorageKey
+from tests.harness.fakes.memory_kube import MemoryKube
 
 T = TypeVar("T")
 

@@ -18,7 +18,7 @@ from freehold.snowflake.model.observation import Row
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.snowflake import current_claims
 from freehold_controllers.snowflake.managed.context import Dependencies
-from tests.harness.fakes.memory_kube import deep_copy
+from freehold_controllers.verify.memory_api import deep_copy
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 GRANT = "GrantPrivilegesToAccountRole"

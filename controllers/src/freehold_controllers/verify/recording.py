@@ -1,0 +1,121 @@
+"""The file of `freehold verify --record`, in JSON Lines: a summary, and then one line for each statement.
+
+The summary has `source` (`snowflake` or `emulator`), `date`, `freehold` and `snowflake` (the versions), `prefix`,
+`session`, `complete`, `kinds` and `probes`. A statement has `sql`, and either `error` or `columns` and `rows`. A
+timestamp in a row is `{"timestamp": "<ISO 8601>"}`. An empty result has no columns.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import asdict
+from datetime import UTC, datetime
+from importlib.metadata import version
+from typing import Any
+
+from freehold.base import redaction
+from freehold.base.sql import Sql
+from freehold.importing.reader import AccountReader
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS
+from freehold_controllers.verify.run import Report
+
+_ORGANIZATION, _ACCOUNT, _LOCATOR, _USER, _HOST = "MYORG", "MYACCOUNT", "XY00000", "MYUSER", "host.example"
+
+_ACCOUNT_HOST = rf"[\w.-]+(?:{'|'.join(map(re.escape, SNOWFLAKE_HOSTS))})"
+"""Any host of an account, such as that of its image registry."""
+
+
+class Recorder:
+    """Collects the statements of a run.
+
+    Args:
+        secrets: Values to mask in addition to the login's credential.
+    """
+
+    def __init__(self, reader: AccountReader, prefix: str, secrets: Iterable[str]) -> None:
+        self._reader, self._prefix = reader, prefix
+        self._secrets = {*secrets, *redaction.collect_secrets(reader.settings)}
+        self._statements: list[dict[str, Any]] = []
+        session, settings = reader.session, reader.settings
+        # A name may be an ordinary word, so it must stand alone. The longer forms also occur within generated IDs.
+        anywhere = {
+            rf"(?<![\w.-]){_ACCOUNT_HOST}|(?<!\w){re.escape(settings.host)}(?!\w)": _HOST,
+            rf"{_name(session.organization)}[-_]{_name(session.account_name)}": f"{_ORGANIZATION}-{_ACCOUNT}",
+            _name(session.locator): _LOCATOR,
+        }
+        words = {
+            session.organization: _ORGANIZATION,
+            session.account_name: _ACCOUNT,
+            settings.account: f"{_ORGANIZATION}-{_ACCOUNT}",
+            session.user: _USER,
+            settings.user or "": _USER,
+        }
+        by_length = sorted(filter(None, words), key=len, reverse=True)
+        patterns = anywhere | {rf"(?:(?<!\w)|(?<=USER\$)){_name(each)}(?!\w)": words[each] for each in by_length}
+        self._names = re.compile("|".join(f"({each})" for each in patterns), re.IGNORECASE)
+        self._replacements = tuple(patterns.values())
+
+    def add(self, statement: Sql, result: tuple[Row, ...] | SnowflakeError) -> None:
+        """Record a statement. This is a `Listener` of `GuardedAccount`."""
+        entry: dict[str, Any] = {"sql": statement.for_review}
+        if isinstance(result, SnowflakeError):
+            entry["error"] = {"number": result.number, "sqlstate": result.sqlstate, "message": result.message}
+        else:
+            rows = [each for each in result if self._is_relevant(statement, each)]
+            entry |= {"columns": list(result[0]) if result else [], "rows": [list(each.values()) for each in rows]}
+        self._statements.append(entry)
+
+    def lines(self, report: Report) -> Iterator[str]:
+        """Yield the lines of the file."""
+        session = self._reader.session
+        summary = {
+            "source": "snowflake" if self._reader.settings.host.lower().endswith(SNOWFLAKE_HOSTS) else "emulator",
+            "date": datetime.now(UTC).date().isoformat(),
+            "freehold": version("freehold"),
+            "snowflake": session.version,
+            "prefix": self._prefix,
+            "session": self._scrub({**asdict(session), "oauth_issuer": ""}),
+            "complete": report.complete,
+            "kinds": [{**asdict(each), "detail": self._scrub(each.detail)} for each in report.kinds],
+            "probes": [
+                {**asdict(each), "answer": self._scrub(each.answer), "detail": self._scrub(each.detail)}
+                for each in report.probes
+            ],
+        }
+        statements = (
+            {key: value if key == "columns" else self._scrub(value) for key, value in each.items()}
+            for each in self._statements
+        )
+        for entry in (summary, *statements):
+            yield json.dumps(entry, separators=(",", ":")) + "\n"
+
+    def _is_relevant(self, statement: Sql, row: Row) -> bool:
+        """Return False for a row of an account-wide listing that describes an object of somebody else."""
+        prefix = f"{self._prefix}_"
+        if "name" not in row or not statement.text.startswith("SHOW ") or re.search(f'"{prefix}', statement.text):
+            return True
+        # The reconciler follows the grants of its role to find the account privileges.
+        inherits = row.get("granted_on") == "ROLE" and row.get("privilege") == "USAGE"
+        return prefix in str(row["name"]) or row.get("granted_on") == "ACCOUNT" or inherits
+
+    def _scrub(self, value: object) -> object:
+        """Return a value as JSON data, without secrets and names."""
+        if isinstance(value, Mapping):
+            return {key: self._scrub(each) for key, each in value.items()}
+        if isinstance(value, list):
+            return [self._scrub(each) for each in value]
+        if isinstance(value, datetime):
+            return {"timestamp": value.isoformat()}
+        if value is None or isinstance(value, int | float):
+            return value
+        text = redaction.redact_secrets(str(value), self._secrets)
+        return self._names.sub(lambda match: self._replacements[(match.lastindex or 1) - 1], text)
+
+
+def _name(name: str) -> str:
+    """Return a pattern for a name. A URL has hyphens in place of underscores."""
+    return "[-_]".join(map(re.escape, re.split("[-_]", name)))

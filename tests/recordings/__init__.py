@@ -1,0 +1,1 @@
+"""Recordings of `freehold verify`, and their replay."""

@@ -61,6 +61,7 @@ nav:
       - guides/plan.md
       - guides/schemas.md
       - guides/cli.md
+      - guides/verify.md
       - guides/field-exports.md
       - guides/sql-statements.md
   - Scenarios:

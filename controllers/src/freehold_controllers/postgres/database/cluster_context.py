@@ -155,7 +155,7 @@ class ClusterContext:
         self.key = key
         self.resource = resource
         self.cnpg_databases = CnpgDatabases(children, key)
-        message = f"spec.clusterRef: {key} not found; create it"
+        message = f"spec.clusterRef: {key} not found; create it, or set spec.clusterRef.namespace to its namespace"
         self.state: ReachableServer | ReconcileError = ReconcileError("ClusterNotFound", message, waiting=True)
         self.data_gone = True
         self.endpoints: Mapping[str, str] = {}

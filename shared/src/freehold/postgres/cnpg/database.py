@@ -204,7 +204,7 @@ def database_progress(live: Object | None) -> DatabaseProgress:
             failed=True,
             message=f"CloudNativePG says: {'; '.join(' '.join(each.split()) for each in messages)}",
         )
-    return DatabaseProgress(done=False, message="waiting for CloudNativePG to create the database")
+    return DatabaseProgress(done=False, message="waiting for CloudNativePG to create or update the database")
 
 
 def _item_errors(live: Object) -> Iterator[str]:

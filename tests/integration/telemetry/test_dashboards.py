@@ -23,7 +23,7 @@ from tests.integration.telemetry.environment import TelemetryEnvironment
 pytestmark = pytest.mark.root
 
 DRIFT_POLICIES = {"corrected": "correct", "drifted": "detect-only"}
-"""The drift policy of each Warehouse."""
+"""The drift policy of each User."""
 
 
 def panel_queries() -> dict[str, str]:
@@ -57,7 +57,7 @@ def read_only(env: TelemetryEnvironment) -> Iterator[ControllerProcess]:
 def tenant(env: TelemetryEnvironment) -> Iterator[Tenant]:
     """Return the tenant, and delete the test's resources afterwards."""
     yield env.tenant
-    for kind, names in (("warehouse", tuple(DRIFT_POLICIES)), ("sequence", ("planned",))):
+    for kind, names in (("user", tuple(DRIFT_POLICIES)), ("sequence", ("planned",))):
         env.tenant.delete(kind, *names)
         env.tenant.wait_deleted(kind, *names)
 
@@ -66,10 +66,10 @@ def test_every_panel_has_data(
     env: TelemetryEnvironment, tenant: Tenant, read_only: ControllerProcess, tmp_path: Path
 ) -> None:
     for name, policy in DRIFT_POLICIES.items():
-        spec = {"name": name.upper(), "autoSuspend": 60, "managementPolicies": {"driftPolicy": policy}}
-        tenant.apply("Warehouse", name, spec=spec)
+        spec = {"name": name.upper(), "comment": "declared", "managementPolicies": {"driftPolicy": policy}}
+        tenant.apply("User", name, spec=spec)
     tenant.apply("Sequence", "planned", spec={"name": "PLANNED", "databaseName": "CANARY", "schemaName": "PUBLIC"})
-    tenant.wait_ready("warehouse", *DRIFT_POLICIES)
+    tenant.wait_ready("user", *DRIFT_POLICIES)
     ports = {
         "webhook": env.webhook.health_port,
         "account": env.controllers[0].health_port,
@@ -83,10 +83,10 @@ def test_every_panel_has_data(
         def every_panel_has_data() -> bool:
             # A quantile has a value only if there were requests between two scrapes.
             for name in DRIFT_POLICIES:
-                tenant.emulator.sql(f"ALTER WAREHOUSE {name} SET AUTO_SUSPEND = 600", role="FREEHOLD")
-                tenant.annotate("warehouse", name, reconcile_now=str(next(rounds)))
+                tenant.emulator.sql(f"ALTER USER {name} SET COMMENT = 'changed'", role="FREEHOLD")
+                tenant.annotate("user", name, reconcile_now=str(next(rounds)))
             with pytest.raises(ApiError, match="is owned by"):
-                tenant.apply("Warehouse", "second", spec={"name": "CORRECTED"})
+                tenant.apply("User", "second", spec={"name": "CORRECTED"})
             for title, query in tuple(empty.items()):
                 if any(map(math.isfinite, prometheus.values(query))):
                     del empty[title]

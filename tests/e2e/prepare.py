@@ -21,6 +21,7 @@ def main() -> None:
         prerequisites.ensure(Tier.CLUSTER)
         images.pause_image(programs.ensure())
         prerequisites.ensure_promtool()
+        prerequisites.ensure_prometheus()
         dns.ensure_coredns()
         cnpg_images.ensure()
         barman.ensure_images()

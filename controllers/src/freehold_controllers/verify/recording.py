@@ -25,8 +25,7 @@ from freehold_controllers.verify.run import Report
 
 _ORGANIZATION, _ACCOUNT, _LOCATOR, _USER, _HOST = "MYORG", "MYACCOUNT", "XY00000", "MYUSER", "host.example"
 
-_ACCOUNT_HOST = rf"[\w.-]+(?:{'|'.join(map(re.escape, SNOWFLAKE_HOSTS))})"
-"""Any host of an account, such as that of its image registry."""
+_DOTTED_WORD = re.compile(r"[\w.-]+")
 
 
 class Recorder:
@@ -41,23 +40,17 @@ class Recorder:
         self._secrets = {*secrets, *redaction.collect_secrets(reader.settings)}
         self._statements: list[dict[str, Any]] = []
         session, settings = reader.session, reader.settings
-        # A name may be an ordinary word, so it must stand alone. The longer forms also occur within generated IDs.
-        anywhere = {
-            rf"(?<![\w.-]){_ACCOUNT_HOST}|(?<!\w){re.escape(settings.host)}(?!\w)": _HOST,
-            rf"{_name(session.organization)}[-_]{_name(session.account_name)}": f"{_ORGANIZATION}-{_ACCOUNT}",
-            _name(session.locator): _LOCATOR,
-        }
+        identifier = f"{_ORGANIZATION}-{_ACCOUNT}"
+        # These also occur within generated IDs.
+        self._fragments = {f"{session.organization}-{session.account_name}": identifier, session.locator: _LOCATOR}
         words = {
+            settings.account: identifier,
             session.organization: _ORGANIZATION,
             session.account_name: _ACCOUNT,
-            settings.account: f"{_ORGANIZATION}-{_ACCOUNT}",
             session.user: _USER,
             settings.user or "": _USER,
         }
-        by_length = sorted(filter(None, words), key=len, reverse=True)
-        patterns = anywhere | {rf"(?:(?<!\w)|(?<=USER\$)){_name(each)}(?!\w)": words[each] for each in by_length}
-        self._names = re.compile("|".join(f"({each})" for each in patterns), re.IGNORECASE)
-        self._replacements = tuple(patterns.values())
+        self._words = {each: words[each] for each in sorted(filter(None, words), key=len, reverse=True)}
 
     def add(self, statement: Sql, result: tuple[Row, ...] | SnowflakeError) -> None:
         """Record a statement. This is a `Listener` of `GuardedAccount`."""
@@ -73,7 +66,7 @@ class Recorder:
         """Yield the lines of the file."""
         session = self._reader.session
         summary = {
-            "source": "snowflake" if self._reader.settings.host.lower().endswith(SNOWFLAKE_HOSTS) else "emulator",
+            "source": "snowflake" if _is_snowflake_host(self._reader.settings.host) else "emulator",
             "date": datetime.now(UTC).date().isoformat(),
             "freehold": version("freehold"),
             "snowflake": session.version,
@@ -96,7 +89,7 @@ class Recorder:
     def _is_relevant(self, statement: Sql, row: Row) -> bool:
         """Return False for a row of an account-wide listing that describes an object of somebody else."""
         prefix = f"{self._prefix}_"
-        if "name" not in row or not statement.text.startswith("SHOW ") or re.search(f'"{prefix}', statement.text):
+        if "name" not in row or not statement.text.startswith("SHOW ") or f'"{prefix}' in statement.text:
             return True
         # The reconciler follows the grants of its role to find the account privileges.
         inherits = row.get("granted_on") == "ROLE" and row.get("privilege") == "USAGE"
@@ -113,9 +106,35 @@ class Recorder:
         if value is None or isinstance(value, int | float):
             return value
         text = redaction.redact_secrets(str(value), self._secrets)
-        return self._names.sub(lambda match: self._replacements[(match.lastindex or 1) - 1], text)
+        # An account has several hosts, such as that of its image registry.
+        text = _DOTTED_WORD.sub(lambda word: _HOST if _is_snowflake_host(word[0].rstrip(".")) else word[0], text)
+        text = _replace(text, self._reader.settings.host, _HOST, whole_word=True)
+        for name, replacement in self._fragments.items():
+            text = _replace(text, name, replacement, whole_word=False)
+        for name, replacement in self._words.items():
+            text = _replace(text, name, replacement, whole_word=True)
+        return text
 
 
-def _name(name: str) -> str:
-    """Return a pattern for a name. A URL has hyphens in place of underscores."""
-    return "[-_]".join(map(re.escape, re.split("[-_]", name)))
+def _is_snowflake_host(host: str) -> bool:
+    return host.lower().endswith(SNOWFLAKE_HOSTS)
+
+
+def _replace(text: str, name: str, replacement: str, *, whole_word: bool) -> str:
+    """Replace a name in any case, and also with hyphens for underscores, as in a URL."""
+    folded, wanted, position, pieces = _fold(text), _fold(name), 0, list[str]()
+    while wanted and (start := folded.find(wanted, position)) >= 0:
+        end = start + len(wanted)
+        neighbors = text[start - 1 : start] + text[end : end + 1]
+        if whole_word and any(each.isalnum() or each == "_" for each in neighbors):
+            pieces.append(text[position : start + 1])
+            position = start + 1
+        else:
+            pieces += (text[position:start], replacement)
+            position = end
+    return "".join((*pieces, text[position:]))
+
+
+def _fold(text: str) -> str:
+    """Return a text of the same length, in lowercase and with underscores for hyphens."""
+    return (text.lower() if text.isascii() else "".join(each.lower()[0] for each in text)).replace("-", "_")

@@ -33,7 +33,7 @@ _NAMES = ("own", r"own \. (?:own|name)", r"own \. (?:own|name) \. (?:own|name)")
 _OBJECTS = [rf"(?:{_types(depth)}) {name}(?! \.)" for depth, name in enumerate(_NAMES, 1)]
 _OBJECT = f"(?:{'|'.join(_OBJECTS)})"
 _CREATE = "CREATE(?: OR ALTER| OR REPLACE)?(?: SECURE| TRANSIENT)?"
-_PRIVILEGES = "(?:(?!ON |TO |FROM )[A-Z_,]+ )+ON (?:(?:ALL|FUTURE) (?:(?!ON |TO |FROM |IN )[A-Z]+ )+IN )?"
+_PRIVILEGES = "(?:(?!ON |TO |FROM )[A-Z_,]+ ){1,8}ON (?:(?:ALL|FUTURE) (?:(?!ON |TO |FROM |IN )[A-Z]+ ){1,4}IN )?"
 _GRANT_OPTIONS = "(?: WITH GRANT OPTION| (?:COPY|REVOKE) CURRENT GRANTS| RESTRICT| CASCADE)?"
 _WRITE = re.compile(
     rf"(?:{_CREATE}|ALTER|DROP|UNDROP) {_OBJECT}(?: .*)?"
@@ -41,6 +41,7 @@ _WRITE = re.compile(
     r"|USE WAREHOUSE own|USE SECONDARY ROLES NONE"
 )
 _CREATE_IN_ACCOUNT = re.compile(f"{_CREATE} {_OBJECTS[0]}")
+_OWN_NAME = re.compile(r"own(?: \. (?:own|name))*")
 _SECOND_OBJECT = re.compile(r" (?:RENAME TO|SWAP WITH|CLONE) (\S+(?: \. \S+)*)")
 _OUTSIDE = re.compile(r"(?<!\.) name \. | ACCOUNTS ")
 """An object in another database, or the consumers of a share or replica."""
@@ -136,16 +137,10 @@ def is_read(statement: Sql) -> bool:
 
 
 def _changes_only_own(shape: str) -> bool:
-    subject = re.search(r"own(?: \. \S+)*", shape)
-    if subject is None:
-        return bool(_WRITE.fullmatch(shape))
     # The name of a second object must be as complete as that of the first.
-    expected = _NAMES[subject[0].count(".")] if subject[0].count(".") < len(_NAMES) else "(?!)"
-    return (
-        bool(_WRITE.fullmatch(shape))
-        and all(re.fullmatch(expected, each) for each in _SECOND_OBJECT.findall(shape))
-        and not _OUTSIDE.search(shape)
-    )
+    dots = subject[0].count(".") if (subject := _OWN_NAME.search(shape)) else 0
+    is_second_own = all(_OWN_NAME.fullmatch(each) and each.count(".") == dots for each in _SECOND_OBJECT.findall(shape))
+    return bool(_WRITE.fullmatch(shape)) and is_second_own and not _OUTSIDE.search(shape)
 
 
 def _keywords(elements: Iterable[object]) -> list[str]:

@@ -165,9 +165,9 @@ class Samples:
             elif touched.type == "ROLE":
                 spec = {**self["AccountRole"].spec, "name": touched.name[0]}
                 yield Manifest(KINDS["AccountRole"], touched.name[0].lower().replace("_", "-"), spec)
-        code = " ".join(text for _, text in sql_texts(model))
+        in_code = {name for _, text in sql_texts(model) for name in re.findall(r"[\w.]+", text)}
         for (_, parts), each in self._by_object.items():
-            if len(parts) == Scope.SCHEMA.value and re.search(rf"\b{re.escape('.'.join(parts))}\b", code):
+            if len(parts) == Scope.SCHEMA.value and ".".join(parts) in in_code:
                 yield each
 
     def _spec_of(self, reference: ResourceRef) -> Spec:

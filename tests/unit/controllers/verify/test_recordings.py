@@ -54,6 +54,7 @@ def test_names_and_secrets_are_replaced_in_statements_rows_and_errors() -> None:
     cells = (
         *(f"https://{host}/x", "canaryorg-canary-prod.registry.snowflakecomputing.com/run_sales", "CN12345_SFCRole=2"),
         *("CANARYORG.CANARY_PROD", "USER$Canary User", "canary@example.com", "canary-password", "canary-generated"),
+        "CANARYORG_CANARY_PROD_1",
     )
     secret = sql.sql('ALTER SECRET "RUN_A" SET SECRET_STRING = {value}', value=sql.literal("canary", secret=True))
     recorder.add(secret, SnowflakeError(" ".join(cells), number=1003))

@@ -71,7 +71,7 @@ def test_default_connection_only_reads_and_gives_the_same_bytes_twice(emulator: 
     result = run("--out", "first")
     assert result.exit_code == 0, result.output
     times = [each.time for each in emulator.since(start) if each.kind == "statement"]
-    assert not any(each.changes for each in emulator.since(start) if each.kind == "statement")
+    emulator.assert_only_reads(since=start)
     assert len(times) <= 50 * ((times[-1] - times[0]) / 1000 + 1)
     assert "useRole: ACCOUNTADMIN" in files("first")["schemas/sales.raw.yaml"]
     assert run("--out", "second").exit_code == 0

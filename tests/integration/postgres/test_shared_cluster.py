@@ -12,12 +12,12 @@ import psycopg
 import pytest
 
 from freehold.api.annotations import ROTATE_ANNOTATION
-from freehold.postgres.api.children import CNPG_DATABASES
+from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES
 from freehold.postgres.api.roles import RoleOption
-from freehold.postgres.sql.catalog import METRICS_ROLE
+from freehold.postgres.sql.catalog import BLOCKING_SESSIONS, METRICS_ROLE
 from freehold_controllers.postgres.schedule import RETRY_INTERVAL
 from tests.harness.fakes.cnpg.real_server import RealPrimary, run_primary
-from tests.harness.fakes.cnpg.world import NAMESPACE, PostgresWorld
+from tests.harness.fakes.cnpg.world import CLUSTER, NAMESPACE, PostgresWorld
 from tests.harness.polling import until
 from tests.harness.processes.postgres import SUCCESS
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
@@ -236,6 +236,21 @@ async def test_copy_belongs_to_its_owner_even_if_template_is_removed_from_the_sp
     source.run("CREATE SCHEMA other", "CREATE TABLE other.t ()")
     await source.provision(isTemplate=True)
     await neighbor.start_copy(source.name)
+    await neighbor.provision()
+    assert neighbor.run("SELECT tableowner FROM pg_tables WHERE tablename = 't'") == [(f"{neighbor.name}_admin",)]
+
+
+async def test_copy_in_progress_is_owned_even_if_template_is_removed_from_the_spec(
+    source: Tenant, neighbor: Tenant
+) -> None:
+    source.run("CREATE SCHEMA other", "CREATE TABLE other.t ()")
+    await source.provision(isTemplate=True)
+    neighbor.app.declare(neighbor.name, template=source.name)
+    await neighbor.app.world.run(1)
+    neighbor.app.declare(neighbor.name)
+    await neighbor.app.world.run(0)
+    # CloudNativePG's statement for the first request ends only now.
+    source.primary.run(f"CREATE DATABASE {neighbor.name} TEMPLATE {source.name} CONNECTION LIMIT 0")
     await neighbor.provision()
     assert neighbor.run("SELECT tableowner FROM pg_tables WHERE tablename = 't'") == [(f"{neighbor.name}_admin",)]
 
@@ -473,7 +488,8 @@ async def test_password_change_ends_sessions_only_if_declared(tenant: Tenant) ->
         assert not is_terminated(session)
 
 
-async def test_session_cannot_outlast_a_rotation_by_changing_the_password(tenant: Tenant) -> None:
+@pytest.mark.parametrize("recorded", [False, True])
+async def test_session_cannot_outlast_a_rotation_by_changing_the_password(tenant: Tenant, recorded: bool) -> None:
     await tenant.provision(sessionsOnRotation="Terminate")
     world = tenant.app.world
     with tenant.log_in() as session:
@@ -481,6 +497,12 @@ async def test_session_cannot_outlast_a_rotation_by_changing_the_password(tenant
         await world.run(0)
         world.cnpg.tick()
         session.execute("ALTER ROLE CURRENT_USER PASSWORD 'mine'")
+        if recorded:
+            # CloudNativePG reads the transaction ID after its own statement, and takes this change for its own.
+            role = f"{tenant.name}_rw"
+            change = dict(tenant.primary.run("SELECT rolname, xmin::text::bigint FROM pg_authid"))[role]
+            status = {"managedRolesStatus": {"passwordStatus": {role: {"transactionID": change}}}}
+            world.edit(CNPG_CLUSTERS, CLUSTER, status=status)
         await world.run(0)
         assert is_terminated(session)
     with pytest.raises(psycopg.OperationalError):
@@ -504,5 +526,19 @@ async def test_open_transaction_does_not_block_cloudnativepg(
         await tenant.resync()
         assert (is_terminated(blocker), is_terminated(other)) == (terminated, False)
         blocker.close()
+        while superuser.pgconn.get_result():
+            pass
+
+
+async def test_open_transaction_in_a_tenants_database_blocks_cloudnativepg_only_briefly(tenant: Tenant) -> None:
+    primary = tenant.primary
+    with primary.connect(database=tenant.name) as superuser, tenant.log_in("admin") as blocker:
+        superuser.execute("SET application_name = 'cnpg-instance-manager'")
+        blocker.execute("BEGIN; CREATE SCHEMA contested")
+        superuser.pgconn.send_query(b"CREATE SCHEMA contested")
+        blocking = f"SELECT count(*) FROM {BLOCKING_SESSIONS.text}"  # noqa: S608 - a constant
+        await until(lambda: primary.run(blocking) == [(1,)], "the wait to exceed the limit")
+        await tenant.resync()
+        assert is_terminated(blocker)
         while superuser.pgconn.get_result():
             pass

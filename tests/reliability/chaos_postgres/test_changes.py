@@ -129,6 +129,19 @@ def test_rotation_replaces_old_password(team: PostgresTenant) -> None:
     assert team.has_test_data("shop")
 
 
+def test_rotation_that_terminates_sessions_restores_the_login(team: PostgresTenant) -> None:
+    database = team.apply_database("leaked", "main", sessionsOnRotation="Terminate")
+    team.wait_ready(database)
+    old, path = team.login("leaked", "rw"), ".status.databases[0].passwordVersions.leaked_rw"
+    team.kubectl("annotate", database, "freehold.dev/rotate-passwords=now")
+    team.demo.wait_for(lambda: team.login("leaked", "rw") != old, TIMEOUT_SECONDS, "a new password")
+    team.wait_for_field(database, path, team.get("secret/leaked-leaked-rw")["metadata"]["resourceVersion"])
+    team.wait_ready(database)
+    assert team.query(team.login("leaked", "rw"), "SELECT current_user") == "leaked_rw"
+    assert WRONG_PASSWORD in team.demo.sql_error(old)
+    team.delete(database)
+
+
 def test_retained_cluster_and_database_keep_working_and_are_readopted(team: PostgresTenant) -> None:
     team.patch_spec(CLUSTER, clusterDeletionPolicy="Retain")
     database = team.apply_database("shop", "main", deletionPolicy="Retain")

@@ -80,13 +80,13 @@ class DatabaseClaims:
         )
 
     async def owning_namespace(self, key: CatalogKey) -> str | None:
-        """Return the namespace of the resource that owns an object or is creating it, or None if there is none."""
+        """Return the namespace of the resource that owns an object, or None if there is none."""
         server = self._cluster.server()
         claim = await self._deps.store.read(_identity(self._account.key, key).hash) if self._account else None
         if claim is None:
             return None
-        state = classify_ownership(claim.spec, server.observed.get(key), server.uid, requested=True)
-        return claim.spec.holder.namespace if state in (OwnershipState.OWNED, OwnershipState.CREATED) else None
+        state = classify_ownership(claim.spec, server.observed.get(key), server.uid, requested=False)
+        return claim.spec.holder.namespace if state is OwnershipState.OWNED else None
 
     async def acquire(self, key: CatalogKey) -> None:
         """Acquire a claim, or raise `ReconcileError` if another resource holds it.

@@ -215,15 +215,14 @@ class CnpgDatabases:
     ) -> DatabaseProgress:
         """Create or update the Database and return its progress. See `build_database` and `ChildClient.ensure`.
 
-        A Database with another template is deleted first, because that field is immutable.
+        A Database with another template is deleted first, because that field is immutable. That waits until
+        CloudNativePG has reported on it, because a copy in progress would otherwise have no request.
         """
         live = self.live.get(names.cnpg_database)
         desired = database.build_database(entry, names, self.cluster.name, owner, live, granted=granted, new=new)
-        if (
-            live
-            and live.spec.get("template") != desired["spec"]["template"]
-            and await self.delete_if_owned(names, owner)
-        ):
+        if live and live.spec.get("template") != desired["spec"]["template"] and self.exists(names, owner):
+            if (progress := database.database_progress(live)).done or progress.failed:
+                await self.delete(live)
             return DatabaseProgress(done=False, message="waiting for the CloudNativePG Database to be replaced")
         result = await self.children.ensure(
             CNPG_DATABASES, desired, database.DATABASE_FIELDS, child_ownership(owner), live

@@ -19,7 +19,6 @@ from freehold.postgres.cnpg.reserved_roles import reservation_denial
 from freehold.postgres.sql.catalog import Catalog, CatalogObject, CatalogObjects, OwnershipState
 from freehold.postgres.sql.copies import transfer_contents_statements
 from freehold.postgres.sql.privileges import DatabaseAccess
-from freehold.postgres.sql.statements import terminate_sessions_statement
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.access import correct_privileges
 from freehold_controllers.postgres.database.claims import CatalogKey
@@ -134,7 +133,7 @@ async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) 
         with database.step(ROLES_READY):
             await reconcile_parameters(database, entry)
         with database.step(ROLES_READY):
-            await _restore_roles(database, _changed_roles(database, database.secrets, database.cluster.state.observed))
+            await _restore_roles(database, _changed_roles(database))
             await require_attributes_applied(database)
     observed = database.observed
     opened = observed is None or observed.connection_limit != 0 or entry.connection_limit == 0
@@ -276,25 +275,31 @@ async def _record_password_versions(database: DatabaseContext, entry: DatabaseDe
     earlier = database.status.password_versions or {}
     versions = {role: secret.resource_version for role, secret in database.secrets.items()}
     changed = [role for role, version in versions.items() if earlier.get(role, version) != version]
-    overridden: dict[str, int] = {}
+    disabled: dict[str, int] = {}
     if changed and entry.sessions_on_rotation == "Terminate":
         primary = database.cluster.server().primary
-        await primary.execute([terminate_sessions_statement(changed)])
-        # A session may have set its own password before it ended, and could log in again with that.
-        if overridden := _changed_roles(database, changed, await primary.observe()):
-            await disable_roles(primary, overridden)
+        # A session may have set its own password at a moment when CloudNativePG takes that for its own change.
+        # CloudNativePG therefore sets the password again once no session is left.
+        await disable_roles(primary, changed)
+        disabled = _last_changes(changed, await primary.observe())
     database.update_status(password_versions=versions)
-    await _restore_roles(database, overridden)
+    await _restore_roles(database, disabled)
 
 
-def _changed_roles(database: DatabaseContext, names: Iterable[str], observed: CatalogObjects) -> dict[str, int]:
-    """Return the roles whose password or attributes were changed with SQL, each with the ID of that transaction."""
-    changes = {role: each.transaction_id for role in names if (each := observed.get((ROLE_CLASS, role)))}
-    return {role: each for role, each in changes.items() if database.cluster.server().cnpg.is_role_changed(role, each)}
+def _last_changes(names: Iterable[str], observed: CatalogObjects) -> dict[str, int]:
+    """Return the ID of the transaction that last changed each of the roles."""
+    return {role: each.transaction_id for role in names if (each := observed.get((ROLE_CLASS, role)))}
+
+
+def _changed_roles(database: DatabaseContext) -> dict[str, int]:
+    """Return the `_last_changes` of the roles whose password or attributes were changed with SQL."""
+    server = database.cluster.server()
+    changes = _last_changes(database.secrets, server.observed)
+    return {role: each for role, each in changes.items() if server.cnpg.is_role_changed(role, each)}
 
 
 async def _restore_roles(database: DatabaseContext, changed: Mapping[str, int]) -> None:
-    """Have CloudNativePG restore the result of `_changed_roles`. Raise `ReconcileError` unless it is empty."""
+    """Have CloudNativePG undo these `_last_changes`. Raise `ReconcileError` unless there are none."""
     if changed:
         await database.cluster.server().cnpg.request_role_check(str(max(changed.values())))
         message = f"restoring the password and attributes of {', '.join(changed)}"

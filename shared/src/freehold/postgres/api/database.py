@@ -245,7 +245,7 @@ class DatabaseDefinition(Model):
     """Schemas and versions of extensions."""
     template: Annotated[ShortString, Names("DATABASE", "use")] | None = immutable()
     """Database to copy on creation. Defaults to template0. It must belong to this resource, or have isTemplate set
-    and belong to this namespace, the cluster's namespace or a superuser.
+    and belong to this namespace, the cluster's namespace or an administrator's role.
     """
     encoding: ShortText | None = immutable()
     """Character set encoding (ENCODING)."""
@@ -281,8 +281,8 @@ class DatabaseDefinition(Model):
     """User-provided passwords for the roles. By default passwords are generated."""
     sessions_on_rotation: Literal["Keep", "Terminate"] = "Keep"
     """Action on a role's open sessions after its password Secret changes: Keep (the default) or Terminate.
-    Terminate does not end idle clients of a pooler in transaction mode. After a leak, also restart the poolers with
-    `kubectl delete pod -l cnpg.io/poolerName=CLUSTER-pooler-rw` (and `-ro`) in the cluster's namespace.
+    Terminate also refuses the role's logins for a few seconds. It does not end idle clients of a pooler in transaction
+    mode. After a leak, also run `kubectl delete pooler CLUSTER-pooler-rw` (and `-ro`) in the cluster's namespace.
     """
     table_privileges: Literal["Enforce", "GrantOnce"] = "Enforce"
     """Enforce (the default) restores the privileges of the read-write and read-only roles on all tables and sequences.

@@ -13,8 +13,8 @@ from freehold.kube.objects import Key
 from freehold.postgres.api.cluster import PostgresClusterStatus, ReservedRoles, RoleOwner
 from freehold.postgres.api.common import ClusterNames
 
-MAX_RESERVED_ROLES = 2000
-"""Number of reserved names at which tenants get no further roles. It bounds the size of the cluster's status."""
+MAX_RESERVED_IN_NAMESPACE, MAX_RESERVED_IN_CLUSTER = 500, 5000
+"""Numbers of reserved names at which one tenant, or every tenant, gets no new names. They bound the status."""
 
 
 def reserve(status: PostgresClusterStatus, cluster: Key, removed: Mapping[str, RoleOwner]) -> ReservedRoles | None:
@@ -40,8 +40,10 @@ def reservation_denial(status: PostgresClusterStatus, cluster: Key, namespace: s
     if reserved.get(role, namespace) != namespace:
         problem = "belonged to another namespace, whose clients may still be logged in to a pooler"
         return f"{role} {problem}; choose another name, or {remedy}"
-    if role not in reserved and len(reserved) >= MAX_RESERVED_ROLES and namespace != cluster.namespace:
-        return f"{role} cannot be created while the names of {len(reserved)} removed roles are reserved; {remedy}"
+    own = sum(each == namespace for each in reserved.values())
+    is_full = own >= MAX_RESERVED_IN_NAMESPACE or len(reserved) >= MAX_RESERVED_IN_CLUSTER
+    if is_full and role not in reserved and namespace != cluster.namespace:
+        return f"{role} cannot be created, because too many names of removed roles are reserved; {remedy}"
     return None
 
 

@@ -199,12 +199,13 @@ class Catalog:
 BLOCKING_SESSIONS: Sql = keywords(
     "pg_catalog.pg_stat_activity WHERE usesysid IN (SELECT oid FROM pg_catalog.pg_roles WHERE NOT rolsuper) "
     "AND pid IN (SELECT pg_catalog.unnest(pg_catalog.pg_blocking_pids(pid)) FROM pg_catalog.pg_stat_activity "
-    "WHERE wait_event_type = 'Lock' AND usename = 'postgres' AND datname = 'postgres' "
-    "AND application_name = 'cnpg-instance-manager')"
+    "WHERE wait_event_type = 'Lock' AND usename = 'postgres' AND application_name = 'cnpg-instance-manager' "
+    "AND (datname = 'postgres' OR query_start < pg_catalog.clock_timestamp() - interval '5 seconds'))"
 )
-"""FROM clause for the sessions, except those of superusers, that block CloudNativePG's change of a role or database.
+"""FROM clause for the sessions, except those of superusers, that block a statement of CloudNativePG.
 
-CloudNativePG changes the roles of all tenants one after another, and has no lock timeout.
+CloudNativePG changes the roles and databases of all tenants one after another, and has no lock timeout. In a tenant's
+database a short wait is tolerated, because migrations also take locks on schemas and extensions.
 """
 
 OBJECTS_QUERY: Sql = sql(

@@ -179,15 +179,19 @@ async def test_role_names_are_not_reserved_without_poolers(running: PostgresWorl
     await Application(running, namespace="other").provision()
 
 
+@pytest.mark.parametrize("limit", ["MAX_RESERVED_IN_CLUSTER", "MAX_RESERVED_IN_NAMESPACE"])
 async def test_tenants_get_no_new_role_names_once_too_many_are_reserved(
-    full_cluster: PostgresWorld, monkeypatch: pytest.MonkeyPatch
+    full_cluster: PostgresWorld, monkeypatch: pytest.MonkeyPatch, limit: str
 ) -> None:
-    monkeypatch.setattr(reserved_roles, "MAX_RESERVED_ROLES", 2)
+    monkeypatch.setattr(reserved_roles, limit, 2)
     guest = await remove_guest(full_cluster)
     await guest.provision()
     await Application(full_cluster).provision("owners")
+    neighbor = Application(full_cluster, namespace="neighbor")
+    neighbor.declare("theirs")
     guest.declare("kv", "more")
     await full_cluster.run(SETTLE_SECONDS)
+    assert neighbor.ready is (limit == "MAX_RESERVED_IN_NAMESPACE")
     assert guest.condition().startswith("False RoleNameReserved")
     assert "more_rw" not in full_cluster.instance().roles
 

@@ -189,7 +189,8 @@ spec:
                       minLength: 1
                       type: string
                       description: Database to copy on creation. Defaults to template0. It must belong to this resource, or
-                        have isTemplate set and belong to this namespace, the cluster's namespace or a superuser. Immutable.
+                        have isTemplate set and belong to this namespace, the cluster's namespace or an administrator's role.
+                        Immutable.
                       x-kubernetes-validations:
                       - rule: self == oldSelf
                         message: template is immutable; to change it, create a new resource
@@ -333,9 +334,9 @@ spec:
                         message: passwordConfig is immutable; to change it, create a new resource
                     sessionsOnRotation:
                       description: 'Action on a role''s open sessions after its password Secret changes: Keep (the default)
-                        or Terminate. Terminate does not end idle clients of a pooler in transaction mode. After a leak, also
-                        restart the poolers with `kubectl delete pod -l cnpg.io/poolerName=CLUSTER-pooler-rw` (and `-ro`)
-                        in the cluster''s namespace.'
+                        or Terminate. Terminate also refuses the role''s logins for a few seconds. It does not end idle clients
+                        of a pooler in transaction mode. After a leak, also run `kubectl delete pooler CLUSTER-pooler-rw`
+                        (and `-ro`) in the cluster''s namespace.'
                       enum:
                       - Keep
                       - Terminate

@@ -110,7 +110,7 @@ PROBES = (
         "yes",
     ),
     Probe("CREATE with a name that is taken", (_TABLE, _TABLE), assumed="error 002002"),
-    Probe("CREATE VIEW with the name of a table", (_TABLE, "CREATE VIEW {x} AS SELECT 1 AS A"), assumed="error 002002"),
+    Probe("CREATE VIEW with the name of a table", (_TABLE, "CREATE VIEW {x} AS SELECT 1 AS A"), assumed="error 001998"),
     Probe("DROP of an object that does not exist", ("DROP TABLE {x}",), assumed="error 002003"),
     Probe(
         "SHOW HISTORY lists a dropped table",

@@ -20,7 +20,7 @@ it is a table of a special type:
   - CREATE TABLE t (a INT, b VARCHAR(10))
   - {sql: 'CREATE TRANSIENT DYNAMIC TABLE x TARGET_LAG = ''2 minutes'' WAREHOUSE = w AS SELECT a, b FROM t', status: Dynamic table X successfully created.}
   - {sql: SHOW TABLES, rows: [{name: T, is_dynamic: N, change_tracking: 'ON'}, {name: X, is_dynamic: Y, kind: TRANSIENT}]}
-  - {sql: CREATE TABLE x (a INT), error: '002002', text: already exists}
+  - {sql: CREATE TABLE x (a INT), error: '001998', text: already exists as DYNAMIC_TABLE}
   - {sql: DROP TABLE x, error: '999999', text: Object found is of type}
   - {sql: DROP DYNAMIC TABLE t, error: '999999', text: Object found is of type}
   - {sql: ALTER TABLE x ADD COLUMN c INT, error: '999999', text: Object found is of type}

@@ -24,7 +24,7 @@ Snowflake-managed table:
   - {sql: ALTER ICEBERG TABLE t SET STORAGE_SERIALIZATION_POLICY = COMPATIBLE, error: '001420', text: invalid property}
   - {sql: ALTER ICEBERG TABLE t SET CHANGE_TRACKING = FALSE, error: '001435', text: cannot be turned off}
   - {sql: ALTER TABLE t ALTER COLUMN b COMMENT 'c', error: '999999', text: ICEBERG}
-  - {sql: CREATE TABLE t (a INT), error: '002002', text: already exists}
+  - {sql: CREATE TABLE t (a INT), error: '001998', text: already exists as}
   - GRANT SELECT ON TABLE t TO ROLE r2
   - {sql: ALTER ICEBERG TABLE t RENAME TO u, status: Statement executed successfully.}
   - {sql: DROP ICEBERG TABLE u RESTRICT, status: U successfully dropped.}

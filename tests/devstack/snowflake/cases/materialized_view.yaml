@@ -36,7 +36,7 @@ it is a view of a special type:
   - {sql: SHOW TABLES, rows: [{name: T}]}
   - {sql: DROP VIEW x, error: '999999', text: Object found is of type}
   - {sql: ALTER VIEW x SET COMMENT = 'c', error: '999999', text: Object found is of type}
-  - {sql: 'CREATE VIEW x AS SELECT a, b FROM t', error: '002002', text: already exists}
+  - {sql: 'CREATE VIEW x AS SELECT a, b FROM t', error: '001998', text: already exists as MATERIALIZED_VIEW}
   - {sql: CREATE STREAM s ON VIEW x, error: '999999', text: MATERIALIZED_VIEW}
   - CREATE TAG g
   - {sql: ALTER VIEW x SET TAG g = 'v', status: Statement executed successfully.}

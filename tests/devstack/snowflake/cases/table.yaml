@@ -198,8 +198,8 @@ the name already exists:
   - CREATE TABLE t (a INT)
   - CREATE VIEW v AS SELECT a FROM t
   - {sql: CREATE TABLE t (a INT), error: '002002', sqlstate: '42710', message: "SQL compilation error:\nObject 'T' already exists."}
-  - {sql: CREATE TABLE v (a INT), error: '002002', text: Object 'V' already exists.}
-  - {sql: CREATE OR REPLACE TABLE v (a INT), error: '999999', text: "Object found is of type 'VIEW', not specified type 'TABLE'."}
+  - {sql: CREATE TABLE v (a INT), error: '001998', sqlstate: '42710', text: Object 'V' already exists as VIEW}
+  - {sql: CREATE OR REPLACE TABLE v (a INT), error: '001998', text: Object 'V' already exists as VIEW}
   - {sql: ALTER TABLE v SET COMMENT = 'c', error: '999999', text: "of type 'VIEW', not specified type 'TABLE'"}
   - {sql: DROP TABLE v, error: '999999', text: "of type 'VIEW', not specified type 'TABLE'"}
   - {sql: CREATE TABLE IF NOT EXISTS t (b DATE), status: 'T already exists, statement succeeded.'}

@@ -92,7 +92,7 @@ invalid definitions:
   - {sql: CREATE VIEW v CLUSTER BY (a) AS SELECT a FROM t, error: '001003', text: unexpected 'BY'}
   - {sql: CREATE VIEW v DATA_RETENTION_TIME_IN_DAYS = 1 AS SELECT a FROM t, error: '001420', sqlstate: '22023', text: "invalid property 'DATA_RETENTION_TIME_IN_DAYS' for 'VIEW'"}
   - {sql: CREATE VIEW v CLONE t, error: '001003', text: unexpected 't'}
-  - {sql: CREATE MATERIALIZED VIEW t AS SELECT a FROM t, error: '002002', text: already exists}
+  - {sql: CREATE MATERIALIZED VIEW t AS SELECT a FROM t, error: '001998', text: already exists as TABLE}
   - {sql: CREATE RECURSIVE VIEW v AS SELECT a FROM t, error: '999999', text: Missing column specification}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-view
@@ -192,7 +192,7 @@ create or alter and or replace:
   - {sql: SHOW GRANTS ON VIEW v2, rows: [{privilege: OWNERSHIP}]}
   - {sql: CREATE VIEW v2 AS SELECT a FROM my_table, error: '002002', text: Object 'V2' already exists.}
   - {sql: CREATE VIEW IF NOT EXISTS v2 AS SELECT a FROM my_table, status: 'V2 already exists, statement succeeded.'}
-  - {sql: CREATE OR REPLACE VIEW my_table AS SELECT 1 AS a, error: '999999', text: "of type 'TABLE', not specified type 'VIEW'"}
+  - {sql: CREATE OR REPLACE VIEW my_table AS SELECT 1 AS a, error: '001998', text: Object 'MY_TABLE' already exists as TABLE}
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-view
 a view does not change with its sources:

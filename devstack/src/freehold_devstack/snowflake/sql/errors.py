@@ -172,6 +172,11 @@ def already_exists(name: str) -> SqlError:
     return SqlError(2002, "42710", f"{COMPILATION}Object '{name}' already exists.")
 
 
+def exists_as(name: str, kind: str) -> SqlError:
+    """Return the error for a CREATE of a table or view whose name belongs to another kind."""
+    return SqlError(1998, "42710", f"{COMPILATION}Object '{name}' already exists as {kind.replace(' ', '_')}")
+
+
 def exists_not_visible(kind: str, name: str) -> SqlError:
     text = (
         f"{COMPILATION}{kind.capitalize()} '{name}' already exists, but current role has no privileges on it. "

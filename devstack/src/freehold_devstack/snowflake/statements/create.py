@@ -166,6 +166,9 @@ class CreateStatement:
         namespace = context.namespace(self.object_type.catalog_namespace, temporary=self._temporary)
         existing = context.catalog.find(namespace, self.name[-1], container.id, self._overload)
         if existing is not None:
+            is_other_relation = existing.kind != self.object_type.kind and self.object_type.catalog_namespace == "TABLE"
+            if is_other_relation and not self.if_not_exists and context.can_see(existing):
+                raise errors.exists_as(context.display_name(existing), existing.kind)
             check_name_conflict(context, existing, tolerated=self.if_not_exists or bool(self.mode))
             if self.if_not_exists:
                 # IF NOT EXISTS tolerates an existing object, but the values are still validated.

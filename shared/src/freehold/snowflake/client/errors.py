@@ -24,8 +24,11 @@ _STATEMENT_NOT_FOUND = 709
 NOT_VISIBLE_NUMBERS = frozenset({2003, 2043, 3001})
 """Errors for an object that the role may not inspect (003001) or cannot distinguish from a missing one."""
 
-NAME_TAKEN_NUMBERS = frozenset({2002, 3041})
-"""CREATE errors for a name that is taken by a visible (2002) or invisible (3041) object."""
+ALREADY_EXISTS_NUMBERS = frozenset({2002, 3041})
+"""CREATE errors for an object that exists and is visible (2002) or invisible (3041)."""
+
+NAME_TAKEN_NUMBERS = ALREADY_EXISTS_NUMBERS | {1998}
+"""CREATE errors for a name that is taken, also by an object of another type (1998)."""
 
 NOT_GRANTED_NUMBERS = frozenset({3011, 3102})
 """GRANT errors for a role that may not grant some (3011) or any (3102) of the privileges."""

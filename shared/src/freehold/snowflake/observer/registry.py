@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from freehold.base.sql import Sql
 from freehold.snowflake.client.client import SnowflakeClient
-from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, SnowflakeError
+from freehold.snowflake.client.errors import ALREADY_EXISTS_NUMBERS, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import ShowScope
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.registry import markers
@@ -62,7 +62,7 @@ class RegistryClient:
         try:
             await self._execute(markers.build_create(self.declaration.spec, name, content))
         except SnowflakeError as error:
-            if error.number not in NAME_TAKEN_NUMBERS:
+            if error.number not in ALREADY_EXISTS_NUMBERS:
                 raise
             return False
         return True

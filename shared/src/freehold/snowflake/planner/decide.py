@@ -430,16 +430,17 @@ def _block_name_taken(subject: ReconcileInput) -> Blocked:
             f"{subject.role} cannot see the object. Use other values, or free them and set the annotation "
             f"{RECONCILE_NOW} to a new value.",
         )
+    shares_names = subject.kind.object_class != subject.kind.object_type or subject.kind.object_type == "TABLE"
     if _should_adopt(subject) or (claim and (claim.ownership or has_pending_create(claim))):
-        shares_names = subject.kind.object_class != subject.kind.object_type
         cause = "An object of another type may have the name. " if shares_names else ""
         return Blocked(
             Reason.NOT_VISIBLE,
             f"{format_not_visible(subject)}, but CREATE reports that it exists. {cause}{visibility_hint(subject)}",
         )
+    holder = "an object of another type, or by one" if shares_names else "an object"
     return Blocked(
         Reason.RESOURCE_ALREADY_EXISTS,
-        f"CREATE failed because the name of {subject} is in use by an object that role {subject.role} cannot see. "
+        f"CREATE failed because the name of {subject} is in use by {holder} that role {subject.role} cannot see. "
         f"Use another name, or ask the owner to free it and set the annotation {RECONCILE_NOW} to a new value.",
     )
 

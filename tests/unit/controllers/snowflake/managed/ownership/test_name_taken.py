@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pytest
 
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold_controllers.snowflake.managed.external import NAME_TAKEN_TTL, NameTakenCache
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 
 @pytest.fixture
@@ -62,6 +65,26 @@ async def test_create_is_not_repeated_while_invisible_object_is_cached(
     env.edit(comment="another")
     await reconciler(env.key)
     assert env.reason == "Available"
+
+
+@pytest.mark.parametrize(
+    ("existing", "kind", "spec"),
+    [
+        ("TABLE D.PUBLIC.X (A INT)", "View", {"statement": "SELECT 1 AS A"}),
+        ("VIEW D.PUBLIC.X AS SELECT 1 AS A", "Table", {"columns": [{"name": "A", "type": "NUMBER"}]}),
+    ],
+)
+async def test_name_of_another_type_is_a_conflict(existing: str, kind: str, spec: dict[str, Any]) -> None:
+    rig = ReconcilerRig(["CREATE ROLE R", "GRANT CREATE DATABASE, RESOLVE ALL ON ACCOUNT TO ROLE R"])
+    for each in ("DATABASE D", existing):
+        rig.sql(f"CREATE {each}", "R")
+    key = rig.apply(kind, "x", {"databaseName": "D", "schemaName": "PUBLIC", "name": "X", **spec})
+    assert await rig.reconcile(key) == []
+    assert rig.sync_error(key).startswith("ResourceAlreadyExists: CREATE failed because the name")
+    assert "an object of another type" in rig.sync_error(key)
+    (claim,) = rig.claims
+    assert "ownership" not in claim.spec
+    assert claim.spec["createAttempt"] == {"attempt": 1, "outcome": "rejected"}
 
 
 def test_cache_entry_matches_same_request_until_it_expires() -> None:

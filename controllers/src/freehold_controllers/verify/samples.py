@@ -51,6 +51,7 @@ _SKIPPED_BY_REASON = {
     ),
     "needs the role ACCOUNTADMIN": ("ResourceMonitor",),
     "has a noticeable cost": ("ComputePool", "CortexSearchService", "Service"),
+    "is a Legacy Notebook, which cannot be created since 1 September 2026": ("Notebook",),
     "has no Snowflake object of its own": ("FieldExport", "SQLStatement"),
 }
 SKIPPED: Mapping[str, str] = {name: reason for reason, names in _SKIPPED_BY_REASON.items() for name in names}

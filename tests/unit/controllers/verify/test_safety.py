@@ -26,6 +26,10 @@ def test_every_snowflake_kind_is_verified_or_skipped_with_a_reason() -> None:
     assert all(SKIPPED.values())
 
 
+def test_kind_that_snowflake_no_longer_creates_is_skipped() -> None:
+    assert "Legacy Notebook" in SKIPPED["Notebook"]
+
+
 def test_names_get_the_prefix_in_fields_and_in_sql() -> None:
     assert SAMPLES["Database"].spec["name"] == "RUN_SALES"
     assert SAMPLES["Table"].spec["name"] == "ORDERS"

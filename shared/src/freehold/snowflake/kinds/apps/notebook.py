@@ -1,6 +1,7 @@
 """The Notebook kind.
 
-Sources: CREATE NOTEBOOK, ALTER NOTEBOOK and DESCRIBE NOTEBOOK in the Snowflake SQL reference.
+Sources: CREATE NOTEBOOK, ALTER NOTEBOOK and DESCRIBE NOTEBOOK in the Snowflake SQL reference, and "Disable Legacy
+Notebook creations" in its documentation.
 """
 
 from __future__ import annotations
@@ -76,8 +77,8 @@ def _from_clause(source: NotebookSource) -> Sql | None:
 
 
 class NotebookSpec(RenamableSpec, InSchemaSpec):
-    """A Snowflake notebook. Its content is edited in Snowsight and is not managed. Notebooks in Workspaces are another
-    type of object.
+    """A Legacy Notebook. Since 1 September 2026, Snowflake does not create new ones, so adopt an existing one. Its
+    content is not managed. Notebooks in Workspaces are another type of object.
     """
 
     from_: NotebookSource | None = prop("FROM", clause=_from_clause, create_only=True, reset=KEEP, alias="from")

@@ -53,10 +53,10 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A Snowflake notebook. Its content is edited in Snowsight and is not managed. Notebooks in Workspaces
-          are another
+        description: 'A Legacy Notebook. Since 1 September 2026, Snowflake does not create new ones, so adopt an existing
+          one. Its
 
-          type of object.'
+          content is not managed. Notebooks in Workspaces are another type of object.'
         required:
         - spec
         properties:
@@ -67,8 +67,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: A Snowflake notebook. Its content is edited in Snowsight and is not managed. Notebooks in Workspaces
-              are another type of object.
+            description: A Legacy Notebook. Since 1 September 2026, Snowflake does not create new ones, so adopt an existing
+              one. Its content is not managed. Notebooks in Workspaces are another type of object.
             properties:
               providerRef:
                 description: ProviderConfig that supplies the account and credentials.

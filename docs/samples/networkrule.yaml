@@ -7,5 +7,5 @@ spec:
   name: RATES_API
   type: HOST_PORT
   mode: EGRESS
-  valueList: [rates.example.com, "backup.example.com:8443"]
+  valueList: [example.com, "example.org:8443"]
   comment: Hosts of the exchange rate service

@@ -20,4 +20,4 @@ spec:
 
     def run(session):
         key = _snowflake.get_generic_secret_string("key")
-        return requests.get("https://rates.example.com/latest", headers={"X-API-Key": key}, timeout=30).json()
+        return requests.get("https://example.com/rates", headers={"X-API-Key": key}, timeout=30).json()

@@ -545,7 +545,7 @@ spec:
   name: RATES_API
   type: HOST_PORT
   mode: EGRESS
-  valueList: [rates.example.com, "backup.example.com:8443"]
+  valueList: [example.com, "example.org:8443"]
   comment: Hosts of the exchange rate service
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
@@ -687,7 +687,7 @@ spec:
 
     def run(session):
         key = _snowflake.get_generic_secret_string("key")
-        return requests.get("https://rates.example.com/latest", headers={"X-API-Key": key}, timeout=30).json()
+        return requests.get("https://example.com/rates", headers={"X-API-Key": key}, timeout=30).json()
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: ProcedureSQL

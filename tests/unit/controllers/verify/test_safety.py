@@ -39,6 +39,12 @@ def test_names_get_the_prefix_in_fields_and_in_sql() -> None:
     assert "'SALES_'" in SAMPLES["RowAccessPolicy"].spec["body"]
 
 
+def test_network_rule_has_only_hosts_that_resolve() -> None:
+    """Snowflake resolves each value of a HOST_PORT rule. The example domains have addresses, unlike most subdomains."""
+    hosts = {each.partition(":")[0] for each in SAMPLES["NetworkRule"].spec["valueList"]}
+    assert hosts <= {"example.com", "example.net", "example.org"}
+
+
 def test_no_sample_runs_on_a_schedule() -> None:
     for spec in (SAMPLES[each].spec for each in VERIFIED):
         assert "schedule" not in spec or spec["suspend"]

@@ -6,6 +6,7 @@ A kind runs before anything that depends on it exists. Its sample is created aga
 from __future__ import annotations
 
 import asyncio
+import re
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -33,8 +34,11 @@ STEPS = ("create", "idle", "change", "rename", "drift", "adopt", "delete")
 RETRY_SECONDS = (0, 1, 4)
 """Delays before the retries of a reconcile that has failed but is not Stalled."""
 
-_UNSUPPORTED_FEATURE = "Snowflake error 000002"
-"""The error for a feature that the account's edition lacks."""
+_UNSUPPORTED_FEATURE = re.compile("Snowflake error (?:000002|509009)")
+"""The errors for a feature that the edition (000002) or a trial account (509009) lacks.
+
+Other errors of `ErrorClass.UNSUPPORTED`, such as an unknown function, can also come from a wrong statement.
+"""
 
 
 class Outcome(StrEnum):
@@ -72,14 +76,15 @@ class Lifecycles:
         """Run the steps of a kind until one fails."""
         *prerequisites, sample = self.samples.with_prerequisites(self.samples[kind])
         if problem := await self.provide(prerequisites):
-            return KindResult(kind, Outcome.SKIPPED if _UNSUPPORTED_FEATURE in problem else Outcome.FAILED, {}, problem)
+            outcome = Outcome.SKIPPED if _UNSUPPORTED_FEATURE.search(problem) else Outcome.FAILED
+            return KindResult(kind, outcome, {}, problem)
         result, steps = KindResult(kind), _Steps(self, sample)
         for name in STEPS:
             step: Callable[[], Awaitable[Outcome]] = getattr(steps, name)
             try:
                 result.steps[name] = await step()
             except Exception as error:  # A defect in the reconciler must not hide the results of other kinds.
-                is_unsupported = name == "create" and _UNSUPPORTED_FEATURE in str(error)
+                is_unsupported = name == "create" and _UNSUPPORTED_FEATURE.search(str(error))
                 result.outcome = result.steps[name] = Outcome.SKIPPED if is_unsupported else Outcome.FAILED
                 result.detail = _describe(error)
                 await self._discard(sample.key)

@@ -75,6 +75,8 @@ _OVERRIDES: Mapping[str, Spec] = {
     # The order of several grants depends on the account's locator, which a recording replaces.
     "GrantPrivilegesToAccountRole": {"privileges": ["USAGE"]},
     "RoleAccess": {"warehouses": []},
+    # Trial accounts have no external access.
+    "ProcedurePython": {"externalAccessIntegrationRefs": [], "secrets": []},
     # These samples read from cloud storage.
     "MaterializedView": {"statement": "SELECT CUSTOMER, MAX(ID) AS ID FROM SALES.RAW.ORDERS GROUP BY CUSTOMER"},
     "Pipe": {"autoIngest": False, "copyStatement": "COPY INTO SALES.RAW.ORDERS FROM @SALES.RAW.UPLOADS"},

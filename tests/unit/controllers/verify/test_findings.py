@@ -13,6 +13,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.importing.reader import Progress
 from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Row
 from freehold_controllers.verify import lifecycle
 from freehold_controllers.verify.account import GuardedAccount
@@ -105,6 +106,24 @@ async def test_feature_that_the_edition_lacks_is_skipped() -> None:
     role = ["CREATE ROLE R", "GRANT CREATE DATABASE, CREATE WAREHOUSE, CREATE ROLE, MANAGE GRANTS ON ACCOUNT TO ROLE R"]
     report = await verify("MaskingPolicyApplication", edition="STANDARD", statements=role)
     assert [each.outcome for each in report.kinds] == ["skipped"]
+    assert report.passed
+
+
+@pytest.mark.parametrize(("kind", "outcome"), [("ExternalAccessIntegration", "skipped"), ("ProcedurePython", "ok")])
+async def test_trial_account_passes_without_external_access(
+    monkeypatch: pytest.MonkeyPatch, kind: str, outcome: str
+) -> None:
+    execute = DirectConnection.execute
+
+    async def as_trial(self: DirectConnection, statement: Sql, query_tag: str | None = None) -> StatementResult:
+        if statement.text.startswith("CREATE EXTERNAL ACCESS INTEGRATION"):
+            message = "SQL compilation error: External access is not supported for trial accounts."
+            raise SnowflakeError(message, number=509009, sqlstate="0A000")
+        return await execute(self, statement, query_tag)
+
+    monkeypatch.setattr(DirectConnection, "execute", as_trial)
+    report = await verify(kind)
+    assert [each.outcome for each in report.kinds] == [outcome]
     assert report.passed
 
 

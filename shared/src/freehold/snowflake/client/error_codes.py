@@ -222,6 +222,11 @@ UNSUPPORTED_ERRORS = (
         "the account does not support the privilege",
         "Remove the privilege, or use a Snowflake edition that supports it.",
     ),
+    KnownError(
+        (509009,),
+        "trial accounts do not support external access",
+        "Ask Snowflake to enable external access for the account.",
+    ),
     KnownError((511300,), "private connectivity is not supported"),
 )
 

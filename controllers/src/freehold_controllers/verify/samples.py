@@ -51,6 +51,7 @@ _SKIPPED_BY_REASON = {
     ),
     "needs the role ACCOUNTADMIN": ("ResourceMonitor",),
     "has a noticeable cost": ("ComputePool", "CortexSearchService", "Service"),
+    "is a Legacy Notebook, which cannot be created since 1 September 2026": ("Notebook",),
     "has no Snowflake object of its own": ("FieldExport", "SQLStatement"),
 }
 SKIPPED: Mapping[str, str] = {name: reason for reason, names in _SKIPPED_BY_REASON.items() for name in names}
@@ -74,6 +75,8 @@ _OVERRIDES: Mapping[str, Spec] = {
     # The order of several grants depends on the account's locator, which a recording replaces.
     "GrantPrivilegesToAccountRole": {"privileges": ["USAGE"]},
     "RoleAccess": {"warehouses": []},
+    # Trial accounts have no external access.
+    "ProcedurePython": {"externalAccessIntegrationRefs": [], "secrets": []},
     # These samples read from cloud storage.
     "MaterializedView": {"statement": "SELECT CUSTOMER, MAX(ID) AS ID FROM SALES.RAW.ORDERS GROUP BY CUSTOMER"},
     "Pipe": {"autoIngest": False, "copyStatement": "COPY INTO SALES.RAW.ORDERS FROM @SALES.RAW.UPLOADS"},

@@ -26,6 +26,10 @@ def test_every_snowflake_kind_is_verified_or_skipped_with_a_reason() -> None:
     assert all(SKIPPED.values())
 
 
+def test_kind_that_snowflake_no_longer_creates_is_skipped() -> None:
+    assert "Legacy Notebook" in SKIPPED["Notebook"]
+
+
 def test_names_get_the_prefix_in_fields_and_in_sql() -> None:
     assert SAMPLES["Database"].spec["name"] == "RUN_SALES"
     assert SAMPLES["Table"].spec["name"] == "ORDERS"
@@ -33,6 +37,12 @@ def test_names_get_the_prefix_in_fields_and_in_sql() -> None:
     assert SAMPLES["AccountRoleAssignment"].spec["toRole"] == "RUN_SYSADMIN"
     assert SAMPLES["Pipe"].spec["copyStatement"] == "COPY INTO RUN_SALES.RAW.ORDERS FROM @RUN_SALES.RAW.UPLOADS"
     assert "'SALES_'" in SAMPLES["RowAccessPolicy"].spec["body"]
+
+
+def test_network_rule_has_only_hosts_that_resolve() -> None:
+    """Snowflake resolves each value of a HOST_PORT rule. The example domains have addresses, unlike most subdomains."""
+    hosts = {each.partition(":")[0] for each in SAMPLES["NetworkRule"].spec["valueList"]}
+    assert hosts <= {"example.com", "example.net", "example.org"}
 
 
 def test_no_sample_runs_on_a_schedule() -> None:

@@ -184,7 +184,7 @@ def test_missing_privilege_is_named_before_the_question(emulator: EmulatorProces
     assert re.search("warning: the role R lacks CREATE WAREHOUSE on .*the run has stopped", result.stderr, re.DOTALL)
 
 
-@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_signal_during_a_create_is_followed_by_the_cleanup(emulator: EmulatorProcess, number: signal.Signals) -> None:
     before = emulator.sequence
     emulator.fault("^CREATE DATABASE", "delay", seconds=2)

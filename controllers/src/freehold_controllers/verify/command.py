@@ -107,7 +107,9 @@ async def _execute(plan: Run, account: GuardedAccount) -> bool:
         signal.signal(signal.SIGINT, signal.SIG_DFL)
         loop.call_soon_threadsafe(work.cancel)
 
-    with _on_signals(interrupt, signal.SIGINT, signal.SIGTERM):
+    # Under nohup, the run continues without its terminal.
+    hangup = () if signal.getsignal(signal.SIGHUP) is signal.SIG_IGN else (signal.SIGHUP,)
+    with _on_signals(interrupt, signal.SIGINT, signal.SIGTERM, *hangup):
         try:
             await asyncio.wait([work])
             console.err.print(f"Cleaning up. If this is interrupted, run `{_cleanup_command(account.limits)}`.")

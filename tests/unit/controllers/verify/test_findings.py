@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -106,6 +107,28 @@ async def test_feature_that_the_edition_lacks_is_skipped() -> None:
     report = await verify("MaskingPolicyApplication", edition="STANDARD", statements=role)
     assert [each.outcome for each in report.kinds] == ["skipped"]
     assert report.passed
+
+
+async def test_write_ends_before_a_repeated_cancellation_takes_effect() -> None:
+    started, may_end = asyncio.Event(), asyncio.Event()
+
+    class SlowConnection(RewritingConnection):
+        async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:
+            started.set()
+            await may_end.wait()
+            return await super().execute(statement, query_tag)
+
+    connection, create = SlowConnection(lambda _sent, row: row), f"CREATE ROLE \"RUN_A\" COMMENT = '{LIMITS.marker}'"
+    async with reader_on(connection, ACCOUNT_FACTS) as reader:
+        task = asyncio.create_task(GuardedAccount(reader, LIMITS).execute(sql.keywords(create)))
+        await started.wait()
+        for _ in range(2):
+            task.cancel()
+            await asyncio.sleep(0)
+        may_end.set()
+        with pytest.raises(asyncio.CancelledError):
+            await task
+    assert connection.sent == [create]
 
 
 async def test_refused_statement_is_not_sent() -> None:

@@ -201,6 +201,19 @@ def test_signal_during_a_create_is_followed_by_the_cleanup(emulator: EmulatorPro
     assert Recording.read(Path("run.jsonl")).summary["complete"] is False
 
 
+def test_configured_warehouse_is_not_selected_after_a_lost_session(emulator: EmulatorProcess) -> None:
+    file, before = Path("connections.toml"), emulator.sequence
+    file.write_text(file.read_text().replace("[default]\n", "[default]\nwarehouse = 'LOADING'\n"))
+    emulator.fault("^SHOW SCHEMAS", "lose-session")
+    result = run("--yes", "--kind", "Schema")
+    assert result.exit_code == 0, result.stderr
+    entries = emulator.since(before)
+    _, second_login = (each.sequence for each in entries if each.kind == "login")
+    selections = [each for each in entries if each.text.startswith("USE WAREHOUSE")]
+    assert {each.text for each in selections} == {f'USE WAREHOUSE "{PREFIX}LOADING"'}
+    assert (selections[-1].sequence > second_login, selections[-1].outcome) == (True, "ok")
+
+
 def test_declined_question_changes_nothing(emulator: EmulatorProcess) -> None:
     before, (keyboard, terminal) = emulator.sequence, pty.openpty()
     with start(stdin=terminal) as process:

@@ -29,7 +29,7 @@ from freehold_controllers.verify.lifecycle import STEPS, KindResult, Outcome
 from freehold_controllers.verify.recording import Recorder
 from freehold_controllers.verify.run import Report, Run
 from freehold_controllers.verify.safety import Limits
-from freehold_controllers.verify.samples import SKIPPED, VERIFIED
+from freehold_controllers.verify.samples import SKIPPED, VERIFIED, warehouse_name
 
 _COST = (
     "Estimated cost: less than 1 credit. The X-Small warehouse uses 1 credit per hour while it runs, and suspends "
@@ -45,7 +45,9 @@ def run(options: VerifyOptions, login: LoginOptions) -> None:
     except ValueError as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
     operation = partial(_clean_up_only if options.cleanup else _verify, options, limits)
-    raise typer.Exit(run_with_login(operation, login, provider_config=options.provider_config))
+    # A new session selects the warehouse of the login, and its queries would resume it.
+    warehouse = warehouse_name(limits)
+    raise typer.Exit(run_with_login(operation, login, provider_config=options.provider_config, warehouse=warehouse))
 
 
 def _check_options(options: VerifyOptions) -> None:

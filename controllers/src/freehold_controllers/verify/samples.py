@@ -177,6 +177,11 @@ class Samples:
         return run_resolver(manifest.kind.resolve_name_parts(manifest.model, NAMESPACE, KINDS), self._spec_of)
 
 
+def warehouse_name(limits: Limits) -> str:
+    """Return the exact name of the warehouse that runs the queries of a run."""
+    return limits.name(_load()["Warehouse"].spec["name"])
+
+
 @cache
 def _load() -> Mapping[str, Manifest]:
     loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)

@@ -23,10 +23,11 @@ def run_with_login(
     *,
     provider_config: str | None = None,
     namespace: str | None = None,
+    warehouse: str | None = None,
 ) -> T:
     """Run `operation` with a login. If the login, the account or the cluster fails, print the error and exit.
 
-    `provider_config` is NAME or NAMESPACE/NAME. See `open_login` for the order in which logins are tried.
+    `provider_config` is NAME or NAMESPACE/NAME. See `open_login` for `warehouse` and the order of the logins.
     """
     try:
         from freehold.cli.login import session  # noqa: PLC0415  # The driver is an optional dependency of the CLI.
@@ -36,7 +37,7 @@ def run_with_login(
         ) from error
 
     async def run() -> T:
-        async with session.open_login(options, provider_config, namespace) as login:
+        async with session.open_login(options, provider_config, namespace, warehouse) as login:
             return await operation(login)
 
     try:

@@ -69,11 +69,14 @@ class Login:
 
 
 @asynccontextmanager
-async def open_login(options: LoginOptions, provider_config: str | None, namespace: str | None) -> AsyncIterator[Login]:
+async def open_login(
+    options: LoginOptions, provider_config: str | None, namespace: str | None, warehouse: str | None = None
+) -> AsyncIterator[Login]:
     """Log in, or raise one of `LOGIN_ERRORS`.
 
     The login is `--connection` or `--provider-file` if one is set, and otherwise the ProviderConfig in the cluster. If
-    none is named and the cluster has none called `default`, it is the default connection.
+    none is named and the cluster has none called `default`, it is the default connection. `warehouse` is an exact name
+    that replaces the warehouse of the login.
     """
     if options.connection and options.provider_file:
         raise ConfigurationError("--connection and --provider-file are mutually exclusive; remove one")
@@ -93,6 +96,7 @@ async def open_login(options: LoginOptions, provider_config: str | None, namespa
         if problem:
             console.warning(f"the claims in the cluster are not checked: {problem}")
         settings = settings.with_role(exact_name("--login-role", options.login_role))
+        settings = replace(settings, warehouse=warehouse or settings.warehouse)
         limiter = RateLimiter()
         client = SnowflakeClient("freehold-cli", statement_timeout=_STATEMENT_TIMEOUT, rate_limiter=limiter)
         await stack.enter_async_context(client)

@@ -22,6 +22,7 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.references import Scope
 from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.verify.account import GuardedAccount
 from freehold_controllers.verify.safety import Refused
@@ -93,10 +94,8 @@ class Lifecycles:
         for each in manifests:
             if each.key not in self._problems:
                 try:
-                    # The object that a failed kind has created may still exist.
-                    adoption = (
-                        {"managementPolicies": {"adoptionPolicy": "adopt"}} if each.key in self._may_remain else {}
-                    )
+                    adopt = await self._may_adopt(each)
+                    adoption = {"managementPolicies": {"adoptionPolicy": "adopt"}} if adopt else {}
                     await self.apply(replace(each, spec=each.spec | adoption))
                     self._problems[each.key] = ""
                     if each.kind.object_type == "WAREHOUSE":
@@ -129,6 +128,14 @@ class Lifecycles:
             if is_final or (delay := next(delays, None)) is None:
                 raise StepFailed("; then ".join(dict.fromkeys(problems)))
             await asyncio.sleep(delay)
+
+    async def _may_adopt(self, manifest: Manifest) -> bool:
+        """Return True if a failed kind may have left its object. An account-level object must have the marker."""
+        kind, may_remain = manifest.kind, manifest.key in self._may_remain
+        if not may_remain or kind.has_bindings or kind.scope is not Scope.ACCOUNT:
+            return may_remain
+        target = kind.target((manifest.spec["name"],))
+        return any(each.marked and each.target == target for each in await self.account.find_prefixed())
 
     async def _discard(self, key: Key) -> None:
         """Try to delete the resource of a failed kind, so that others can create its sample again."""

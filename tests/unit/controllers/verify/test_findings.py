@@ -14,6 +14,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.importing.reader import Progress
 from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Row
 from freehold_controllers.verify import lifecycle
 from freehold_controllers.verify.account import GuardedAccount
@@ -129,6 +130,23 @@ async def test_write_ends_before_a_repeated_cancellation_takes_effect() -> None:
         with pytest.raises(asyncio.CancelledError):
             await task
     assert connection.sent == [create]
+
+
+async def test_object_of_another_user_is_not_adopted_in_place_of_a_failed_sample() -> None:
+    class ContestedConnection(RewritingConnection):
+        async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:
+            if statement.text.startswith('ALTER DATABASE "RUN_SALES" RENAME'):
+                await super().execute(sql.keywords("CREATE OR REPLACE DATABASE RUN_SALES COMMENT = 'Theirs'"))
+                raise SnowflakeError("No renames.", number=1003)
+            return await super().execute(statement, query_tag)
+
+    connection = ContestedConnection(lambda _sent, row: row)
+    async with reader_on(connection, ACCOUNT_FACTS) as reader:
+        account = GuardedAccount(reader, LIMITS)
+        await Run(LIMITS, ["Database"]).execute(account, Progress())
+        await account.clean_up()
+        rows = await account.execute(sql.keywords("SHOW DATABASES LIKE 'RUN_SALES'"))
+    assert [each["comment"] for each in rows] == ["Theirs"]
 
 
 async def test_refused_statement_is_not_sent() -> None:

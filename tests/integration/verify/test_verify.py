@@ -17,7 +17,7 @@ import pytest
 from typer.testing import CliRunner, Result
 
 from freehold.cli.main import app
-from freehold_controllers.verify import lifecycle, samples
+from freehold_controllers.verify import command, lifecycle, samples
 from freehold_controllers.verify.samples import SKIPPED, VERIFIED
 from freehold_devstack.base.processes import wait_until
 from tests.harness.polling import TIMEOUT_SECONDS
@@ -101,8 +101,8 @@ def table(output: str) -> dict[str, list[str]]:
 
 
 def start(*arguments: str, stdin: int = subprocess.DEVNULL) -> subprocess.Popen[str]:
-    command = [str(Path(sys.executable).with_name("freehold")), "verify", *arguments]
-    return subprocess.Popen(command, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    program = [str(Path(sys.executable).with_name("freehold")), "verify", *arguments]
+    return subprocess.Popen(program, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
 
 def test_full_run_passes_changes_nothing_else_and_is_recorded_without_names_or_secrets(
@@ -224,6 +224,19 @@ def test_declined_question_changes_nothing(emulator: EmulatorProcess) -> None:
     assert process.returncode == 1
     assert re.search(r'database "FREEHOLD_VERIFY_SALES".*Estimated cost.*Create these objects\?', output, re.DOTALL)
     emulator.assert_only_reads(since=before)
+
+
+@pytest.mark.parametrize(("arguments", "exit_code"), [(("--kind", "Schema"), 2), (("--cleanup",), 0)])
+def test_run_that_starts_during_the_question_keeps_its_objects(
+    emulator: EmulatorProcess, monkeypatch: pytest.MonkeyPatch, arguments: tuple[str, ...], exit_code: int
+) -> None:
+    if "--cleanup" in arguments:
+        emulator.sql(f"CREATE ROLE {PREFIX}LEFT COMMENT = '{MARKER}'", role="R")
+    create = f"CREATE WAREHOUSE {PREFIX}LOADING COMMENT = '{MARKER}'"
+    monkeypatch.setattr(command, "_confirm", lambda *_: emulator.sql(create, role="R"))
+    result = run("--yes", *arguments)
+    emulator.sql(f"DROP WAREHOUSE {PREFIX}LOADING")  # This fails if the cleanup has dropped it.
+    assert result.exit_code == exit_code, result.stderr
 
 
 def test_cleanup_drops_only_objects_with_the_prefix_and_the_marker(emulator: EmulatorProcess) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import Awaitable, Callable, Collection, Iterable
 from contextlib import aclosing, suppress
 from dataclasses import dataclass
 
@@ -94,11 +94,15 @@ class GuardedAccount:
                     found[target] = PrefixedObject(kind, target, marked)
         return list(found.values())
 
-    async def clean_up(self) -> list[str]:
-        """Drop the objects that have both the prefix and the marker. Return a message for each one that remains."""
+    async def clean_up(self, only: Collection[PrefixedObject] | None = None) -> list[str]:
+        """Drop the objects that have both the prefix and the marker. Return a message for each one that remains.
+
+        Args:
+            only: The objects that the user has confirmed. None means all.
+        """
         order = {object_type: index for index, object_type in enumerate(_DROP_ORDER)}
         while True:
-            remaining = [each for each in await self.find_prefixed() if each.marked]
+            remaining = [each for each in await self.find_prefixed() if each.marked and (only is None or each in only)]
             errors = []
             for each in sorted(remaining, key=lambda each: order.get(each.target.object_type, len(order))):
                 try:

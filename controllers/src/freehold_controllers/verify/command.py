@@ -6,7 +6,7 @@ import asyncio
 import signal
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from difflib import get_close_matches
 from functools import partial
@@ -24,7 +24,7 @@ from freehold.cli.login.session import Login
 from freehold.cli.verify import VerifyOptions
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.references import Scope
-from freehold_controllers.verify.account import GuardedAccount
+from freehold_controllers.verify.account import GuardedAccount, PrefixedObject
 from freehold_controllers.verify.lifecycle import STEPS, KindResult, Outcome
 from freehold_controllers.verify.recording import Recorder
 from freehold_controllers.verify.run import Report, Run
@@ -69,11 +69,7 @@ async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
     secrets = (each for values in plan.secrets.values() for each in values.values())
     recorder = Recorder(login.reader, limits.prefix, secrets)
     account = GuardedAccount(login.reader, limits, recorder.add)
-    if existing := await account.find_prefixed():
-        names = format_names([str(each.target) for each in existing])
-        remedy = f"if no other run is active, run `{_cleanup_command(limits)}`"
-        remedy = remedy if all(each.marked for each in existing) else "use another --prefix"
-        raise console.fail(f"objects with the prefix exist already: {names}; {remedy}", console.EXIT_USAGE)
+    await _require_unused_prefix(account)
     _print_plan(plan, account)
     if missing := await account.missing_privileges(plan.privileges):
         console.warning(
@@ -81,6 +77,8 @@ async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
             "fail; `freehold role-script --absence manage-grants` prints the grants"
         )
     _confirm("Create these objects?", options)
+    # Another run may have started during the question, and the cleanup would drop its objects.
+    await _require_unused_prefix(account)
     with ExitStack() as stack:
         file = stack.enter_context(_open(options.record)) if options.record else None
         try:
@@ -93,6 +91,14 @@ async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
         console.error("interrupted")
         return EXIT_INTERRUPTED
     return 0 if plan.report.passed else console.EXIT_FAILURE
+
+
+async def _require_unused_prefix(account: GuardedAccount) -> None:
+    if existing := await account.find_prefixed():
+        names = format_names([str(each.target) for each in existing])
+        remedy = f"if no other run is active, run `{_cleanup_command(account.limits)}`"
+        remedy = remedy if all(each.marked for each in existing) else "use another --prefix"
+        raise console.fail(f"objects with the prefix exist already: {names}; {remedy}", console.EXIT_USAGE)
 
 
 async def _execute(plan: Run, account: GuardedAccount) -> bool:
@@ -134,17 +140,17 @@ async def _clean_up_only(options: VerifyOptions, limits: Limits, login: Login) -
     for each in marked:
         console.err.print(f"  {console.escape_unprintable(str(each.target))}", markup=False)
     _confirm("Drop these objects?", options)
-    for message in (errors := await _clean_up(account)):
+    for message in (errors := await _clean_up(account, marked)):
         console.error(message)
     if not errors:
         console.err.print(f"Dropped {pluralize(len(marked), 'object')}.")
     return console.EXIT_FAILURE if errors else 0
 
 
-async def _clean_up(account: GuardedAccount) -> list[str]:
-    """Drop the objects of the run, and return the error messages."""
+async def _clean_up(account: GuardedAccount, only: Collection[PrefixedObject] | None = None) -> list[str]:
+    """Drop the objects of the run, and return the error messages. See `GuardedAccount.clean_up`."""
     try:
-        errors = await account.clean_up()
+        errors = await account.clean_up(only)
     except SnowflakeError as error:
         errors = [f"cannot list the objects of the run: {error}"]
     return [*errors, f"the cleanup is incomplete; run `{_cleanup_command(account.limits)}`"] if errors else []

@@ -93,7 +93,7 @@ class Recorder:
             return True
         # The reconciler follows the grants of its role to find the account privileges.
         inherits = row.get("granted_on") == "ROLE" and row.get("privilege") == "USAGE"
-        return prefix in str(row["name"]) or row.get("granted_on") == "ACCOUNT" or inherits
+        return str(row["name"]).removeprefix('"').startswith(prefix) or row.get("granted_on") == "ACCOUNT" or inherits
 
     def _scrub(self, value: object) -> object:
         """Return a value as JSON data, without secrets and names."""

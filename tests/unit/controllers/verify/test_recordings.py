@@ -59,7 +59,8 @@ def test_names_and_secrets_are_replaced_in_statements_rows_and_errors() -> None:
     secret = sql.sql('ALTER SECRET "RUN_A" SET SECRET_STRING = {value}', value=sql.literal("canary", secret=True))
     recorder.add(secret, SnowflakeError(" ".join(cells), number=1003))
     recorder.add(sql.keywords('DESCRIBE USER "RUN_A"'), tuple({"value": each} for each in cells))
-    recorder.add(sql.keywords("SHOW NETWORK POLICIES"), ({"name": "CANARY_OFFICE"}, {"name": "RUN_OFFICE"}))
+    names = ("CANARY_OFFICE", "RERUN_CANARY", "SALES.RAW.RUN_CANARY", '"canary.RUN_A@example.org"', "RUN_OFFICE")
+    recorder.add(sql.keywords("SHOW NETWORK POLICIES"), tuple({"name": each} for each in names))
 
     text = "".join(recorder.lines(Report(errors=["canary"])))
 

@@ -132,9 +132,11 @@ def open_publisher(registry: str, key: str | None, *, plain_http: bool) -> Itera
             "KEY is not set, and keyless signing needs a GitHub workflow with the permission `id-token: write`; "
             "run `cosign generate-key-pair`, and set KEY=cosign.key and COSIGN_PASSWORD"
         )
+    # The builds inherit the environment of this process.
+    password = os.environ.pop("REGISTRY_PASSWORD", "")
     environment = dict(os.environ)
     with tempfile.TemporaryDirectory() as login:
-        if password := environment.pop("REGISTRY_PASSWORD", ""):
+        if password:
             if not (user := environment.get("REGISTRY_USERNAME")):
                 raise SystemExit("REGISTRY_PASSWORD is set without REGISTRY_USERNAME; set both, or neither")
             environment |= {"DOCKER_CONFIG": login, "HELM_REGISTRY_CONFIG": f"{login}/config.json"}

@@ -17,7 +17,7 @@ import pytest
 
 from freehold_devstack.cluster.controlplane import prebuilt_binaries
 from freehold_devstack.cluster.registry import compute_digest, create_server
-from release import publish, version
+from release import dist, publish, version
 from tests.harness.processes.signing import PASSWORD, generate_key, verify
 
 VERSION = version.current()
@@ -149,3 +149,11 @@ def test_invalid_options_are_rejected(
         monkeypatch.delenv(name, raising=False)
     with pytest.raises(SystemExit, match=message), publish.open_publisher(registry, key, plain_http=False):
         pass
+
+
+def test_builds_do_not_inherit_the_password_of_the_registry(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("REGISTRY_USERNAME", "publisher")
+    monkeypatch.setenv("REGISTRY_PASSWORD", "secret")
+    with publish.open_publisher("localhost:5000", "cosign.key", plain_http=False):
+        inherited = dist.run("sh", "-c", "echo ${REGISTRY_PASSWORD-unset}").stdout
+    assert inherited == "unset\n"

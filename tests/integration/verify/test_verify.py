@@ -214,6 +214,12 @@ def test_configured_warehouse_is_not_selected_after_a_lost_session(emulator: Emu
     assert (selections[-1].sequence > second_login, selections[-1].outcome) == (True, "ok")
 
 
+def test_results_are_printed_if_the_recording_cannot_be_written() -> None:
+    result = run("--yes", "--kind", "Schema", "--record", "/dev/full")
+    assert (result.exit_code, table(result.stdout)["Schema"][-1]) == (1, "ok")
+    assert "error: cannot write /dev/full: No space left on device" in result.stderr
+
+
 def test_declined_question_changes_nothing(emulator: EmulatorProcess) -> None:
     before, (keyboard, terminal) = emulator.sequence, pty.openpty()
     with start(stdin=terminal) as process:

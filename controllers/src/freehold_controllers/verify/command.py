@@ -79,13 +79,16 @@ async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
     _confirm("Create these objects?", options)
     # Another run may have started during the question, and the cleanup would drop its objects.
     await _require_unused_prefix(account)
-    with ExitStack() as stack:
-        file = stack.enter_context(_open(options.record)) if options.record else None
-        try:
-            interrupted = await _execute(plan, account)
-        finally:
-            if file:
-                file.writelines(recorder.lines(plan.report))
+    file = _open(options.record) if options.record else None
+    try:
+        interrupted = await _execute(plan, account)
+    finally:
+        if file:
+            try:
+                with file:
+                    file.writelines(recorder.lines(plan.report))
+            except OSError as error:
+                plan.report.errors.append(f"cannot write {options.record}: {error.strerror}")
     _print_report(plan.report, {} if options.kind else dict(SKIPPED))
     if interrupted:
         console.error("interrupted")

@@ -34,7 +34,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
-      - run: make verify OPTIONS="--connection verify --yes --record recording.jsonl"
+      - run: make verify OPTIONS="--connection verify --prefix FREEHOLD_CI --yes --record recording.jsonl"
         timeout-minutes: 120 # leaves time for the cleanup
         env: &login
           SNOWFLAKE_HOME: .github/snowflake
@@ -42,7 +42,7 @@ jobs:
           SNOWFLAKE_USER: ${{ secrets.SNOWFLAKE_USER }}
           SNOWFLAKE_ROLE: ${{ vars.SNOWFLAKE_ROLE }}
           SNOWFLAKE_PRIVATE_KEY_RAW: ${{ secrets.SNOWFLAKE_PRIVATE_KEY_RAW }}
-      - run: make verify OPTIONS="--connection verify --cleanup --yes"
+      - run: make verify OPTIONS="--connection verify --prefix FREEHOLD_CI --cleanup --yes"
         if: always()
         env: *login
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

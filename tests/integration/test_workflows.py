@@ -11,6 +11,7 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 
 from freehold.cli.login.connections import load_connection
+from freehold.cli.verify import VerifyOptions
 from freehold_devstack.build import conda
 from release import REPOSITORY, version
 
@@ -72,6 +73,13 @@ def test_environment_of_verify_workflow_is_complete_login(monkeypatch: pytest.Mo
     monkeypatch.chdir(REPOSITORY)
     login = load_connection("verify", {name: settings.get(value, value) for name, value in run.items()})
     assert (login.account, login.user, login.role) == ("MYORG-TEST", "TESTER", None)
+
+
+def test_cleanup_of_verify_workflow_cannot_drop_objects_of_run_with_default_prefix() -> None:
+    _check, *commands = step_values(REPOSITORY / ".github/workflows/verify.yaml", "run")
+    run, cleanup = (re.findall(r"--prefix (\w+)", each) for each in commands)
+    assert run == cleanup
+    assert run not in ([], [VerifyOptions().prefix])
 
 
 def test_tag_of_version_is_accepted() -> None:

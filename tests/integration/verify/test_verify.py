@@ -17,7 +17,7 @@ import pytest
 from typer.testing import CliRunner, Result
 
 from freehold.cli.main import app
-from freehold_controllers.verify import lifecycle, samples
+from freehold_controllers.verify import command, lifecycle, samples
 from freehold_controllers.verify.samples import SKIPPED, VERIFIED
 from freehold_devstack.base.processes import wait_until
 from tests.harness.polling import TIMEOUT_SECONDS
@@ -101,8 +101,8 @@ def table(output: str) -> dict[str, list[str]]:
 
 
 def start(*arguments: str, stdin: int = subprocess.DEVNULL) -> subprocess.Popen[str]:
-    command = [str(Path(sys.executable).with_name("freehold")), "verify", *arguments]
-    return subprocess.Popen(command, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    program = [str(Path(sys.executable).with_name("freehold")), "verify", *arguments]
+    return subprocess.Popen(program, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
 
 def test_full_run_passes_changes_nothing_else_and_is_recorded_without_names_or_secrets(
@@ -184,7 +184,7 @@ def test_missing_privilege_is_named_before_the_question(emulator: EmulatorProces
     assert re.search("warning: the role R lacks CREATE WAREHOUSE on .*the run has stopped", result.stderr, re.DOTALL)
 
 
-@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_signal_during_a_create_is_followed_by_the_cleanup(emulator: EmulatorProcess, number: signal.Signals) -> None:
     before = emulator.sequence
     emulator.fault("^CREATE DATABASE", "delay", seconds=2)
@@ -201,6 +201,25 @@ def test_signal_during_a_create_is_followed_by_the_cleanup(emulator: EmulatorPro
     assert Recording.read(Path("run.jsonl")).summary["complete"] is False
 
 
+def test_configured_warehouse_is_not_selected_after_a_lost_session(emulator: EmulatorProcess) -> None:
+    file, before = Path("connections.toml"), emulator.sequence
+    file.write_text(file.read_text().replace("[default]\n", "[default]\nwarehouse = 'LOADING'\n"))
+    emulator.fault("^SHOW SCHEMAS", "lose-session")
+    result = run("--yes", "--kind", "Schema")
+    assert result.exit_code == 0, result.stderr
+    entries = emulator.since(before)
+    _, second_login = (each.sequence for each in entries if each.kind == "login")
+    selections = [each for each in entries if each.text.startswith("USE WAREHOUSE")]
+    assert {each.text for each in selections} == {f'USE WAREHOUSE "{PREFIX}LOADING"'}
+    assert (selections[-1].sequence > second_login, selections[-1].outcome) == (True, "ok")
+
+
+def test_results_are_printed_if_the_recording_cannot_be_written() -> None:
+    result = run("--yes", "--kind", "Schema", "--record", "/dev/full")
+    assert (result.exit_code, table(result.stdout)["Schema"][-1]) == (1, "ok")
+    assert "error: cannot write /dev/full: No space left on device" in result.stderr
+
+
 def test_declined_question_changes_nothing(emulator: EmulatorProcess) -> None:
     before, (keyboard, terminal) = emulator.sequence, pty.openpty()
     with start(stdin=terminal) as process:
@@ -211,6 +230,19 @@ def test_declined_question_changes_nothing(emulator: EmulatorProcess) -> None:
     assert process.returncode == 1
     assert re.search(r'database "FREEHOLD_VERIFY_SALES".*Estimated cost.*Create these objects\?', output, re.DOTALL)
     emulator.assert_only_reads(since=before)
+
+
+@pytest.mark.parametrize(("arguments", "exit_code"), [(("--kind", "Schema"), 2), (("--cleanup",), 0)])
+def test_run_that_starts_during_the_question_keeps_its_objects(
+    emulator: EmulatorProcess, monkeypatch: pytest.MonkeyPatch, arguments: tuple[str, ...], exit_code: int
+) -> None:
+    if "--cleanup" in arguments:
+        emulator.sql(f"CREATE ROLE {PREFIX}LEFT COMMENT = '{MARKER}'", role="R")
+    create = f"CREATE WAREHOUSE {PREFIX}LOADING COMMENT = '{MARKER}'"
+    monkeypatch.setattr(command, "_confirm", lambda *_: emulator.sql(create, role="R"))
+    result = run("--yes", *arguments)
+    emulator.sql(f"DROP WAREHOUSE {PREFIX}LOADING")  # This fails if the cleanup has dropped it.
+    assert result.exit_code == exit_code, result.stderr
 
 
 def test_cleanup_drops_only_objects_with_the_prefix_and_the_marker(emulator: EmulatorProcess) -> None:

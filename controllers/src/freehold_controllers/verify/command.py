@@ -6,7 +6,7 @@ import asyncio
 import signal
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from difflib import get_close_matches
 from functools import partial
@@ -24,12 +24,12 @@ from freehold.cli.login.session import Login
 from freehold.cli.verify import VerifyOptions
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.references import Scope
-from freehold_controllers.verify.account import GuardedAccount
+from freehold_controllers.verify.account import GuardedAccount, PrefixedObject
 from freehold_controllers.verify.lifecycle import STEPS, KindResult, Outcome
 from freehold_controllers.verify.recording import Recorder
 from freehold_controllers.verify.run import Report, Run
 from freehold_controllers.verify.safety import Limits
-from freehold_controllers.verify.samples import SKIPPED, VERIFIED
+from freehold_controllers.verify.samples import SKIPPED, VERIFIED, warehouse_name
 
 _COST = (
     "Estimated cost: less than 1 credit. The X-Small warehouse uses 1 credit per hour while it runs, and suspends "
@@ -45,7 +45,9 @@ def run(options: VerifyOptions, login: LoginOptions) -> None:
     except ValueError as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
     operation = partial(_clean_up_only if options.cleanup else _verify, options, limits)
-    raise typer.Exit(run_with_login(operation, login, provider_config=options.provider_config))
+    # A new session selects the warehouse of the login, and its queries would resume it.
+    warehouse = warehouse_name(limits)
+    raise typer.Exit(run_with_login(operation, login, provider_config=options.provider_config, warehouse=warehouse))
 
 
 def _check_options(options: VerifyOptions) -> None:
@@ -67,11 +69,7 @@ async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
     secrets = (each for values in plan.secrets.values() for each in values.values())
     recorder = Recorder(login.reader, limits.prefix, secrets)
     account = GuardedAccount(login.reader, limits, recorder.add)
-    if existing := await account.find_prefixed():
-        names = format_names([str(each.target) for each in existing])
-        remedy = f"if no other run is active, run `{_cleanup_command(limits)}`"
-        remedy = remedy if all(each.marked for each in existing) else "use another --prefix"
-        raise console.fail(f"objects with the prefix exist already: {names}; {remedy}", console.EXIT_USAGE)
+    await _require_unused_prefix(account)
     _print_plan(plan, account)
     if missing := await account.missing_privileges(plan.privileges):
         console.warning(
@@ -79,18 +77,31 @@ async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
             "fail; `freehold role-script --absence manage-grants` prints the grants"
         )
     _confirm("Create these objects?", options)
-    with ExitStack() as stack:
-        file = stack.enter_context(_open(options.record)) if options.record else None
-        try:
-            interrupted = await _execute(plan, account)
-        finally:
-            if file:
-                file.writelines(recorder.lines(plan.report))
+    # Another run may have started during the question, and the cleanup would drop its objects.
+    await _require_unused_prefix(account)
+    file = _open(options.record) if options.record else None
+    try:
+        interrupted = await _execute(plan, account)
+    finally:
+        if file:
+            try:
+                with file:
+                    file.writelines(recorder.lines(plan.report))
+            except OSError as error:
+                plan.report.errors.append(f"cannot write {options.record}: {error.strerror}")
     _print_report(plan.report, {} if options.kind else dict(SKIPPED))
     if interrupted:
         console.error("interrupted")
         return EXIT_INTERRUPTED
     return 0 if plan.report.passed else console.EXIT_FAILURE
+
+
+async def _require_unused_prefix(account: GuardedAccount) -> None:
+    if existing := await account.find_prefixed():
+        names = format_names([str(each.target) for each in existing])
+        remedy = f"if no other run is active, run `{_cleanup_command(account.limits)}`"
+        remedy = remedy if all(each.marked for each in existing) else "use another --prefix"
+        raise console.fail(f"objects with the prefix exist already: {names}; {remedy}", console.EXIT_USAGE)
 
 
 async def _execute(plan: Run, account: GuardedAccount) -> bool:
@@ -107,7 +118,9 @@ async def _execute(plan: Run, account: GuardedAccount) -> bool:
         signal.signal(signal.SIGINT, signal.SIG_DFL)
         loop.call_soon_threadsafe(work.cancel)
 
-    with _on_signals(interrupt, signal.SIGINT, signal.SIGTERM):
+    # Under nohup, the run continues without its terminal.
+    hangup = () if signal.getsignal(signal.SIGHUP) is signal.SIG_IGN else (signal.SIGHUP,)
+    with _on_signals(interrupt, signal.SIGINT, signal.SIGTERM, *hangup):
         try:
             await asyncio.wait([work])
             console.err.print(f"Cleaning up. If this is interrupted, run `{_cleanup_command(account.limits)}`.")
@@ -130,17 +143,17 @@ async def _clean_up_only(options: VerifyOptions, limits: Limits, login: Login) -
     for each in marked:
         console.err.print(f"  {console.escape_unprintable(str(each.target))}", markup=False)
     _confirm("Drop these objects?", options)
-    for message in (errors := await _clean_up(account)):
+    for message in (errors := await _clean_up(account, marked)):
         console.error(message)
     if not errors:
         console.err.print(f"Dropped {pluralize(len(marked), 'object')}.")
     return console.EXIT_FAILURE if errors else 0
 
 
-async def _clean_up(account: GuardedAccount) -> list[str]:
-    """Drop the objects of the run, and return the error messages."""
+async def _clean_up(account: GuardedAccount, only: Collection[PrefixedObject] | None = None) -> list[str]:
+    """Drop the objects of the run, and return the error messages. See `GuardedAccount.clean_up`."""
     try:
-        errors = await account.clean_up()
+        errors = await account.clean_up(only)
     except SnowflakeError as error:
         errors = [f"cannot list the objects of the run: {error}"]
     return [*errors, f"the cleanup is incomplete; run `{_cleanup_command(account.limits)}`"] if errors else []

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -125,6 +126,45 @@ async def test_trial_account_passes_without_external_access(
     report = await verify(kind)
     assert [each.outcome for each in report.kinds] == [outcome]
     assert report.passed
+
+
+async def test_write_ends_before_a_repeated_cancellation_takes_effect() -> None:
+    started, may_end = asyncio.Event(), asyncio.Event()
+
+    class SlowConnection(RewritingConnection):
+        async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:
+            started.set()
+            await may_end.wait()
+            return await super().execute(statement, query_tag)
+
+    connection, create = SlowConnection(lambda _sent, row: row), f"CREATE ROLE \"RUN_A\" COMMENT = '{LIMITS.marker}'"
+    async with reader_on(connection, ACCOUNT_FACTS) as reader:
+        task = asyncio.create_task(GuardedAccount(reader, LIMITS).execute(sql.keywords(create)))
+        await started.wait()
+        for _ in range(2):
+            task.cancel()
+            await asyncio.sleep(0)
+        may_end.set()
+        with pytest.raises(asyncio.CancelledError):
+            await task
+    assert connection.sent == [create]
+
+
+async def test_object_of_another_user_is_not_adopted_in_place_of_a_failed_sample() -> None:
+    class ContestedConnection(RewritingConnection):
+        async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:
+            if statement.text.startswith('ALTER DATABASE "RUN_SALES" RENAME'):
+                await super().execute(sql.keywords("CREATE OR REPLACE DATABASE RUN_SALES COMMENT = 'Theirs'"))
+                raise SnowflakeError("No renames.", number=1003)
+            return await super().execute(statement, query_tag)
+
+    connection = ContestedConnection(lambda _sent, row: row)
+    async with reader_on(connection, ACCOUNT_FACTS) as reader:
+        account = GuardedAccount(reader, LIMITS)
+        await Run(LIMITS, ["Database"]).execute(account, Progress())
+        await account.clean_up()
+        rows = await account.execute(sql.keywords("SHOW DATABASES LIKE 'RUN_SALES'"))
+    assert [each["comment"] for each in rows] == ["Theirs"]
 
 
 async def test_refused_statement_is_not_sent() -> None:

@@ -21,26 +21,6 @@ from tests.harness.terraform import RESOURCES, run_import
 
 WRITES = "^(ALTER|CREATE|DROP|GRANT|REVOKE) "
 
-EXISTING_OBJECTS = {
-    "USERADMIN": ("CREATE ROLE ANALYST", "CREATE USER JANE"),
-    "SYSADMIN": (
-        "CREATE WAREHOUSE REPORTING AUTO_SUSPEND = 60",
-        "CREATE DATABASE SALES",
-        *(f"CREATE SCHEMA SALES.{each}" for each in ("RAW", "PAYROLL")),
-        "CREATE TABLE SALES.RAW.ORDERS (ID INT)",
-    ),
-    "SECURITYADMIN": (
-        "GRANT ROLE ANALYST TO USER JANE",
-        *(f"GRANT USAGE ON {each} TO ROLE ANALYST" for each in ("WAREHOUSE REPORTING", "DATABASE SALES")),
-        "GRANT USAGE ON SCHEMA SALES.RAW TO ROLE ANALYST",
-        *(
-            f"GRANT SELECT ON {each} IN SCHEMA SALES.RAW TO ROLE ANALYST"
-            for each in ("ALL TABLES", "FUTURE TABLES", "FUTURE VIEWS")
-        ),
-    ),
-}
-"""The statements that create the account of the guide "Bring an existing account", by the role that runs them."""
-
 
 def shell(tenant: Tenant, folder: Path, script: str) -> str:
     """Run a script with kubectl and freehold on PATH and return its output."""
@@ -92,9 +72,10 @@ def test_existing_account_is_imported_adopted_and_released_without_changes(
     for statement in installation.replace("TYPE = SERVICE", "").splitlines():
         if "REGISTRY" not in statement:
             sql(statement.replace("RSA_PUBLIC_KEY = 'YOUR_KEY'", f"PASSWORD = '{PASSWORD}'").removesuffix(";"))
-    for role, statements in EXISTING_OBJECTS.items():
-        for statement in statements:
-            sql(statement, role)
+    (examples,) = (each for each in code_blocks(DOCS / "demo.md", "sh") if "CREATE ROLE ANALYST" in each)
+    for role, statements in re.findall(r"--role (\w+) - <<EOF\n(.*?)^EOF", examples, re.MULTILINE | re.DOTALL):
+        for statement in statements.splitlines():
+            sql(statement.removesuffix(";"), role)
     empty_tenant.setup_provider("FREEHOLD", PASSWORD, account=f"FREEHOLD-{EXISTING_ACCOUNT}", role="FREEHOLD")
     empty_tenant.wait_ready("providerconfig", "default")
 
@@ -114,7 +95,7 @@ def test_existing_account_is_imported_adopted_and_released_without_changes(
 
     _allowed, _summary, _manifests, plan, _applied, unmanaged, access, _deleted = printed
     assert re.search(r"^Plan: \d+ to adopt\.$", plan, re.MULTILINE), plan
-    assert [each.split() for each in unmanaged.splitlines()[1:]] == [["TABLE", "SALES.RAW.ORDERS", "SYSADMIN"]]
+    assert [each.split() for each in unmanaged.splitlines()[1:]] == [["TABLE", "SHOP.RAW.ORDERS", "SYSADMIN"]]
     assert f"USER JANE  [RoleAccess {namespace}/analyst]" in access
     received = emulator.statements(since=since)
     assert not [each.text for each in received if each.account == EXISTING_ACCOUNT and not each.is_read_only]

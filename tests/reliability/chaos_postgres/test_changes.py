@@ -135,7 +135,7 @@ def test_rotation_that_terminates_sessions_restores_the_login(team: PostgresTena
     old, path = team.login("leaked", "rw"), ".status.databases[0].passwordVersions.leaked_rw"
     team.kubectl("annotate", database, "freehold.dev/rotate-passwords=now")
     team.demo.wait_for(lambda: team.login("leaked", "rw") != old, TIMEOUT_SECONDS, "a new password")
-    team.wait_for_field(database, path, team.get("secret/leaked-leaked-rw")["metadata"]["resourceVersion"])
+    team.wait_for_field(database, path, team.get("secret/leaked-leaked-password.rw")["metadata"]["resourceVersion"])
     team.wait_ready(database)
     assert team.query(team.login("leaked", "rw"), "SELECT current_user") == "leaked_rw"
     assert WRONG_PASSWORD in team.demo.sql_error(old)

@@ -89,10 +89,10 @@ async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
                     file.writelines(recorder.lines(plan.report))
             except OSError as error:
                 plan.report.errors.append(f"cannot write {options.record}: {error.strerror}")
+            else:
+                written = f"Wrote the recording to {options.record}. Read it before you share it."
+                console.err.print(console.escape_unprintable(written), markup=False)
     _print_report(plan.report, {} if options.kind else dict(SKIPPED))
-    if options.record:
-        written = f"Wrote the recording to {options.record}. Read it before you share it."
-        console.err.print(console.escape_unprintable(written), markup=False)
     if interrupted:
         console.error("interrupted")
         return EXIT_INTERRUPTED

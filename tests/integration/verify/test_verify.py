@@ -101,7 +101,8 @@ def table(output: str) -> dict[str, list[str]]:
 
 
 def start(*arguments: str, stdin: int = subprocess.DEVNULL) -> subprocess.Popen[str]:
-    program = [str(Path(sys.executable).with_name("freehold")), "verify", *arguments]
+    # The tests may run under nohup, and a process inherits ignored signals.
+    program = ["env", "--default-signal=HUP", str(Path(sys.executable).with_name("freehold")), "verify", *arguments]
     return subprocess.Popen(program, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
 

@@ -82,7 +82,11 @@ class ClaimsEnv(ReconcilerEnv):
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         super().__init__(CrashPoint(0, done=False))
-        for module in ("freehold.catalog.resolve", "tests.harness.fakes.reconciler"):
+        for module in (
+            "freehold.catalog.resolve",
+            "freehold_controllers.verify.standalone",
+            "tests.harness.fakes.reconciler",
+        ):
             monkeypatch.setattr(f"{module}.KINDS", ALL_KINDS)
         self.kube.put(KINDS["Schema"].resource.path, "s", "n", spec={"name": "S", "databaseName": "D"})
         self.reconciler = self.new_reconciler()

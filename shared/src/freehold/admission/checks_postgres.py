@@ -116,24 +116,18 @@ def stored_namespace_denial(cluster: Object | None, key: Key, namespace: str) ->
     return namespace_denial(spec, key, namespace)
 
 
-async def extensions_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
-    """Deny extensions that the cluster does not allow."""
+async def database_options_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
+    """Deny extensions, additional roles, role attributes and memberships that the cluster does not allow."""
     if (cluster := await _read_parent(subject)) is None:
         return
-    spec = cluster.parsed(PostgresClusterSpec)
-    denials = (extension_denial(spec, cluster.key, each) for each in subject.spec.databases)
-    if errors := [f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each]:
-        yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject), reason="ExtensionNotAllowed")
-
-
-async def role_options_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
-    """Deny additional roles, attributes and memberships that the cluster does not allow."""
-    if (cluster := await _read_parent(subject)) is None:
-        return
-    spec = cluster.parsed(PostgresClusterSpec)
-    denials = (role_option_denial(spec, cluster.key, subject.namespace, each) for each in subject.spec.databases)
-    if errors := [f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each]:
-        yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject), reason="RoleOptionNotAllowed")
+    spec, databases = cluster.parsed(PostgresClusterSpec), subject.spec.databases
+    denials = {
+        "ExtensionNotAllowed": [extension_denial(spec, cluster.key, each) for each in databases],
+        "RoleOptionNotAllowed": [role_option_denial(spec, cluster.key, subject.namespace, each) for each in databases],
+    }
+    for reason, messages in denials.items():
+        if errors := [f"spec.databases[{index}].{each}" for index, each in enumerate(messages) if each]:
+            yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject), reason=reason)
 
 
 def _adds_claims(subject: CustomSubject) -> bool:

@@ -110,8 +110,7 @@ REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
     Check(postgres.cluster_fits_class, PostgresClusterSpec),
     Check(postgres.cluster_update_allowed, PostgresClusterSpec, update=True),
     Check(postgres.cluster_warnings, PostgresClusterSpec, advisory=True),
-    Check(postgres.extensions_allowed, PostgresDatabaseSpec),
-    Check(postgres.role_options_allowed, PostgresDatabaseSpec),
+    Check(postgres.database_options_allowed, PostgresDatabaseSpec),
 )
 """Checks that read other resources."""
 

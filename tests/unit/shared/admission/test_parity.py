@@ -394,11 +394,13 @@ CASES = {
         reason="NamespaceNotAllowed", given=[*A_CLASS, ("PostgresCluster", "m/orders", CLUSTER)],
     ),
     "forbidden extension": Case(
-        "extensions_allowed", "PostgresDatabase", {**APP, "databases": [{"name": "app", "extensions": ["dblink"]}]},
+        "database_options_allowed", "PostgresDatabase",
+        {**APP, "databases": [{"name": "app", "extensions": ["dblink"]}]},
         reason="ExtensionNotAllowed", given=A_CLUSTER, same_text=False,
     ),
     "forbidden role option": Case(
-        "role_options_allowed", "PostgresDatabase", {**APP, "databases": [{"name": "app", "roles": [{"name": "etl"}]}]},
+        "database_options_allowed", "PostgresDatabase",
+        {**APP, "databases": [{"name": "app", "roles": [{"name": "etl"}]}]},
         reason="RoleOptionNotAllowed", given=A_CLUSTER, same_text=False,
     ),
 }  # fmt: skip

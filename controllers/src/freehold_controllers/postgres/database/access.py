@@ -1,6 +1,7 @@
 """Read and correct the privileges of a database, and of the databases that every server has.
 
-This includes ending the sessions that keep CloudNativePG from changing passwords and memberships.
+The same read returns the database's schemas and extensions, for drift detection. This module also ends the sessions
+that keep CloudNativePG from changing passwords and memberships.
 """
 
 from __future__ import annotations

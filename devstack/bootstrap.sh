@@ -56,7 +56,8 @@ if ! new_enough "$uv"; then
             "$python" -m venv "$cache/uv"
             set -- "$cache/uv/bin/pip" install
         fi
-        output=$("$@" --quiet --disable-pip-version-check --only-binary :all: 'uv>=0.9' 2>&1) ||
+        locked=$(grep -o '^uv==[^ ]*' requirements.lock)
+        output=$("$@" --quiet --disable-pip-version-check --only-binary :all: "$locked" 2>&1) ||
             fail "uv could not be downloaded: $(printf '%s\n' "$output" | head -n 1)
 $network Or put uv 0.9 or later on PATH."
     fi

@@ -17,6 +17,7 @@ jobs:
   credentials:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
+    environment: snowflake
     permissions: {}
     outputs:
       configured: ${{ steps.check.outputs.configured }}
@@ -31,6 +32,7 @@ jobs:
     if: needs.credentials.outputs.configured == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 150
+    environment: snowflake
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}

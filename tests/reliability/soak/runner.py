@@ -62,8 +62,8 @@ class SoakRunner:
         try:
             if (
                 await self._stage("starting PostgreSQL", self._start_postgres)
-                and await self._stage("living", self._run_workload)
-                and await self._stage("settling", self._final_stages.settle)
+                and await self._stage("running the workload", self._run_workload)
+                and await self._stage("waiting for convergence", self._final_stages.settle)
                 and await self._stage("applying the remedies from conditions", self._final_stages.apply_remedies)
             ):
                 # Check before the deletion too, which permits one more DROP per object.
@@ -107,7 +107,7 @@ class SoakRunner:
             group.create_task(
                 self._repeat_while(disrupting, _POSTGRES_ACTIONS / seconds, self._postgres.perform_action)
             )
-            with self._report.stage("declaring"):
+            with self._report.stage("applying the resources"):
                 problems = await self._declare()
             if problems:
                 disrupting.cancel()

@@ -124,3 +124,13 @@ def test_grant_on_a_table_that_was_recreated_under_an_entry_needs_no_adoption() 
         step("grant", file="grant2", on=None, order="apply first", privileges=("SELECT",), then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_privilege_that_moves_to_an_entry_without_a_claim_is_not_revoked() -> None:
+    first = [("all and future", ("SELECT", "INSERT"))]
+    options = {"by_name": True, "webhook": False, "baseline": None, "first": first}
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE),
+        step("move_privilege", files=["grant1", "grant2", "grant3"], then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

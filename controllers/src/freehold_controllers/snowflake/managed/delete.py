@@ -17,10 +17,10 @@ permission still revokes the grants that it made, and keeps everything else.
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 
 from freehold.admission.permissions import uses_same_login, with_deletion_denials
@@ -28,22 +28,24 @@ from freehold.admission.subject import Subject
 from freehold.admission.validate import reference_error
 from freehold.api.annotations import FINALIZER, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
-from freehold.base.identity import Identity, is_entry
+from freehold.base.identity import Binding, Identity, Name, is_entry
 from freehold.catalog import column_renames
 from freehold.catalog.resolve import Resolved, is_namespace_denied, requester_of, resolve, resolves_to
 from freehold.claims.acquire import has_accepted
 from freehold.claims.model import CLAIM, Claim, Holder
 from freehold.claims.reverts import find_revert, is_name_owned
-from freehold.claims.rules import find_stale_claims, transfer_target
+from freehold.claims.rules import GRACE_PERIOD, find_stale_claims, transfer_target
 from freehold.claims.succession import namespace_target
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.grants.access_entries import parse_entry
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeStatus
 from freehold.snowflake.planner.decide_deletion import (
     also_revoked,
     check_children,
     check_grace_period,
+    check_overlapping_resource,
     decide_deletion,
     grace_period,
     only_disables,
@@ -193,6 +195,7 @@ async def _remove_claimed(deps: Dependencies, managed: ManagedResource, claim: C
     if _gives_up_object(inputs, decision):
         decision = await _await_successor(deps, managed, handle, inputs) or decision
     if isinstance(decision, Observe):
+        await _await_overlapping_entries(deps, managed, handle, inputs)
         rename.check_claims_moved(deps, managed, identity)
         _check_registry_untouched(deps, managed, identity)
         # Wait for children before sending any statement, so that waiting does not tie up the login they need.
@@ -289,10 +292,8 @@ async def _await_successor(
     identity = handle.spec.identity.identity
     deps.tracker.track(managed.key, Key(CLAIM.kind, "", identity.hash))
     if not deps.read_only and (period := grace_period(await deps.store.get(PROVIDER_CONFIG.path, *managed.provider))):
-        since = handle.spec.withdrawn_at or managed.object.deleted
-        if since is None:
-            await handle.update(withdrawn_at=(since := deps.now))
-        if waiting := check_grace_period(inputs, since + period, deps.now):
+        end = await _removed_at(deps, managed, handle) + period
+        if waiting := check_grace_period(inputs, end, deps.now):
             # The claim was read before it was tracked, so no event reports a successor that took it in between.
             current = await deps.store.read(identity.hash)
             is_held = current is not None and current.spec.holder.is_same(managed.holder)
@@ -311,6 +312,52 @@ async def _await_successor(
             if successor and await _reverts_rename(deps, managed, successor, identity):
                 return await _transfer_to(deps, managed, successor, identity)
     return None
+
+
+async def _removed_at(deps: Dependencies, managed: ManagedResource, handle: ClaimHandle) -> datetime:
+    """Return when the resource was deleted or the binding left its spec. The first call records the latter."""
+    since = handle.spec.withdrawn_at or managed.object.deleted
+    if since is None:
+        await handle.update(withdrawn_at=(since := deps.now))
+    return since
+
+
+async def _await_overlapping_entries(
+    deps: Dependencies, managed: ManagedResource, handle: ClaimHandle, inputs: ReconcileInput
+) -> None:
+    """Raise `ReconcileError` while another RoleAccess of the namespace has yet to apply an entry that may overlap.
+
+    Unlike a successor, such an entry has another identity and cannot take the claim. It may never be applied, so the
+    wait is limited.
+    """
+    identity = handle.spec.identity.identity
+    if deps.read_only or handle.spec.dropping or (entry := parse_entry(identity.name)) is None:
+        return
+    for key in deps.unready.find(managed.kind.name, managed.object.namespace):
+        cached = deps.reflectors[key.kind].store.get((key.namespace, key.name))
+        if key == managed.key or cached is None or cached.spec.get("paused"):
+            continue
+        for name in await _resolve_names(deps, managed, cached):
+            if (other := parse_entry(name)) is None or not entry.may_overlap(other):
+                continue
+            claim_name = replace(identity, name=name).hash
+            if (claim := deps.reflectors[CLAIM.kind].store.get(("", claim_name))) and "ownership" in claim.spec:
+                continue
+            deps.tracker.track(managed.key, key)
+            deps.tracker.track(managed.key, Key(CLAIM.kind, "", claim_name))
+            end = await _removed_at(deps, managed, handle) + GRACE_PERIOD
+            raise_if_blocked(check_overlapping_resource(inputs, key, end, deps.now))
+            return
+
+
+async def _resolve_names(deps: Dependencies, managed: ManagedResource, other: Object) -> Sequence[Name | Binding]:
+    """Return the names that another resource of the same kind declares, or none if they cannot be resolved yet."""
+    kind = managed.kind
+    try:
+        resolved = await resolve(kind, other.namespace, other.parsed(kind.spec), deps.getter_for(managed.key))
+    except (ValueError, ReconcileError):
+        return ()
+    return resolved.names if isinstance(resolved, Resolved) else ()
 
 
 async def _transfer_to(
@@ -378,11 +425,7 @@ async def _as_successor(deps: Dependencies, managed: ManagedResource, key: Key, 
     if is_entry(identity.name) and cached.deleting:
         # Resolving hundreds of terminating resources for each of their entries would take minutes.
         return None
-    try:
-        resolved = await resolve(kind, key.namespace, cached.parsed(kind.spec), deps.getter_for(managed.key))
-    except (ValueError, ReconcileError):
-        return None
-    declared = [replace(identity, name=name) for name in resolved.names] if isinstance(resolved, Resolved) else []
+    declared = [replace(identity, name=name) for name in await _resolve_names(deps, managed, cached)]
     if declared and (previous := cached.spec.get("previousName")):
         declared.append(declared[0].with_name(previous))
     if identity.hash not in (each.hash for each in declared):

@@ -39,7 +39,6 @@ from freehold.snowflake.kinds.grants.access_entries import (
     Entry,
     Inventory,
     Selector,
-    granted_role,
     is_within,
     parse_entry,
 )
@@ -298,9 +297,7 @@ def gives_to_new_objects(other: Overlap, entry: Entry) -> bool:
 def _may_overlap(entry: Entry, other: Overlap) -> bool:
     """Return True if an entry and another claim of its grantee may mean the same grant."""
     if other.entry:
-        own, others = ({name for e in each.selectors for name in e.shown_privileges} for each in (entry, other.entry))
-        role = granted_role(entry.binding)
-        return role == granted_role(other.binding) and (role is not None or not own.isdisjoint(others))
+        return entry.may_overlap(other.entry)
     if gives_to_new_objects(other, entry):
         return True
     if bulk := other.scope:

@@ -19,7 +19,7 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import unquote
 from freehold.base.text import format_names, pluralize
 from freehold.claims.model import ClaimSpec
-from freehold.kube.objects import Object
+from freehold.kube.objects import Key, Object
 from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, has_grant_option
@@ -387,6 +387,16 @@ def check_grace_period(subject: ReconcileInput, end: datetime, now: datetime) ->
     message = (
         f"Waiting until {end:%Y-%m-%dT%H:%M:%SZ} in case another resource takes over {subject}. See the "
         "ProviderConfig's deletion.gracePeriod."
+    )
+    return Blocked(Reason.GRACE_PERIOD, message, retry_after=end - now, suppress_event=True)
+
+
+def check_overlapping_resource(subject: ReconcileInput, other: Key, end: datetime, now: datetime) -> Blocked | None:
+    """Wait until `end` for a resource that may give the same access. Both times are on the API server's clock."""
+    if now >= end:
+        return None
+    message = (
+        f"Waiting until {other} is applied, at most until {end:%Y-%m-%dT%H:%M:%SZ}, because it may also give {subject}."
     )
     return Blocked(Reason.GRACE_PERIOD, message, retry_after=end - now, suppress_event=True)
 

@@ -261,6 +261,13 @@ class Entry:
         """Return True if the entry means an existing grant."""
         return any(each.includes(grant, inventory) for each in self.selectors)
 
+    def may_overlap(self, other: Entry) -> bool:
+        """Return True if two entries may mean the same grant. Names are not compared, because objects get renamed."""
+        if self.grantee != other.grantee or (role := granted_role(self.binding)) != granted_role(other.binding):
+            return False
+        own, others = ({name for e in each.selectors for name in e.shown_privileges} for each in (self, other))
+        return role is not None or not own.isdisjoint(others)
+
     @cached_property
     def renamable_depths(self) -> tuple[int, ...]:
         """The name lengths of the objects that can leave the pattern by a rename that keeps them in their database."""

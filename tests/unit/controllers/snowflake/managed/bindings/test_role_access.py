@@ -8,6 +8,8 @@ from typing import Any
 import pytest
 
 from freehold.catalog.resolve import resolve_holder
+from freehold.claims.model import CLAIM
+from freehold.claims.rules import GRACE_PERIOD
 from freehold.claims.store import ClaimStore
 from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
@@ -231,6 +233,47 @@ async def test_removal_waits_for_the_grace_period(rig: AccessRig) -> None:
     rig.apply_provider_config(deletion={"gracePeriod": "15s"})
     assert await rig.reconcile(rig.access({})) == []
     assert rig.sync_error(key).startswith("GracePeriod")
+
+
+@pytest.fixture
+async def writer(rig: AccessRig) -> Key:
+    """A RoleAccess that can write to D.S, with a controller that has caches."""
+    rig.cached_kinds = ("RoleAccess", CLAIM.kind)
+    return await rig.synced({"schemas": [{"name": "D.S", "level": "Write"}]})
+
+
+@pytest.mark.parametrize("deleted", [False, True])
+async def test_access_that_moves_to_another_entry_is_not_interrupted(
+    rig: AccessRig, writer: Key, deleted: bool
+) -> None:
+    other = rig.access(READS_S, "other")
+    if deleted:
+        rig.stored(writer)["metadata"]["deletionTimestamp"] = rig.kube.clock.isoformat()
+    else:
+        rig.access({})
+    assert await rig.reconcile(writer) == []
+    assert rig.sync_error(writer).startswith("GracePeriod: Waiting until RoleAccess n/other is applied")
+    await rig.reconcile(other)
+    await rig.reconcile(writer)
+    assert rig.grants() == S_READ
+
+
+async def test_resource_that_is_never_applied_delays_a_removal_for_a_limited_time(rig: AccessRig, writer: Key) -> None:
+    rig.access(READS_S, "other")
+    assert await rig.reconcile(rig.access({})) == []
+    rig.kube.clock += GRACE_PERIOD
+    await rig.reconcile(writer)
+    assert rig.grants() == set()
+
+
+@pytest.mark.usefixtures("writer")
+@pytest.mark.parametrize(
+    "spec", [{"roleName": "OTHER", **READS_S}, {"memberOf": ["OTHER"]}, {"paused": True, **READS_S}]
+)
+async def test_removal_does_not_wait_for_a_resource_that_will_not_give_the_access(rig: AccessRig, spec: Any) -> None:
+    rig.access(spec, "other")
+    await rig.synced({})
+    assert rig.grants() == set()
 
 
 @pytest.mark.parametrize(("policies", "left"), [({}, {"SELECT D.S.A", "USAGE D"}), (ADOPT, set())])

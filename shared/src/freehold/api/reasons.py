@@ -32,7 +32,8 @@ class Reason(StrEnum):
     """A privilege was removed from the spec, but is not revoked yet. Remedy: Fix the cause in the message."""
     GRACE_PERIOD = "GracePeriod"
     """An object or grant is about to be removed, unless another resource takes it over first. Or a new resource may
-    revert a rename. Remedy: Wait for the ProviderConfig's `deletion.gracePeriod`."""
+    revert a rename. Remedy: Wait until the time in the message. The ProviderConfig's `deletion.gracePeriod` sets
+    the usual wait."""
     ADOPTED = "Adopted"
     """An existing object was adopted."""
     UPDATED = "Updated"

@@ -17,7 +17,7 @@ permission still revokes the grants that it made, and keeps everything else.
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -28,7 +28,7 @@ from freehold.admission.subject import Subject
 from freehold.admission.validate import reference_error
 from freehold.api.annotations import FINALIZER, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
-from freehold.base.identity import Binding, Identity, Name, is_entry
+from freehold.base.identity import Identity, is_entry
 from freehold.catalog import column_renames
 from freehold.catalog.resolve import Resolved, is_namespace_denied, requester_of, resolve, resolves_to
 from freehold.claims.acquire import has_accepted
@@ -333,31 +333,34 @@ async def _await_overlapping_entries(
     identity = handle.spec.identity.identity
     if deps.read_only or handle.spec.dropping or (entry := parse_entry(identity.name)) is None:
         return
+    claims = deps.reflectors[CLAIM.kind].store
     for key in deps.unready.find(managed.kind.name, managed.object.namespace):
         cached = deps.reflectors[key.kind].store.get((key.namespace, key.name))
-        if key == managed.key or cached is None or cached.spec.get("paused"):
+        if key == managed.key or cached is None or not (resolved := await _resolve(deps, managed, cached)):
             continue
-        for name in await _resolve_names(deps, managed, cached):
-            if (other := parse_entry(name)) is None or not entry.may_overlap(other):
+        spec = cached.parsed(managed.kind.spec)
+        if spec.paused or spec.management_policies.observe_only:
+            continue
+        for each in resolved.identities or ():
+            other = parse_entry(each.name)
+            if each.account != identity.account or other is None or not entry.may_overlap(other):
                 continue
-            claim_name = replace(identity, name=name).hash
-            if (claim := deps.reflectors[CLAIM.kind].store.get(("", claim_name))) and "ownership" in claim.spec:
-                continue
-            deps.tracker.track(managed.key, key)
-            deps.tracker.track(managed.key, Key(CLAIM.kind, "", claim_name))
-            end = await _removed_at(deps, managed, handle) + GRACE_PERIOD
-            raise_if_blocked(check_overlapping_resource(inputs, key, end, deps.now))
-            return
+            if (claim := claims.get(("", each.hash))) is None or "ownership" not in claim.spec:
+                deps.tracker.track(managed.key, key)
+                deps.tracker.track(managed.key, Key(CLAIM.kind, "", each.hash))
+                end = await _removed_at(deps, managed, handle) + GRACE_PERIOD
+                raise_if_blocked(check_overlapping_resource(inputs, key, end, deps.now))
+                return
 
 
-async def _resolve_names(deps: Dependencies, managed: ManagedResource, other: Object) -> Sequence[Name | Binding]:
-    """Return the names that another resource of the same kind declares, or none if they cannot be resolved yet."""
+async def _resolve(deps: Dependencies, managed: ManagedResource, other: Object) -> Resolved | None:
+    """Resolve another resource of the same kind. Return None if it is invalid or a reference is missing."""
     kind = managed.kind
     try:
         resolved = await resolve(kind, other.namespace, other.parsed(kind.spec), deps.getter_for(managed.key))
     except (ValueError, ReconcileError):
-        return ()
-    return resolved.names if isinstance(resolved, Resolved) else ()
+        return None
+    return resolved if isinstance(resolved, Resolved) else None
 
 
 async def _transfer_to(
@@ -425,7 +428,8 @@ async def _as_successor(deps: Dependencies, managed: ManagedResource, key: Key, 
     if is_entry(identity.name) and cached.deleting:
         # Resolving hundreds of terminating resources for each of their entries would take minutes.
         return None
-    declared = [replace(identity, name=name) for name in await _resolve_names(deps, managed, cached)]
+    resolved = await _resolve(deps, managed, cached)
+    declared = [replace(identity, name=name) for name in resolved.names] if resolved else []
     if declared and (previous := cached.spec.get("previousName")):
         declared.append(declared[0].with_name(previous))
     if identity.hash not in (each.hash for each in declared):

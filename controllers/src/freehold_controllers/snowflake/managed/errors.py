@@ -141,8 +141,8 @@ async def run_all(operations: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
 def merge_failures(failures: Sequence[ReconcileError | SnowflakeError]) -> ReconcileError | SnowflakeError:
     """Return the failure to report, with the plans of all failures combined.
 
-    Unfinished work comes first, so that it continues. Then comes the first real error, and then the first ReadOnly
-    result, preferring one with a plan.
+    The first real error is preferred, because failing operations can use up every slice of the unfinished work. Then
+    comes the first wait, unfinished work or ReadOnly result with a plan.
     """
     first = min(failures, key=_failure_rank)
     plan = tuple(each for failure in failures if isinstance(failure, ReconcileError) for each in failure.plan)
@@ -152,8 +152,6 @@ def merge_failures(failures: Sequence[ReconcileError | SnowflakeError]) -> Recon
 def _failure_rank(failure: ReconcileError | SnowflakeError) -> int:
     if isinstance(failure, ReconcileError) and failure.retry_after:
         return 1
-    if isinstance(failure, ReconcileError) and failure.reason is Reason.IN_PROGRESS:
-        return -1
     if not isinstance(failure, ReconcileError) or failure.reason is not Reason.READ_ONLY:
         return 0
     return 1 if failure.plan else 2

@@ -32,7 +32,7 @@ from freehold.base.text import format_names
 from freehold.catalog import column_renames
 from freehold.catalog.named_objects import tracked_after_renames
 from freehold.catalog.reservations import Reserved, Wanted
-from freehold.claims.model import CLAIM, ClaimSpec, Holder
+from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -164,6 +164,7 @@ class ReconcileContext:
         non_converging_hash: Hash of a spec that earlier updates failed to converge to.
         observed_deep: True once the reconcile has made a deep observation.
         removal_attempted: True once the reconcile has reached the step that revokes removed privileges.
+        removal_waits: The time until each removal that is waiting can continue.
         until_next_period: Time until a field of `AlterOptions.periods` must be sent again, or None.
         reserved: The result of acquiring the reservations.
         reads: The dependencies that the reconcile has read.
@@ -178,6 +179,7 @@ class ReconcileContext:
     non_converging_hash: str | None
     observed_deep: bool = False
     removal_attempted: bool = False
+    removal_waits: list[timedelta] = field(default_factory=list)
     until_next_period: timedelta | None = None
     reserved: Reserved = field(default_factory=Reserved)
     reads: dict[Key, Object | None] = field(default_factory=dict)
@@ -260,12 +262,12 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         # An entry whose object is about to be renamed only looks as if it were removed.
         respelled = blocked.reason is Reason.RENAMING and "privileges" not in resource.spec
         if not ctx.removal_attempted and blocked.reason is not Reason.RECONCILE_PAUSED and not respelled:
-            cause = await removed.revoke_removed(deps, resource, remove_claimed)
+            cause = await removed.revoke_removed(deps, resource, partial(_remove_stale, ctx))
         if remaining := await removed.find_removed(deps, resource):
             ctx.writer.report_pending_revokes(
                 [each.spec.identity.fqn for each in remaining], (cause or blocked).message
             )
-        return removed.with_retry(blocked, cause) if remaining else blocked
+        return removed.with_retry(blocked, cause, ctx.removal_waits) if remaining else blocked
 
     async def _run(self, resource: Object, ctx: ReconcileContext) -> ReconcileOutcome:
         with (
@@ -380,7 +382,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
     if scopes := _held_scopes([each for each in held.handles if not is_skipped(deps, managed, each.spec)], client_for):
         operations.append(partial(ScopeReconciler(deps, managed, ctx.cached, scopes).reconcile, ctx.not_before))
     # Revoke stale bindings after adding the new ones, so that access is never interrupted.
-    operations += [partial(remove_claimed, deps, managed, each) for each in held.stale]
+    operations += [partial(_remove_stale, ctx, managed, each) for each in held.stale]
     ctx.removal_attempted = True
     progress = f"{writer}: checked {expanded.total - expanded.remaining} of {expanded.total} objects"
     with deps.work.of(managed.object).batch(expanded.claims, expanded.remaining, progress):
@@ -408,6 +410,16 @@ async def reconcile(ctx: ReconcileContext) -> None:
     await writer.report_success(managed.spec, login, reported)
     # The status no longer tracks the removed fields, so they have been reset.
     await release_reservations(deps, managed, wanted, ctx.cached)
+
+
+async def _remove_stale(ctx: ReconcileContext, managed: ManagedResource, claim: Claim) -> None:
+    """Remove a binding that has left the spec. A wait is recorded, because another failure may be reported instead."""
+    try:
+        await remove_claimed(ctx.deps, managed, claim)
+    except ReconcileError as error:
+        if error.retry_after is not None:
+            ctx.removal_waits.append(error.retry_after)
+        raise
 
 
 async def _confirm_declared(deps: Dependencies, managed: ManagedResource, handles: Sequence[ClaimHandle]) -> None:

@@ -5,8 +5,9 @@ Their removal depends only on the claims and the list of privileges, so no other
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 
 from freehold.api.reasons import RETRYABLE, Blocked
@@ -39,14 +40,14 @@ async def find_removed(deps: Dependencies, resource: Object) -> list[Claim]:
 
 
 async def revoke_removed(
-    deps: Dependencies, resource: Object, remove: Callable[[Dependencies, ManagedResource, Claim], Awaitable[None]]
+    deps: Dependencies, resource: Object, remove: Callable[[ManagedResource, Claim], Awaitable[None]]
 ) -> Blocked | None:
     """Call `remove` for each removed privilege. Return the reason that one remains, or None."""
     if not (claims := await find_removed(deps, resource)):
         return None
     try:
         managed = ManagedResource.parse(resource, KINDS[resource.kind], for_removal=True)
-        await run_all([partial(remove, deps, managed, each) for each in claims])
+        await run_all([partial(remove, managed, each) for each in claims])
     except ReconcileError as error:
         return error
     except (SnowflakeError, ConfigurationError) as error:
@@ -54,9 +55,11 @@ async def revoke_removed(
     return None
 
 
-def with_retry(blocked: Blocked, cause: Blocked | None) -> Blocked:
-    """Return the failure of a reconcile, retried as soon as `cause`, the reason that a removal has failed, allows."""
-    if cause is None:
-        return blocked
-    retryable = blocked.retryable or cause.retryable or cause.reason in RETRYABLE
-    return replace(blocked, retry_after=cause.retry_after or blocked.retry_after, retryable=retryable)
+def with_retry(blocked: Blocked, cause: Blocked | None, waits: Iterable[timedelta]) -> Blocked:
+    """Return the failure of a reconcile, retried as soon as a removal can continue.
+
+    `cause` is the reason that a removal has failed, and `waits` has the time that each waiting one needs.
+    """
+    delays = [each for each in (blocked.retry_after, *waits) if each is not None]
+    retryable = blocked.retryable or (cause is not None and (cause.retryable or cause.reason in RETRYABLE))
+    return replace(blocked, retry_after=min(delays, default=None), retryable=retryable)

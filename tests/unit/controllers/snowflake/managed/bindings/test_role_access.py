@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -16,7 +17,10 @@ from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer import role_access
 from freehold.snowflake.observer.scope_grants import read_overlaps
+from freehold_controllers.runtime.worker import RetryAfter
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.fakes.estate import Estate, crashed_estates
+from tests.harness.fakes.reconciler import build_dependencies
 from tests.reliability.model.resync.controller import started
 
 GRANT = "GrantPrivilegesToAccountRole"
@@ -235,6 +239,21 @@ async def test_removal_waits_for_the_grace_period(rig: AccessRig) -> None:
     assert rig.sync_error(key).startswith("GracePeriod")
 
 
+async def test_removal_continues_after_the_grace_period_although_another_entry_is_stalled() -> None:
+    rig = AccessRig(manages_grants=False)
+    rig.sql("GRANT OWNERSHIP ON TABLE D.S.B TO ROLE OTHER")
+    rig.sql("GRANT REFERENCES ON TABLE D.S.B TO ROLE R")
+    await rig.reconcile(rig.access({**READS_S, "warehouses": [{"name": "W", "level": "Operate"}]}))
+    rig.apply_provider_config(deletion={"gracePeriod": "15s"})
+    key = rig.access(READS_S)
+    async with rig.client() as client:
+        deps = build_dependencies(rig.kube, client, lambda: 0.0, rig.events)
+        for each in rig.claims:
+            deps.claim_index.on_change(None, each)
+        assert await ManagedReconciler(deps)(key) == RetryAfter(timedelta(seconds=15))
+    assert rig.sync_error(key).startswith("GrantNotExecuted")
+
+
 @pytest.fixture
 async def writer(rig: AccessRig) -> Key:
     """A RoleAccess that can write to D.S, with a controller that has caches."""
@@ -268,7 +287,13 @@ async def test_resource_that_is_never_applied_delays_a_removal_for_a_limited_tim
 
 @pytest.mark.usefixtures("writer")
 @pytest.mark.parametrize(
-    "spec", [{"roleName": "OTHER", **READS_S}, {"memberOf": ["OTHER"]}, {"paused": True, **READS_S}]
+    "spec",
+    [
+        {"roleName": "OTHER", **READS_S},
+        {"memberOf": ["OTHER"]},
+        {"paused": True, **READS_S},
+        {"managementPolicies": {"observeOnly": True}, **READS_S},
+    ],
 )
 async def test_removal_does_not_wait_for_a_resource_that_will_not_give_the_access(rig: AccessRig, spec: Any) -> None:
     rig.access(spec, "other")

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from enum import Enum, auto
 
+from freehold.api.reasons import Reason
 from freehold.kube.objects import Object
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.account import Access, Snapshot
@@ -20,6 +21,7 @@ from tests.reliability.model.estate.resources import (
     is_ready,
     listed_privileges,
     privileges_of,
+    ready_condition,
     references,
 )
 
@@ -98,6 +100,8 @@ class AccessInvariant:
             moved = (other.namespace, target_of(other.key)) == (sender.namespace, target_of(sender.key))
             # A resource that refers to a terminating one cannot be applied, so it must not keep the access.
             moved &= set(references(other).values()) <= {each.key for each in request.others}
+            # Neither can one that is still bound to another object.
+            moved &= (ready := ready_condition(other)) is None or ready.reason != Reason.IDENTITY_CHANGED
             assert request.resumed or not moved, f"{write} revokes a grant that has moved to {other.key}"
 
     def on_neighbor_change(self, change: str, before: Snapshot, after: Snapshot) -> None:

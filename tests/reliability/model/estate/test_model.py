@@ -134,3 +134,19 @@ def test_privilege_that_moves_to_an_entry_without_a_claim_is_not_revoked() -> No
         step("move_privilege", files=["grant1", "grant2", "grant3"], then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_grant_is_revoked_although_a_resource_that_is_bound_to_another_table_declares_it() -> None:
+    first = [("all and future", ("SELECT", "INSERT")), ("neighbor's table", ("INSERT",))]
+    options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
+    changed, concurrent = ("changed", 0, None), ("concurrent", 0, None)
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE),
+        step("remove_and_restore", file=None, first=SETTLE, renamed=33, resource="b", then=concurrent),
+        step("move_privilege", files=["grant3", "grant2", "grant1"], then=changed),
+        step("rename", files=[10, 5], steps=1, complete=True, then=concurrent),
+        step("move_privilege", files=["grant3", "grant1", "grant2"], then=("idle", 0, None)),
+        step("remove_and_restore", file=50, first=changed, renamed=10, resource="a", then=SETTLE),
+        step("move_privilege", files=["grant1", "grant2", "grant3"], then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

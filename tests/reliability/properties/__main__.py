@@ -46,7 +46,9 @@ async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool
         for kind in kinds:
             record, fields = records[kind.name], list(spec_node(kind.name).fields)
             await record.run(env, kind, f"{seed}/{kind.name}/{number}", [fields[number % len(fields)]])
-            await plans.run(env, kind, f"{seed}/plan/{kind.name}/{number}", fields[number % 3 :: number % 5 + 1])
+            await plans.run(
+                env, kind, f"{seed}/plan/{kind.name}/{number}", fields[number % 3 :: number % 5 + 1] or fields
+            )
             if kind in IMPORTED_KINDS:
                 await trips.run_random(env, kind, f"{seed}/import/{kind.name}/{number}", fields[number % 2 :: 2])
             for pair in range(_PAIRS):

@@ -654,6 +654,8 @@ imports:
     - 'IcebergTable: Snowflake does not return metadataFilePath'
   the name is invalid, and was not checked because a reference gave it:
     - 'Service: .*Snowpark Container Services does not support the name'
+  the value is inherited, so it was not set on the object:
+    - ProcedureSQL.autoEventLogging is omitted in .*'autoEventLogging'. 'OFF'
   the value is the default, given the other fields:
     - MaskingPolicy.returnDataType is omitted
     - Service.minReadyInstances is omitted

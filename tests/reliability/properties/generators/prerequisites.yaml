@@ -661,3 +661,4 @@ imports:
     - Service.minReadyInstances is omitted
     - MaskingPolicyApplication.usingColumns is omitted in .*'usingColumns'. \['[^']*'\]
     - IcebergTable.catalog is omitted in .*'MANAGED'
+    - Warehouse.warehouseSize is omitted in (?!.*'warehouseType'. '(?!STANDARD')).*'warehouseSize'. 'XSMALL'

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Any
 
-from freehold.base.identifiers import needs_quotes, quote, unquote
+from freehold.base.identifiers import MAX_LENGTH, needs_quotes, quote, unquote
 from freehold.snowflake.sql import datatypes, lexer
 
 ExactNames = Callable[[str], Collection[str]]
@@ -77,7 +77,9 @@ def described_arguments(signature: str) -> list[dict[str, str]]:
         end = _end_of_type(text, space) if space > start else space
         if space > start and (type_ := datatypes.parse_observed(text[space:end])).known:
             name = unquote(text[start:space])
-            arguments.append({"name": quote(name) if needs_quotes(name) else name, "type": type_.short})
+            # Quotes count towards the limit of the field. Without them, `with_exact_names` decides the case.
+            is_quoted = needs_quotes(name) and len(quote(name)) <= MAX_LENGTH
+            arguments.append({"name": quote(name) if is_quoted else name, "type": type_.short})
             start = end + len(", ")
     if start < len(text):
         raise ValueError("the signature is not recognized")

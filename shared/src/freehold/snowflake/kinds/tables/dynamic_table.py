@@ -9,12 +9,14 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from itertools import pairwise
 from typing import Annotated, Any, Literal
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
+from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse, StorageLifecyclePolicyUse
@@ -284,8 +286,30 @@ class DynamicTableSpec(RenamableSpec, InSchemaSpec):
 _SCHEDULER_DISABLED = "(has(self.scheduler) && self.scheduler == 'DISABLE')"
 
 
+def _selected_name(item: Sequence[str]) -> str | None:
+    """Return the name of an item of a select list, or None unless it is a column or has an alias after AS."""
+    is_column = len(item) % 2 == 1 and all(each == "." for each in item[1::2]) and item[-1] != "*"
+    return unquote(item[-1]) if is_column or "AS" in item[-2:-1] else None
+
+
+def _selected_names(query: str) -> list[str | None]:
+    """Return the column names of a query as far as its text shows them."""
+    try:
+        tokens = lexer.tokenize(query)
+    except lexer.InvalidBody:
+        return []
+    start = next(tokens.find_outside_brackets("SELECT"), len(tokens.texts))
+    start += tokens.at(start + 1) in ("ALL", "DISTINCT")
+    end = next(tokens.find_outside_brackets("FROM"), start)
+    commas = (each for each in tokens.find_outside_brackets(",") if start < each < end)
+    return [_selected_name(tokens.texts[left + 1 : right]) for left, right in pairwise((start, *commas, end))]
+
+
 def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
     mode = {"refreshMode": None} if _has_automatic_mode(observation) else {}
+    # Snowflake rewrites the header of the statement, so only the query can show that a column list is redundant.
+    if [each["name"] for each in values.get("columns", ())] != _selected_names(values.get("query", "")):
+        return mode
     return {**_view_columns.imported_columns(observation, values), **mode}
 
 

@@ -487,7 +487,7 @@ class AlterOptions(Part, Generic[S_contra]):
         discriminator: The field that determines which other fields are allowed. If it changes, fields are reset before
             it and set after it.
         inapplicable: Returns the fields that an object with this spec does not have. Snowflake removes them itself and
-            rejects their reset.
+            rejects their reset. Also returns a field whose reset would undo another field of the spec.
         needs_create_or_alter: Returns True if only CREATE OR ALTER corrects a diff of a field that ALTER can otherwise
             change. It receives the spec and the diff.
         rewrite: Reorders or replaces the planned steps. It receives the object, its observation, the diffs and the

@@ -75,6 +75,7 @@ class Reset:
         null: SET the property to NULL, because it does not support UNSET.
         keep: Keep the current value and stop managing it.
         from_spec: Computes the value from the spec, if it depends on other fields.
+        skip_if_equal: Send nothing if the object already has the value to SET.
         ignored_error: Error returned if there is nothing to reset. The field must use a separate statement.
     """
 
@@ -82,6 +83,7 @@ class Reset:
     null: bool = False
     keep: bool = False
     from_spec: Callable[[Any], Any] | None = None
+    skip_if_equal: bool = False
     ignored_error: IgnoredError | None = None
 
     def value_for(self, spec: Any) -> Any:
@@ -361,7 +363,7 @@ class Property:
             An observed field is also sent if it is unset, and skipped if it already matches.
         ignored_error: Error returned if the object already has the value. The field must use a separate statement.
         shared: Others may also set the field, such as a resource that attaches a policy to a column. The current value
-            is replaced or removed only if this resource applied it.
+            is replaced or removed only if this resource applied it. Other arguments of the declared value are replaced.
         immutable: A CEL rule rejects every change.
         incremental: `alter` adds and removes items, so it needs the current value to remove any.
         inherit_only: Value of a parameter that is not set on the object while the object inherits it.

@@ -204,7 +204,7 @@ def diff_fields(
         elif (
             field.name in tracked
             and field.name not in kind.alter.inapplicable(spec)
-            and _needs_reset(field, observed, tracked)
+            and _needs_reset(field, spec, observed, tracked)
         ):
             diffs.append(
                 FieldDiff("", None, observed, prop.change_between(observed, prop.effective_value(None)), field=field)
@@ -242,8 +242,10 @@ def unobservable_fields(
     )
 
 
-def _needs_reset(field: SpecField, observed: Any, tracked: Collection[str]) -> bool:
+def _needs_reset(field: SpecField, spec: SnowflakeSpec, observed: Any, tracked: Collection[str]) -> bool:
     prop = field.property
+    if prop.reset.skip_if_equal and observed == prop.canonical(prop.reset.value_for(spec)):
+        return False
     # UNSET also clears a value that equals the default, but CREATE OR ALTER would change nothing.
     is_default = (
         prop.change is Change.CREATE_OR_ALTER and prop.server_default is not None and observed == prop.server_default
@@ -259,7 +261,13 @@ def _has_foreign_value(field: SpecField, observed: Any, tracked: Collection[str]
 
 
 def _report_only_if_foreign(diff: FieldDiff, tracked: Collection[str]) -> FieldDiff:
-    if not _has_foreign_value(diff.field, diff.observed, tracked):
+    field = diff.field
+    if not field.property.shared:
+        return diff
+    # The declared value is tracked from the first update on. If it counted as foreign until then, its other parts,
+    # such as an entity key, would be changed in a second pass that no plan shows.
+    declared = tracked_value_name(field.name, field.property, diff.desired)
+    if not _has_foreign_value(field, diff.observed, {*tracked, declared}):
         return diff
     return replace(diff, change=Change.REPORT_ONLY, remedy=FOREIGN_VALUE_REMEDY)
 

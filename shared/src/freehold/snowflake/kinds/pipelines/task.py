@@ -95,7 +95,9 @@ def _check_interval(text: str) -> None:
 
 
 _RESET_OVERLAP_POLICY = Reset(
-    "NO_OVERLAP", from_spec=lambda spec: "ALLOW_CHILD_OVERLAP" if spec.allow_overlapping_execution else "NO_OVERLAP"
+    "NO_OVERLAP",
+    from_spec=lambda spec: "ALLOW_CHILD_OVERLAP" if spec.allow_overlapping_execution else "NO_OVERLAP",
+    skip_if_equal=True,
 )
 """Reset for overlapPolicy. It follows allowOverlappingExecution, because both set the same Snowflake property."""
 
@@ -294,7 +296,11 @@ TASK = ObjectKind(
         compared={"state", "last_suspended_reason"},
     ),
     create=CreateOptions(initial_row={"state": "suspended"}),
-    alter=AlterOptions(rewrite=order_steps),
+    alter=AlterOptions(
+        # UNSET of the legacy field would also reset the declared policy.
+        inapplicable=lambda spec: ("allowOverlappingExecution",) if spec.overlap_policy else (),
+        rewrite=order_steps,
+    ),
     suspension=SUSPENSION,
     rules=(
         *IN_SCHEMA_RULES,

@@ -120,18 +120,17 @@ def _diff_policy(
     desired: AttachedPolicy | None,
     observed: AttachedPolicy | Unknown | None,
 ) -> Iterator[ItemDiff]:
-    """Compare one policy. FORCE replaces it atomically. Foreign policies are not replaced."""
+    """Compare one policy. FORCE replaces it atomically. Foreign policies are not replaced.
+
+    The declared policy is never foreign, even with other arguments, because it is tracked from the first update on.
+    """
     if isinstance(observed, Unknown):
         return
     current = str(observed) if observed else None
     if desired is None:
         if observed and pair.was_policy_applied(attribute, observed):
             yield pair.alter_diff(attribute, None, current, sql.keywords(f"UNSET {sql_type}"), alone=True)
-    elif (
-        observed
-        and not column_policies.is_same_policy(desired, observed)
-        and not pair.was_policy_applied(attribute, observed)
-    ):
+    elif observed and observed.parts != desired.parts and not pair.was_policy_applied(attribute, observed):
         yield pair.unalterable_diff(attribute, str(desired), current, Change.REPORT_ONLY, FOREIGN_VALUE_REMEDY)
     elif not column_policies.is_same_policy(desired, observed):
         policy = policy_clause(sql_type, pair.column.name, desired)

@@ -11,6 +11,7 @@ from freehold.snowflake.kinds.pipelines.task import TASK
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.statements import build_alter
 from freehold.snowflake.planner.validation import validate_spec
 
 SPEC = {"databaseName": "D", "schemaName": "S", "name": "T", "sqlStatement": "SELECT 1"}
@@ -58,6 +59,33 @@ def test_task_suspended_by_errors_is_resumed_only_on_request(
     row = {**CHILD, "state": "suspended", "definition": "SELECT 1", "last_suspended_reason": reason}
     diffs = diff.diff_fields(TASK, spec, Observation(row), {"suspend"})
     assert [each.change for each in diffs] == ([change] if change else [])
+
+
+@pytest.mark.parametrize(
+    ("observed", "declared", "assignments"),
+    [
+        ("ALLOW_CHILD_OVERLAP", "ALLOW_CHILD_OVERLAP", None),
+        ("ALLOW_CHILD_OVERLAP", "NO_OVERLAP", "OVERLAP_POLICY = NO_OVERLAP"),
+        ("ALLOW_CHILD_OVERLAP", "ALLOW_ALL_OVERLAP", "OVERLAP_POLICY = ALLOW_ALL_OVERLAP"),
+        ("NO_OVERLAP", "NO_OVERLAP", None),
+        ("ALLOW_CHILD_OVERLAP", True, None),
+        ("NO_OVERLAP", False, None),
+        ("ALLOW_ALL_OVERLAP", False, "OVERLAP_POLICY = NO_OVERLAP"),
+        ("ALLOW_ALL_OVERLAP", True, "ALLOW_OVERLAPPING_EXECUTION = TRUE, OVERLAP_POLICY = ALLOW_CHILD_OVERLAP"),
+    ],
+)
+def test_replacing_one_overlap_field_with_the_other_sets_only_a_different_policy(
+    observed: str, declared: str | bool, assignments: str | None
+) -> None:
+    field = "allowOverlappingExecution" if isinstance(declared, bool) else "overlapPolicy"
+    spec = TASK.spec.model_validate({**SPEC, field: declared})
+    row = {"name": "T", "state": "suspended", "predecessors": "[]", "definition": "SELECT 1"}
+    row |= {"overlap_policy": observed, "allow_overlapping_execution": str(observed == "ALLOW_CHILD_OVERLAP").lower()}
+    observation = Observation(row)
+    diffs = diff.diff_fields(TASK, spec, observation, {"allowOverlappingExecution", "overlapPolicy"})
+    steps = build_alter(TASK, Target("TASK", ("D", "S", "T")), spec, observation, diffs)
+    expected = [f'ALTER TASK "D"."S"."T" SET {assignments}'] if assignments else []
+    assert [each.statement.text for each in steps] == expected
 
 
 @pytest.mark.parametrize(

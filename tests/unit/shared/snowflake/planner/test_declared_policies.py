@@ -31,5 +31,5 @@ def test_untracked_policy_is_altered_only_if_it_is_the_declared_one(
     policy = {"policy_db": "D", "policy_schema": "S", "policy_name": attached, "policy_kind": policy_kind}
     columns = [{"name": each, "type": "NUMBER(38,0)", "null?": "Y"} for each in "AB"]
     references = [{**policy, "ref_column_name": column, "ref_arg_column_names": '[ "A" ]' if column else None}]
-    observation = Observation({"name": "T"}, details={"columns": columns, "policies": references})
+    observation = Observation({"name": "T"}, details={"columns": tuple(columns), "policies": tuple(references)})
     assert [each.change for each in diff.diff_fields(kind, spec, observation, tracked=())] == [change]

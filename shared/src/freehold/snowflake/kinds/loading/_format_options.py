@@ -100,7 +100,10 @@ class _NullIfCodec(Codec):
         return bool(observed == (f"[{', '.join(desired)}]" if isinstance(observed, str) else desired))
 
     def spec_value(self, observed: str | tuple[str, ...], /) -> object:
-        return list(filter(None, observed[1:-1].split(", ")) if isinstance(observed, str) else observed)
+        if not isinstance(observed, str):
+            return list(observed)
+        # An empty string is a valid item. DESCRIBE prints a list of only that item like an empty list.
+        return [] if observed == "[]" else observed[1:-1].split(", ")
 
 
 @dataclass(frozen=True)

@@ -8,11 +8,13 @@ import pytest
 from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
+from freehold.importing.account.values import observed_spec
 from freehold.snowflake.kinds.loading._format_options import decode_escapes
 from freehold.snowflake.kinds.loading.file_format import FILE_FORMAT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.validation import validate_spec
 from tests.harness.fakes.emulated_account import OUR_ROLE, InProcessAccount
@@ -96,16 +98,21 @@ def account() -> InProcessAccount:
     return account
 
 
-def differing_fields(account: InProcessAccount, kind: Kind, spec: dict[str, Any]) -> list[str]:
-    """Create and observe an object, and return the fields that still differ from the spec."""
-    desired = kind.spec.model_validate(NAME | spec)
-    assume(validate_spec(kind, desired) == ())
+def observe_created(account: InProcessAccount, kind: Kind, desired: SnowflakeSpec) -> Observation:
+    """Create, observe and drop an object."""
     target = kind.target(("D", "PUBLIC", "X"))
     account.sql(kind.build_create(target, desired).text, OUR_ROLE)
     (row,) = account.sql(f"SHOW {kind.object_type}S LIKE 'X' IN SCHEMA D.PUBLIC", OUR_ROLE)
     described = tuple(account.sql(f"DESCRIBE {kind.object_type} {target.name}", OUR_ROLE))
     account.sql(kind.build_drop(target, None).text, OUR_ROLE)
-    observation = Observation(row, details={"describe": described})
+    return Observation(row, details={"describe": described})
+
+
+def differing_fields(account: InProcessAccount, kind: Kind, spec: dict[str, Any]) -> list[str]:
+    """Create and observe an object, and return the fields that still differ from the spec."""
+    desired = kind.spec.model_validate(NAME | spec)
+    assume(validate_spec(kind, desired) == ())
+    observation = observe_created(account, kind, desired)
     tracked = [each.name for each in kind.fields if each.value(desired) is not None]
     return [each.field.name for each in diff.diff_fields(kind, desired, observation, tracked, ())]
 
@@ -120,6 +127,13 @@ def test_options_round_trip_with_any_characters(account: InProcessAccount, optio
     assert (
         differing_fields(account, KINDS["InternalStage"], {"fileFormat": {"options": {"type": "CSV", **options}}}) == []
     )
+
+
+@pytest.mark.parametrize("null_if", [["NULL", ""], ["", "NULL"], ["", ""], []])
+def test_stage_is_imported_with_empty_null_if_strings(account: InProcessAccount, null_if: list[str]) -> None:
+    kind, file_format = KINDS["InternalStage"], {"options": {"type": "CSV", "nullIf": null_if}}
+    observation = observe_created(account, kind, kind.spec.model_validate(NAME | {"fileFormat": file_format}))
+    assert observed_spec(kind, NAME, observation).values.get("fileFormat") == file_format
 
 
 @given(hostile.filter(bool))

@@ -376,8 +376,8 @@ async def reconcile(ctx: ReconcileContext) -> None:
         for each in held.handles
         if not (entries or bulk_grants.parse_bulk_grant(each.spec.identity.identity.name))
     ]
-    if entries:
-        reconciler = role_access(client_for(resolved.names[0]), takeover=takeover)
+    reconciler = role_access(client_for(resolved.names[0]), takeover=takeover) if entries else None
+    if reconciler:
         operations.append(partial(reconciler.reconcile, held.handles))
     if scopes := _held_scopes([each for each in held.handles if not is_skipped(deps, managed, each.spec)], client_for):
         operations.append(partial(ScopeReconciler(deps, managed, ctx.cached, scopes).reconcile, ctx.not_before))
@@ -387,6 +387,8 @@ async def reconcile(ctx: ReconcileContext) -> None:
     progress = f"{writer}: checked {expanded.total - expanded.remaining} of {expanded.total} objects"
     with deps.work.of(managed.object).batch(expanded.claims, expanded.remaining, progress):
         results = await run_all(operations)
+        if reconciler and await reconciler.can_grant_deferred():
+            results = [await reconciler.reconcile(held.handles)]
     if expanded.total:
         # The objects of a batch differ each time, so only their drift is reported.
         results = [each for each in results if each and isinstance(each.decision, ReportDrift)]

@@ -31,7 +31,7 @@ from freehold.snowflake.observer.scope_grants import read_for_removal
 from freehold.snowflake.planner import role_access as rules
 from freehold.snowflake.planner.decide import check_paused
 from freehold.snowflake.planner.decide_deletion import allowed_drops
-from freehold.snowflake.planner.role_access import AccessState, ListingKey
+from freehold.snowflake.planner.role_access import AccessState, Change, ListingKey
 from freehold.snowflake.planner.scope_grants import Action, Overlap
 
 _NEW_PROOF = OwnershipProof(origin="created", created_on=NO_TIMESTAMP, role="", time=NO_TIMESTAMP)
@@ -53,6 +53,8 @@ class AccessPlans:
     pruned: set[Key] = field(default_factory=set)
     _listings: Listings = field(default_factory=Listings)
     _revoked: set[tuple[object, Grant]] = field(default_factory=set)
+    _revoked_futures: set[tuple[Parts, Grant]] = field(default_factory=set)
+    _deferred: dict[Key, set[Grant]] = field(default_factory=dict)
 
     @cached_property
     def _objects(self) -> Mapping[ListingKey, set[Name]]:
@@ -128,11 +130,25 @@ class AccessPlans:
                 return replace(result, action=PlanAction.DENY, reason=replaced.message)
             changes += rules.plan_changes(Action.REVOKE, state, undeclared)
             notes.append(_revoke_note(len(undeclared), config, store))
+        self._deferred[subject.key] = set(plan.deferred)
+        changes += await self._deferred_changes(subject.key, reader, state, changes)
         result = replace(result, notes=tuple(filter(None, notes)))
         if blocked := (None if changes else plan.drift) if before else access_plan.check_observed(plan):
             return replace(result, action=PlanAction.DENY, reason=blocked.message)
         statements = tuple(each.statement.for_review for each in changes)
         return replace(result, action=_action(before, after, statements), statements=statements)
+
+    async def _deferred_changes(
+        self, key: Key, reader: AccessReader, state: AccessState, changes: Sequence[Change]
+    ) -> list[Change]:
+        """Return the statements for the deferred future grants of a resource that follow some of its changes."""
+        revoked = (grant for each in changes if each.action is Action.REVOKE for grant in each.grants)
+        if not (futures := {(state.role, each) for each in revoked if each.future}):
+            return []
+        self._revoked_futures |= futures
+        deferred = self._deferred.get(key, set())
+        self._deferred[key] = remaining = await reader.shut_out_futures(deferred, self._revoked_futures)
+        return rules.plan_changes(Action.GRANT, state, deferred - remaining)
 
     def _adopts(self, key: Key) -> bool:
         return self.manifests[key].parsed(KINDS[key.kind].spec).management_policies.adoption_policy == "adopt"
@@ -205,7 +221,9 @@ class AccessPlans:
         declared = () if resource.key in self.pruned else declared_entries(resource.spec, entry.role) or ()
         revoked = rules.plan_removal(claim, entry, state, overlaps, declared).revoked
         self._revoked.update(self._key(state, each) for each in revoked)
-        return tuple(each.statement.for_review for each in rules.plan_revokes(entry, revoked, state, force=force))
+        changes = rules.plan_revokes(entry, revoked, state, force=force)
+        changes += await self._deferred_changes(resource.key, reader, state, changes)
+        return tuple(each.statement.for_review for each in changes)
 
     @staticmethod
     def _key(state: AccessState, grant: Grant) -> tuple[object, Grant]:

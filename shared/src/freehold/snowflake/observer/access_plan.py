@@ -61,6 +61,8 @@ class AccessPlan:
         forbidden: Missing future grants that the role has no right to make.
         shut_out: Missing future grants that would disable those of other roles on the database.
         refused: By entry, the objects that its pattern matches and that the resource may not grant on.
+        deferred: Future grants on schemas that may follow once the role's own future grants on the database, which no
+            entry means, are revoked.
     """
 
     state: AccessState
@@ -71,6 +73,7 @@ class AccessPlan:
     forbidden: frozenset[Grant] = frozenset()
     shut_out: frozenset[Grant] = frozenset()
     refused: Mapping[Entry, Collection[Parts]] = field(default_factory=dict)
+    deferred: frozenset[Grant] = frozenset()
 
     def changes(self, grants: Collection[Grant] | None = None, singly: Collection[Grant] = ()) -> list[Change]:
         """Return the statements for the needed grants, or for some of them."""
@@ -256,6 +259,9 @@ class AccessPlanner:
         shut_out = await self.reader.shut_out_futures(futures - forbidden)
         # The role's own future grant on the database applies in such a schema.
         effective = {each for grants in meant.values() for each in grants if each.future} - forbidden
+        # Once an entry is applied, a resource that does not restore grants makes no further future grant for it.
+        held = () if stops_restoring(self.spec) else state.held
+        obsolete = _future_keys(held) - _future_keys(effective)
         return AccessPlan(
             state,
             meant,
@@ -265,6 +271,7 @@ class AccessPlanner:
             frozenset(each for each in forbidden if not _is_inherited(each, state.held)),
             frozenset(each for each in shut_out if not _is_inherited(each, effective | state.held)),
             refused,
+            frozenset(each for each in shut_out if (each.type, each.parts[:1]) in obsolete),
         )
 
     async def renamed(self, claims: Mapping[Entry, ClaimSpec], state: AccessState) -> dict[Entry, Removal]:
@@ -339,6 +346,11 @@ class AccessPlanner:
     def _corrects(self) -> bool:
         policies = self.spec.management_policies
         return policies.drift_policy == "correct" and not policies.observe_only
+
+
+def _future_keys(grants: Iterable[Grant]) -> set[tuple[str, Parts]]:
+    """Return the object type and the container of each future grant."""
+    return {(each.type, each.parts) for each in grants if each.future}
 
 
 def _is_inherited(future: Grant, grants: Collection[Grant]) -> bool:

@@ -346,12 +346,23 @@ class AccessReader:
         containers.update(name.parts for each in schemas for name in each.flagged)
         return {each for each in futures if containers.isdisjoint((each.parts, each.parts[:1]))}
 
-    async def shut_out_futures(self, futures: Collection[Grant]) -> set[Grant]:
-        """Return those of the missing future grants that `shut_out` selects."""
+    async def shut_out_futures(
+        self, futures: Collection[Grant], revoked: Collection[tuple[Parts, Grant]] = ()
+    ) -> set[Grant]:
+        """Return those of the missing future grants that `shut_out` selects.
+
+        `revoked` has the grants that count as revoked already, each after its role.
+        """
+
+        def is_revoked(row: Row) -> bool:
+            grant, row = parse_future_row(row), {"granted_to": row.get("grant_to"), **row}
+            roles = (role for role, each in revoked if each == grant)
+            return any(is_granted_to((f"TO {role_part(each)[0]}", Name(each)), row) for each in roles)
 
         async def read(container: Parts) -> set[tuple[str, Parts]]:
             query = show_grants_on(Grant("", "TABLE", container, future=True).securable)
-            parsed = [parse_future_row(row) for row in await self._read_if_visible(query, math.inf)]
+            rows = await self._read_if_visible(query, math.inf)
+            parsed = [parse_future_row(row) for row in rows if not is_revoked(row)]
             # A row that is not recognized may be a future grant on the database of any type.
             types = SECURABLES if None in parsed and not container[1:] else [each.type for each in parsed if each]
             return {(each, container) for each in types}

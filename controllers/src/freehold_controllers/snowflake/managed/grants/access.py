@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import partial
 
@@ -86,6 +86,7 @@ class AccessReconciler:
     writer: ManagedStatusWriter
     client: ExternalClient
     planner: AccessPlanner
+    _deferred: set[Grant] = field(default_factory=set, init=False)
 
     @classmethod
     def of(
@@ -131,6 +132,7 @@ class AccessReconciler:
         state = await self._prepare_claims(held)
         waiting = self._explain_waiting(state, [each for each in new if held[each].spec.ownership is None])
         plan = await self._converge(held, state)
+        self._deferred.update(plan.deferred)
         for handle in (held[each] for each in new if self._was_rejected(each, plan)):
             # An exact name is not listed, so only its GRANT shows that the object is missing. See `_record_first`.
             if not handle.spec.in_flight:
@@ -147,6 +149,10 @@ class AccessReconciler:
         await self._report(plan, undeclared)
         raise_if_blocked(not_revoked or self._explain_refusal(plan) or waiting or plan.drift or blocked)
         return self._result(plan, undeclared, hashed if state.complete and not revokes else None)
+
+    async def can_grant_deferred(self) -> bool:
+        """Return True if the revocations since `reconcile` allow future grants that it had to leave out."""
+        return bool(self._deferred - await self.planner.reader.shut_out_futures(self._deferred))
 
     async def _observe(self, entries: Collection[Entry], not_before: float | None = None) -> AccessState:
         reader = self.planner.reader if not_before is None else replace(self.planner.reader, not_before=not_before)

@@ -212,8 +212,7 @@ async def test_edit_revokes_exactly_what_is_no_longer_declared(rig: AccessRig, b
     kept = {each for each in S_READ if "<" not in each}
     rig.before_write = lambda text: None if kept <= rig.grants() else pytest.fail(f"access was lost before {text}")
     rig.access({"schemas": [after], "deletionPolicy": "Orphan"})
-    # Future grants on the schema follow those on the database, which they would have disabled.
-    await rig.reconcile(key, key)
+    await rig.reconcile(key)
     assert (rig.grants(), rig.sync_error(key), len(rig.claims)) == (S_READ, "", 1)
 
 
@@ -746,6 +745,23 @@ async def test_plan_shows_the_statements_that_are_sent(
     sent = await rig.reconcile(rig.access(after) if after else rig.delete(key))
     assert sent
     assert sorted(text for each in entries for text in each.statements) == sorted(sent)
+
+
+@pytest.mark.parametrize("source", ["entry", "undeclared", "shared"])
+async def test_future_grants_on_a_schema_follow_the_revocation_of_those_on_its_database(
+    rig: AccessRig, owned: dict[str, Any], source: str
+) -> None:
+    whole = {"schemas": [{"name": "D.*", "level": "Read"}]}
+    key = await rig.synced({"memberOf": ["OTHER"]} if source == "undeclared" else whole)
+    if source != "entry":
+        rig.sql(f"GRANT SELECT ON FUTURE TABLES IN DATABASE D TO ROLE {'OTHER' if source == 'shared' else 'READER'}")
+    after = owned if source == "undeclared" else READS_S
+    specs = {each: rig.stored(each)["spec"] for each in rig.keys}
+    entries = await rig.plan(specs | {key: {"roleName": "READER", **after}})
+    sent = await rig.reconcile(rig.access(after))
+    assert ("SELECT D.S.<TABLE>" in rig.grants()) == (source != "shared")
+    assert sorted(text for each in entries for text in each.statements) == sorted(sent)
+    assert not await rig.reconcile(key)
 
 
 async def test_plan_names_adoption_shut_out_schemas_and_undeclared_grants(rig: AccessRig) -> None:

@@ -532,6 +532,8 @@ differences:
   - ^Warehouse.queryAccelerationMaxScaleFactor is [28], in a new object [28]$
   # A trailing slash does not change the location.
   - ^ExternalStage.url is (\S+?)/*, in a new object \1/*$
+  # MINUTE and MINUTES are the same unit, in any case.
+  - ^\w+\.\w*[Ss]chedule is (\d+) (?i:minutes?), in a new object \1 (?i:minutes?)$
   # Only CREATE defaults it to the user's name.
   - ^User.displayName is , in a new
   # The time of the last refresh, and a topic, which cannot be unset.
@@ -643,6 +645,7 @@ imports:
     - ExternalTable.fileFormatName is added in .*FORMAT_NAME
     - TagAssociation.objectName is added in .*'objectRef'
     - Task.overlapPolicy is added in .*'allowOverlappingExecution'
+    - Task.allowOverlappingExecution is omitted in .*'allowOverlappingExecution'. True
   a service that suspends itself is not meant to stay suspended:
     - Service.suspended is omitted in .*'autoSuspendSecs'
   a database from a listing shows the share behind it:
@@ -656,6 +659,8 @@ imports:
     - 'Service: .*Snowpark Container Services does not support the name'
   the value is inherited, so it was not set on the object:
     - ProcedureSQL.autoEventLogging is omitted in .*'autoEventLogging'. 'OFF'
+  the value is the default, and Snowflake shows the mode that it chose:
+    - DynamicTable.refreshMode is omitted in .*'refreshMode'. 'AUTO'
   the value is the default, given the other fields:
     - MaskingPolicy.returnDataType is omitted
     - Service.minReadyInstances is omitted

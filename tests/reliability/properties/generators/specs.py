@@ -32,6 +32,8 @@ OWN_PREFIX = f"{PLACEHOLDER_PREFIX}A"
 """Prefix of the placeholders of the spec itself, as opposed to those of referenced resources."""
 NAME_PATTERN = r"^[^\x00]+$"
 _PARTS: Mapping[object, int] = {split_in_database: 2, split_in_schema: 3}
+_DOTTED_FIELDS = frozenset({("RoleAccess", "memberOf"), ("RoleAccess", "members.roles")})
+"""Fields that take ROLE or DATABASE.ROLE. A dot is part of a name there only inside quotes."""
 _PART = SchemaNode("", {"pattern": NAME_PATTERN, "minLength": 1})
 _RESOURCE_NAMES = ("a", "b", "c")
 _ATTEMPTS = 12
@@ -261,7 +263,7 @@ class SpecGenerator:
         self._strings[placeholder] = self._distinct_hostile(placeholder, self._strings.values())
         if is_name:
             self._names.append(placeholder)
-        return placeholder
+        return qualified((placeholder,)) if (self._kind.name, node.path) in _DOTTED_FIELDS else placeholder
 
     def _distinct_hostile(self, placeholder: str, others: Collection[str]) -> str:
         """Draw a hostile string that differs from the others. Placeholders are distinct, so a duplicate would hide a

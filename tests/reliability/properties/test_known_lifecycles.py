@@ -11,6 +11,7 @@ from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironm
 from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree
 from tests.reliability.properties.lifecycles import Lifecycle
+from tests.reliability.properties.plans.lifecycle import PlannedLifecycle
 
 IN_SCHEMA = {"databaseName": "SALES", "schemaName": "RAW", "name": "X"}
 INHERITED = {"onSchemaObject": {"inherited": {"objectTypePlural": "TABLES", "inSchemaRef": {"name": "twin"}}}}
@@ -96,6 +97,26 @@ async def test_packages_stay_managed_without_snowpark(env: PropertyEnvironment) 
     bare = prerequisites.sample_fields("FunctionPython")
     full = {**bare, "snowparkPackage": "snowflake-snowpark-python"}
     await Lifecycle(env, KINDS["FunctionPython"]).run(full, full, bare)
+
+
+@pytest.mark.parametrize(
+    ("kind", "pinned", "unpinned"),
+    [
+        ("ProcedureScala", "com.snowflake:snowpark:1.14.0", "com.snowflake:snowpark:latest"),
+        ("FunctionPython", "snowflake-snowpark-python==1.14.0", "snowflake-snowpark-python"),
+    ],
+)
+async def test_removed_package_version_is_applied(
+    env: PropertyEnvironment, kind: str, pinned: str, unpinned: str
+) -> None:
+    first, second = ({**prerequisites.sample_fields(kind), "snowparkPackage": each} for each in (pinned, unpinned))
+    await Lifecycle(env, KINDS[kind]).run(first, second, second)
+
+
+async def test_value_that_matched_only_as_a_default_is_planned(env: PropertyEnvironment) -> None:
+    first = {**prerequisites.sample_fields("Service"), "minInstances": 1, "maxInstances": 3}
+    second = {**first, "minInstances": 3, "minReadyInstances": 1}
+    await PlannedLifecycle(env, KINDS["Service"]).run(first, second, second)
 
 
 async def _apply(env: PropertyEnvironment, kind: str, fields: SpecTree) -> str:

@@ -91,6 +91,7 @@ class Options(Constraints, total=False):
     shared: bool
     incremental: bool
     inherit_only: str
+    default_from: str
 
 
 def declare(defaults: Property, options: Constraints) -> Any:

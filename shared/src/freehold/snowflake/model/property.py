@@ -367,6 +367,8 @@ class Property:
         immutable: A CEL rule rejects every change.
         incremental: `alter` adds and removes items, so it needs the current value to remove any.
         inherit_only: Value of a parameter that is not set on the object while the object inherits it.
+        default_from: Name of an earlier field whose value Snowflake uses while this one is not set. A declared value is
+            sent again with an edit of that field, because it may have matched only as the default.
     """
 
     sql: str = ""
@@ -404,6 +406,7 @@ class Property:
     immutable: bool = False
     incremental: bool = False
     inherit_only: str | None = None
+    default_from: str = ""
 
     def __post_init__(self) -> None:
         if self.reference and not self.resolves_to:

@@ -201,6 +201,11 @@ def diff_fields(
                 diffs.append(_report_only_if_foreign(diff, tracked))
             elif _is_only_inherited(kind, prop, desired, observation):
                 diffs.append(FieldDiff("", desired, observed, message=INHERITED, restored="was set again", field=field))
+            elif prop.default_from in unsent and any(each.name == prop.default_from for each in diffs):
+                message = f"would follow {prop.default_from}"
+                diffs.append(
+                    FieldDiff("", desired, observed, message=message, causes=(prop.default_from,), field=field)
+                )
         elif (
             field.name in tracked
             and field.name not in kind.alter.inapplicable(spec)

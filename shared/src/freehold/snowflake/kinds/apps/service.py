@@ -196,7 +196,9 @@ class ServiceSpec(InSchemaSpec):
     """Resumes a suspended service when it receives a request. Defaults to true."""
     min_instances: int | None = prop("MIN_INSTANCES", show="min_instances", reset=set_to(1), ge=0, le=_MAX_INSTANCES)
     """Minimum number of instances. Defaults to 1."""
-    min_ready_instances: int | None = prop("MIN_READY_INSTANCES", show="min_ready_instances", ge=1, le=_MAX_INSTANCES)
+    min_ready_instances: int | None = prop(
+        "MIN_READY_INSTANCES", show="min_ready_instances", default_from="minInstances", ge=1, le=_MAX_INSTANCES
+    )
     """Number of instances that must be ready before the service receives requests. Defaults to minInstances."""
     max_instances: int | None = prop("MAX_INSTANCES", show="max_instances", reset=set_to(1), ge=1, le=_MAX_INSTANCES)
     """Maximum number of instances. Defaults to 1."""

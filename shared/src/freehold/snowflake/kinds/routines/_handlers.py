@@ -87,6 +87,10 @@ class PackageSet(StringSet):
             version in ("", versions[name]) for name, version in desired
         )
 
+    def parts(self, value: Sequence[str], /) -> Iterator[tuple[str, str]]:
+        # The old version still matches after its constraint is removed, so only tracking shows that change.
+        return ((name, version) for name, version in sorted(self.canonical(value)) if version)
+
     def spec_value(self, observed: frozenset[tuple[str, str]], /) -> object:
         return [
             f"{name}:{version or 'latest'}" if ":" in name else name + version for name, version in sorted(observed)

@@ -62,7 +62,9 @@ class PlannedLifecycle(Lifecycle):
         self.history += [f"  {problem}"] if problem else []
         assert not any(value[:15] in each for value in _SECRET_VALUES for each in planned), "a secret is shown"
         if any(each.action is PlanAction.DENY for each in entries):
-            assert (problem and not written) or not is_admitted, "the plan denies a change that is applied"
+            # A denied binding does not block the other bindings of its resource, which must be applied as planned.
+            is_as_planned = not written or (self._kind.has_bindings and _is_same(sorted(planned), sorted(written)))
+            assert (problem and is_as_planned) or not is_admitted, "the plan denies a change that is applied"
         elif problem and not (written and problem.startswith(Reason.DRIFT_DETECTED)):
             # Only Snowflake can tell that it rejects a statement.
             assert written or any(each.reason for each in entries), f"the plan does not predict: {problem}"

@@ -9,10 +9,16 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.planner import simulate
 from tests.reliability.properties.environment import PropertyEnvironment
 from tests.reliability.properties.generators.schemas import spec_node
-from tests.reliability.properties.lifecycles import LifecycleRunner
+from tests.reliability.properties.lifecycles import ExpectedRejection, LifecycleRunner
 from tests.reliability.properties.plans.lifecycle import PlannedLifecycle
 
 MAX_LIFECYCLES = 30
+PARTLY_DENIED = {
+    "databaseRoleRef": {"name": "sales-reader"},
+    "onDatabase": "SALES",
+    "privileges": ["USAGE", "MONITOR"],
+    "withGrantOption": True,
+}
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
@@ -31,3 +37,17 @@ async def test_missing_statement_is_detected(env: PropertyEnvironment, monkeypat
     runner = LifecycleRunner(lifecycle=PlannedLifecycle)
     await runner.run(env, KINDS["AccountRole"], "0", ["comment"])
     assert "the plan has other statements" in runner.failures[0]
+
+
+async def test_denied_binding_does_not_block_the_other_bindings(env: PropertyEnvironment) -> None:
+    with pytest.raises(ExpectedRejection, match="conflict with another object"):
+        await PlannedLifecycle(env, KINDS["GrantPrivilegesToDatabaseRole"]).run(*[PARTLY_DENIED] * 3)
+    assert env.written == ['GRANT MONITOR ON DATABASE "SALES" TO DATABASE ROLE "SALES"."READER" WITH GRANT OPTION']
+
+
+async def test_unplanned_statement_next_to_a_denied_binding_is_detected(
+    env: PropertyEnvironment, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(simulate, "plan_create", lambda *_: [])
+    with pytest.raises(AssertionError, match="the plan denies a change that is applied"):
+        await PlannedLifecycle(env, KINDS["GrantPrivilegesToDatabaseRole"]).run(*[PARTLY_DENIED] * 3)

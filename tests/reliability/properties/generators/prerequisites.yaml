@@ -602,7 +602,6 @@ rejections:
     - ^Task .* (Invalid (finalized root task|predecessor) SALES."RAW it's|refer to an object in the same schema)
   conflict with an unmanaged value:
     - To change it in place, also set (refreshMode|transient|targetPath|volatility|nullInputBehavior|isAggregate|memoizable)
-    - ^View ImmutableField.* To change it in place, also set columns(?!.*'columns')
     - ^Streamlit (?!.*'rootLocation').* can't be used with ROOT_LOCATION
     - ^(\w*Database|Schema|\w*Table) (?!.*'transient').* invalid value \[\d+\] for parameter 'DATA_RETENTION_TIME_IN_DAYS'
     - ^\w+SQL .* Unsupported feature 'CREATE OR ALTER \w+ with another (VOLATILITY|NULL)

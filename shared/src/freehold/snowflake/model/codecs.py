@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Self
 
@@ -90,6 +90,10 @@ class Codec:
 
     def after_create_or_alter(self, _value: Any, observed: Any, /) -> Any:
         """Return the canonical value that CREATE OR ALTER leaves. Only for items with a `create_or_alter_clause`."""
+        return observed
+
+    def after_resets(self, observed: Any, _field: str, _reset: Collection[str], /) -> Any:
+        """Return a field's observed items without the attributes named in `reset`, such as `columns[AGE].comment`."""
         return observed
 
     def observable_forms(self, canonical: Any, /) -> tuple[Any, ...]:

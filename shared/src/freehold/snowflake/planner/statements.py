@@ -6,7 +6,7 @@ Snowflake documentation). It is therefore used only if it covers everything that
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence, Sized
+from collections.abc import Collection, Iterable, Iterator, Sequence, Sized
 from dataclasses import replace
 from enum import IntEnum
 from itertools import groupby
@@ -236,7 +236,7 @@ def _values_lost(
         prop, is_set = each.property, each.value(spec) is not None
         if each.name in reset or (is_set and prop.allowed_in_create(or_alter=True)):
             covered.add(prop.sql)
-        elif _is_lost_if_omitted(prop, observation) if not is_set else prop.managed and prop.sql:
+        elif _is_lost_if_omitted(each, observation, reset) if not is_set else prop.managed and prop.sql:
             lost.append(each.name)
     object_parameters = {
         key for key, each in (observation.parameters or {}).items() if not each.is_inherited(kind.parameter_level)
@@ -248,8 +248,12 @@ def _uses_separate_statements(prop: Property) -> bool:
     return prop.separate_statement or prop.alter is not None or prop.diff is not None
 
 
-def _is_lost_if_omitted(prop: Property, observation: Observation) -> bool:
-    """Return True if omitting the field would reset a value. Ignores parameters and write-only fields."""
+def _is_lost_if_omitted(field: SpecField, observation: Observation, reset: Collection[str]) -> bool:
+    """Return True if omitting the field would reset a value. Ignores parameters and write-only fields.
+
+    `reset` names the values that the update resets anyway, such as `columns[AGE].comment`.
+    """
+    prop = field.property
     observable = prop.observe is not None and not prop.source.startswith("parameters.")
     if not prop.managed or not prop.allowed_in_create(or_alter=True) or not observable:
         return False
@@ -265,4 +269,4 @@ def _is_lost_if_omitted(prop: Property, observation: Observation) -> bool:
     if observed is None or (isinstance(observed, Sized) and not observed):
         return False
     default = prop.effective_value(None)
-    return default is None or not prop.codec.matches(default, observed)
+    return default is None or not prop.codec.matches(default, prop.codec.after_resets(observed, field.name, reset))

@@ -43,7 +43,15 @@ from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.codecs import Codec, ScheduleCodec
 from freehold.snowflake.model.fields import Options, attribute, checked, custom, diffed, items
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
-from freehold.snowflake.model.property import AlterAction, Change, DiffFunction, ItemDiff, Phase, Target
+from freehold.snowflake.model.property import (
+    AlterAction,
+    Change,
+    DiffFunction,
+    ItemDiff,
+    Phase,
+    Target,
+    tracked_item_name,
+)
 from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.sql import lexer
 from freehold.snowflake.sql.datatypes import DataType
@@ -97,6 +105,14 @@ class ViewColumnsCodec(Codec):
             replace(each, masking=masking, projection=projection)
             for each in self.canonical(value)
             for masking, projection in [policies.get(each.name, (None, None))]
+        )
+
+    def after_resets(
+        self, observed: Sequence[ObservedColumn], field: str, reset: Collection[str], /
+    ) -> tuple[ObservedColumn, ...]:
+        return tuple(
+            replace(each, comment="") if tracked_item_name(field, each.name, "comment") in reset else each
+            for each in observed
         )
 
     def matches(self, desired: object, observed: Sequence[ObservedColumn] | Unknown) -> bool:

@@ -78,6 +78,8 @@ async def converge(rig: ReconcilerRig, kind: str, spec: Tree) -> list[str]:
         ("MaskingPolicy", POLICY, {"exemptOtherPolicies": True}, {}),
         ("Share", {"name": "X"}, {}, {"secureObjectsOnly": False}),
         ("View", {**VIEW, "columns": [{"name": "A"}]}, {}, {"recursive": True}),
+        ("View", VIEW, {"columns": [{"name": "A", "comment": "ours"}], "recursive": True}, {}),
+        ("View", VIEW, {"columns": [{"name": "A", "comment": "ours"}]}, {"statement": "SELECT 1 AS B"}),
     ],
     ids=str,
 )
@@ -104,6 +106,16 @@ async def test_removing_an_integration_does_not_reset_an_undeclared_file_format(
     rig.stored(key)["spec"] = STAGE
     assert not await rig.reconcile(key)
     assert "also set fileFormat in the spec" in rig.sync_error(key)
+
+
+async def test_removing_columns_does_not_reset_an_undeclared_column_comment(rig: ReconcilerRig) -> None:
+    columns = [{"name": "A", "comment": "ours"}, {"name": "B"}]
+    await converge(rig, "View", {**VIEW, "statement": "SELECT 1 AS A, 2 AS B", "columns": columns})
+    rig.sql("COMMENT ON COLUMN D.PUBLIC.X.B IS 'theirs'", "R")
+    key = Key("View", "n", "x")
+    rig.stored(key)["spec"] = VIEW
+    assert not await rig.reconcile(key)
+    assert "also set columns in the spec" in rig.sync_error(key)
 
 
 async def test_star_view_is_repaired_by_the_next_resync(rig: ReconcilerRig) -> None:

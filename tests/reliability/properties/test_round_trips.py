@@ -9,6 +9,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from tests.reliability.properties.environment import PropertyEnvironment
 from tests.reliability.properties.generators.schemas import spec_node
+from tests.reliability.properties.lifecycles import Lifecycle
 from tests.reliability.properties.round_trips import (
     IMPORTED_KINDS,
     RoundTripRunner,
@@ -24,6 +25,23 @@ async def test_sample_and_random_spec_are_adopted_unchanged(env: PropertyEnviron
     assert runner.completed or runner.failures, runner.rejected
     await runner.run_random(env, kind, kind.name, list(spec_node(kind.name).fields)[::2])
     assert not runner.failures, runner.failures[0]
+
+
+async def test_api_integration_is_imported_with_its_oauth_client(env: PropertyEnvironment) -> None:
+    kind = KINDS["APIIntegration"]
+    client = {"type": "OAUTH2", "authorizationEndpoint": "https://a/a", "tokenEndpoint": "https://a/t", "clientId": "c"}
+    spec = {"name": "OWN_GIT", "apiProvider": "git_https_api", "apiAllowedPrefixes": ["https://a/"]}
+    secret = {"clientSecret": {"name": "texts", "key": "benign"}}
+    env.reset()
+    await Lifecycle(env, kind).create({**spec, "apiUserAuthentication": client | secret})
+    created = env.accounts.snapshot()
+    env.reset()
+    env.accounts.restore(created)
+    result = await import_account(env, Selection(kinds=frozenset([kind.name])))
+    (imported,) = (each for each in result.resources if each.spec["name"] == "OWN_GIT")
+    assert imported.spec["apiUserAuthentication"].items() > client.items()
+    assert not any("apiKey" in note for note in imported.notes)
+    await assert_adopted_unchanged(env, [imported])
 
 
 async def test_whole_account_is_adopted_unchanged_by_a_new_cluster(env: PropertyEnvironment) -> None:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Iterator
-from typing import Annotated, Literal, get_args
+from typing import Annotated, Any, Literal, get_args
 
 from pydantic import ConfigDict, Field
 
@@ -114,6 +114,12 @@ def _observe_user_authentication(observation: Observation) -> object:
     return values | {"OAUTH_CLIENT_SECRET": UNKNOWN} if values else None
 
 
+class _UserAuthenticationCodec(PropertyGroup):
+    def spec_value(self, observed: Any, /) -> object:
+        values = super().spec_value(observed)
+        return {**values, "clientSecret": {}} if isinstance(values, dict) and values.get("type") == "OAUTH2" else values
+
+
 def _client_secret_version(spec: APIIntegrationSpec) -> str | None:
     value = spec.api_user_authentication and spec.api_user_authentication.client_secret
     return value.version if isinstance(value, SecretInput) else None
@@ -124,7 +130,8 @@ def _client_secret_version(spec: APIIntegrationSpec) -> str | None:
 
 def _observe_key(observation: Observation) -> object:
     """Return None if there is no API key. DESCRIBE prints a fixed mask for every key."""
-    return None if describe_property("API_KEY")(observation) == "" else UNKNOWN
+    takes_none = str(describe_property("API_PROVIDER")(observation)).lower() in ("google_api_gateway", "git_https_api")
+    return None if takes_none or describe_property("API_KEY")(observation) == "" else UNKNOWN
 
 
 class _ProviderCodec(Choice):
@@ -173,7 +180,7 @@ class APIIntegrationSpec(IntegrationSpec):
     """References to secret resources. Alternative to allowedAuthenticationSecrets."""
     api_user_authentication: UserAuthentication | None = described(
         "API_USER_AUTHENTICATION",
-        codec=PropertyGroup(UserAuthentication),
+        codec=_UserAuthenticationCodec(UserAuthentication),
         observe=_observe_user_authentication,
         recreate_when=operator.ne,
     )

@@ -119,6 +119,14 @@ async def test_value_that_matched_only_as_a_default_is_planned(env: PropertyEnvi
     await PlannedLifecycle(env, KINDS["Service"]).run(first, second, second)
 
 
+async def test_column_that_is_added_with_a_list_of_search_methods_is_not_optimized(env: PropertyEnvironment) -> None:
+    columns = [{"name": "A", "type": "INT"}, {"name": "B", "type": "INT"}]
+    first = {**BASES["Table"], "columns": columns, "searchOptimization": []}
+    changed = [columns[0], {"name": "C", "previousName": "B", "type": "INT"}, {"name": "D", "type": "INT"}]
+    second = {**first, "columns": changed, "searchOptimization": ["EQUALITY(A)"]}
+    await PlannedLifecycle(env, KINDS["Table"]).run(first, second, second)
+
+
 async def _apply(env: PropertyEnvironment, kind: str, fields: SpecTree) -> str:
     return await env.apply(Key(kind, NAMESPACE, "x"), {**BASES[kind], **fields})
 

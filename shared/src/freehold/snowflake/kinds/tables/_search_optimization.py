@@ -12,7 +12,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables import table_columns
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.observation import UNKNOWN, Observation
-from freehold.snowflake.model.property import AlterAction, ItemDiff, Target
+from freehold.snowflake.model.property import AlterAction, ItemDiff, Phase, Target
 from freehold.snowflake.sql import lexer
 
 DETAIL = "search_optimization"
@@ -68,18 +68,20 @@ def observe(observation: Observation) -> object:
 
 
 def diff(spec: Any, observed: frozenset[str], tracked: Collection[str]) -> Iterator[ItemDiff]:
-    """Yield a diff that adds missing entries, then drops extra entries. An entry follows the rename of its column."""
+    """Yield a diff that drops extra entries, then adds missing entries. An entry follows the rename of its column."""
     declared: Sequence[str] | None = spec.search_optimization
     renamed = {_token(each.previous_name): _token(each.name) for each in spec.columns or () if each.previous_name}
-    current = frozenset(_with_renamed_column(each, renamed) for each in observed)
+    current = {_with_renamed_column(each, renamed): each for each in observed}
     entries = {_normalize(each): each for each in declared or ()}
     if declared:
-        changes = {
-            "ADD": [entries[each] for each in entries if each not in current],
-            "DROP": sorted(current - {*entries}),
-        }
-        clauses = {verb: sql.join(map(lexer.to_sql, items), ", ") for verb, items in changes.items() if items}
-        actions = [AlterAction(f"{verb} SEARCH OPTIMIZATION ON", clause) for verb, clause in clauses.items()]
+        # DROP precedes the column changes. Until then, Snowflake extends a whole table's optimization to new columns.
+        extra = sorted(current[each] for each in current if each not in entries)
+        missing = [entries[each] for each in entries if each not in current]
+        actions = [
+            AlterAction(f"{verb} SEARCH OPTIMIZATION ON", sql.join(map(lexer.to_sql, items), ", "), phase=phase)
+            for verb, items, phase in (("DROP", extra, Phase.FIRST), ("ADD", missing, Phase.MAIN))
+            if items
+        ]
     else:
         whole_table = declared is not None
         drop = bool(current) and (not whole_table or f"searchOptimization.{_LISTED}" in tracked)

@@ -270,7 +270,7 @@
   tracked: [columns, searchOptimization]
   show: {search_optimization: 'ON'}
   details: {columns: [{name: A, type: 'NUMBER(38,0)', 'null?': Y}, {name: B, type: VARCHAR(16777216), 'null?': Y}], search_optimization: [{method: EQUALITY, target: A}, {method: GEO, target: G}]}
-  update: ['ALTER TABLE "DB"."SC"."T" ADD SEARCH OPTIMIZATION ON SUBSTRING(B)', 'ALTER TABLE "DB"."SC"."T" DROP SEARCH OPTIMIZATION ON GEO(G)']
+  update: ['ALTER TABLE "DB"."SC"."T" DROP SEARCH OPTIMIZATION ON GEO(G)', 'ALTER TABLE "DB"."SC"."T" ADD SEARCH OPTIMIZATION ON SUBSTRING(B)']
 - case: search optimization for the whole table
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT}], searchOptimization: []}
   tracked: [columns]

@@ -123,7 +123,7 @@
   hashes:
     identity: pqjfrxmz5f2cmmdhtqzbjgxab4isvd7ezazc6zzowmk2skfrt5ma
     spec: pdw7znie62lcaassmnvzzbv4iqgwhabjtju2ngyevsaqrd7qnquq
-    applied: wovnlbbakoinaef5c4bhvykctejewhqpnofi37pxykagg2x63nhq
+    applied: jgo6deu4nuxxat2oljbcxkrivtpgslo2xacilgnif23hpsvropca
     value: null
 
 - kind: StreamOnTable

@@ -73,11 +73,8 @@ def _record_status(
         )
         for backend, schedule, history in methods
     }
-    earlier = sorted(
-        (name, window)
-        for name, window in backup_history.recovery_windows(ctx.store).items()
-        if name != archive and window.last_successful_backup_time
-    )
+    before = ctx.status.before.backup_status or BackupStatus()
+    earlier = backup_history.earlier_archives(before, ctx.store, archive)
     last = max(filter(None, (each.last_successful_backup_time for each in by_method.values())), default=None)
     first = min(filter(None, (each.first_recoverability_point for each in by_method.values())), default=None)
     summary = {
@@ -86,7 +83,7 @@ def _record_status(
         "earlierArchives": dict(earlier[-_MAX_EARLIER_ARCHIVES:]) or None,
     }
     ctx.status.update(backup_status=BackupStatus.model_validate({**by_method, **summary}))
-    previous = (ctx.status.before.backup_status or BackupStatus()).last_successful_backup_time
+    previous = before.last_successful_backup_time
     if last and (previous is None or last > previous):
         ctx.deps.record_event(ctx.resource, "BackupCompleted", "a backup has completed; see status.backupStatus")
 

@@ -14,7 +14,7 @@ from datetime import UTC, datetime, timedelta
 from freehold.kube.objects import Object
 from freehold.postgres.api import recovery, versions
 from freehold.postgres.api.children import MANAGED_BY_LABELS
-from freehold.postgres.api.cluster import RecoveryWindow
+from freehold.postgres.api.cluster import BackupStatus, RecoveryWindow
 from freehold.postgres.cnpg import backups
 from freehold.postgres.cnpg.backups import OBJECT_STORAGE, SNAPSHOTS, BackupBackend
 
@@ -114,6 +114,22 @@ def recovery_windows(store: Object | None) -> dict[str, RecoveryWindow]:
         name: RecoveryWindow.model_validate({field: window.get(field) for field in fields})
         for name, window in recorded.items()
     }
+
+
+def earlier_archives(
+    before: BackupStatus, store: Object | None, current: str | None
+) -> list[tuple[str, RecoveryWindow]]:
+    """Return the name and recovery window of each other archive that has a backup, sorted by name.
+
+    The plugin may have skipped the update of the ObjectStore, so the previous status counts too.
+    """
+    windows = [*recovery_windows(store).items(), *(before.earlier_archives or {}).items()]
+    if (written := before.object_store) and written.server_name:
+        times = written.model_dump(by_alias=True, include=set(RecoveryWindow.model_fields))
+        windows.append((written.server_name, RecoveryWindow.model_validate(times)))
+    windows.sort(key=lambda each: (each[0], each[1].last_successful_backup_time or _EPOCH))
+    latest = {name: window for name, window in windows if name != current and window.last_successful_backup_time}
+    return list(latest.items())
 
 
 def expired_snapshot_backups(live: Object, schedule: str, listed: Iterable[Object], cutoff: datetime) -> list[Object]:

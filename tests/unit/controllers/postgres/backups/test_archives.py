@@ -90,6 +90,16 @@ async def test_archive_changes_in_the_same_write_as_the_major_version(full_clust
     assert status["volumeSnapshot"]["firstRecoverabilityPoint"] > earlier
 
 
+async def test_earlier_archive_is_listed_although_the_plugin_has_not_recorded_it(full_cluster: PostgresWorld) -> None:
+    world, before = full_cluster, _archive(full_cluster)
+    backed_up = world.get().status["backupStatus"]["objectStore"]["lastSuccessfulBackupTime"]
+    world.edit(OBJECT_STORES, "orders-object-store", status={"serverRecoveryWindow": None})
+    await _upgrade(world)
+    await world.run()
+    assert before not in world.get(OBJECT_STORES, "orders-object-store").status["serverRecoveryWindow"]
+    assert world.get().status["backupStatus"]["earlierArchives"][before]["lastSuccessfulBackupTime"] == backed_up
+
+
 async def test_archive_is_kept_by_other_changes_and_by_a_new_owner(full_cluster: PostgresWorld) -> None:
     world, before = full_cluster, _archive(full_cluster)
     (plugin,) = world.get(CNPG_CLUSTERS).spec["plugins"]

@@ -20,7 +20,7 @@ import orjson
 import yaml
 
 from benchmarks.harness.admission_environment import LAST_APPLIED
-from benchmarks.harness.installation import ROLE, Installation, metric_sum, poll_until, reconcile_count
+from benchmarks.harness.installation import ROLE, Installation, metric_sum, poll_until
 from freehold.api.annotations import HOLDER_LABEL
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.client import KubeClient
@@ -177,7 +177,14 @@ class Dataset:
         """Let a schema controller write `status.inputs` of the copies, which covers their UIDs and rows."""
         with progress.task("statuses of the seeded resources"):
             replica = self._installation.start_replica("--account-rate=10000", "--account-burst=10000")
-            poll_until(lambda: reconcile_count(replica) >= self.size, "the statuses of the seeded resources")
+
+            def is_settled() -> bool:
+                # Resyncs are not counted: on a slow machine, they see some copies again before others are written.
+                total = partial(metric_sum, cache(replica.metrics))
+                reconciled = total("freehold_reconciles_total", result="success")
+                return reconciled >= self.size - len(self.templates) and not total("freehold_workqueue_depth")
+
+            poll_until(is_settled, "the statuses of the seeded resources")
             replica.stop()
 
     def items(self, prefix: str, count: int, kinds: Sequence[Kind] = SEEDED_KINDS) -> list[DatasetItem]:

@@ -35,6 +35,7 @@ nav:
       - quickstart.md
       - demo.md
       - emulator.md
+      - testing.md
   - Concepts:
       - concepts/ownership.md
       - concepts/drift.md

@@ -26,6 +26,7 @@ class StageGrantsAccount(MemorySnowflake):
         granted: SHOW GRANTS rows by privilege.
         order: A prerequisite privilege and the privilege that depends on it.
         before_grant: Called when the current time is read, which happens just before a GRANT.
+        read_errors: Errors that the next observations raise, one each.
     """
 
     def __init__(self, crash_point: CrashPoint) -> None:
@@ -33,6 +34,7 @@ class StageGrantsAccount(MemorySnowflake):
         self.granted: dict[str, dict[str, object]] = {}
         self.order = ("READ", "WRITE")
         self.before_grant: Callable[[], None] = lambda: None
+        self.read_errors: list[SnowflakeError] = []
 
     def grant(self, privilege: str, by: str) -> None:
         self.granted.setdefault(
@@ -75,6 +77,8 @@ class StageGrantsAccount(MemorySnowflake):
         before_grant: bool = False,  # noqa: ARG002  # overridden signature
     ) -> Observation | None:
         self.crash_point.before()
+        if self.read_errors:
+            raise self.read_errors.pop(0)
         row = kind.find_row(target, self.granted.values())
         return Observation(dict(row), {}, {}) if row else None
 

@@ -169,7 +169,13 @@ async def _attempt_create(
     started = await client.now()
     await handle.begin_attempt(started, window, hashes.desired_value_hash(client.kind, spec), fields)
     observe = client.observe_before_grant if is_first_grant(client, before) else partial(client.observe, "shallow")
-    if client.target.binding is not None and (observed := await observe()) is not None:
+    try:
+        observed = None if client.target.binding is None else await observe()
+    except SnowflakeError:
+        # Nothing was sent. A pending attempt would claim a binding that another user sets later.
+        await handle.record_failed_attempt(previous_attempt)
+        raise
+    if observed is not None:
         # Another user has set the binding since it was observed. GRANT would succeed anyway, so do not send it.
         await handle.record_failed_attempt(previous_attempt)
         return observed

@@ -9,6 +9,9 @@ from datetime import timedelta
 
 import pytest
 
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
+from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.fakes.grants.stage_grants import StageGrantsAccount
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, CrashPoint, ReconcilerEnv
@@ -57,6 +60,39 @@ async def test_concurrent_foreign_grant_is_not_owned() -> None:
     assert not env.exists
     assert env.stage.sent == []
     assert "READ" in env.stage.granted
+
+
+@pytest.fixture(params=["missing object", "lost response"])
+async def after_failed_read(request: pytest.FixtureRequest) -> GrantEnv:
+    """A grant whose last read before the GRANT has failed. A shared listing does not fail for a missing object."""
+    errors = {
+        "missing object": SnowflakeError("does not exist", number=2003, error_class=ErrorClass.MISSING),
+        "lost response": OutcomeUnknown("timed out", error_class=ErrorClass.TRANSIENT),
+    }
+    env = grant_env("READ")
+    env.stage.before_grant = lambda: env.stage.read_errors.append(errors[request.param])
+    with pytest.raises(RetryableError):
+        await env.new_reconciler()(env.key)
+    env.stage.before_grant = lambda: None
+    assert env.stage.sent == []
+    return env
+
+
+async def test_foreign_grant_after_a_failed_read_is_not_owned(after_failed_read: GrantEnv) -> None:
+    env = after_failed_read
+    env.stage.grant("READ", "R")
+    await env.settle()
+    assert env.reason == "ResourceAlreadyExists"
+    await env.delete_and_settle()
+    assert env.stage.sent == []
+
+
+async def test_deletion_after_a_failed_read_does_not_wait_for_an_unsent_grant(after_failed_read: GrantEnv) -> None:
+    env = after_failed_read
+    await env.settle()
+    await env.delete_and_settle()
+    assert not env.exists, env.message
+    assert env.stage.sent == [("GRANT READ", "ok"), ("REVOKE READ", "ok")]
 
 
 async def test_ineffective_revoke_is_reported_and_not_repeated() -> None:

@@ -14,7 +14,7 @@ from datetime import timedelta
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.api.reasons import Reason
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.client.errors import LoginFailed, OutcomeUnknown, SnowflakeError
+from freehold.snowflake.client.errors import LoginFailed, NotSent, OutcomeUnknown, SnowflakeError
 from freehold.snowflake.observer.scope_grants import ObjectReads
 from freehold.snowflake.planner.scope_grants import ScopeState
 from freehold_controllers.common.errors import ReconcileError
@@ -86,7 +86,7 @@ class Work:
         try:
             yield
         except (ReconcileError, SnowflakeError) as error:
-            if not remaining or isinstance(error, LoginFailed | OutcomeUnknown):
+            if not remaining or isinstance(error, LoginFailed | NotSent | OutcomeUnknown):
                 raise
             self.failure = self.failure or error
         self.visited.update(names)

@@ -308,6 +308,8 @@ async def drop(
     reserved_at = await _reserve_drop(deps, managed)
     # After a crash, the intent shows that Freehold may have dropped the object.
     await handle.record_intent(statement, observed.created_on)
+    # Nothing is in flight yet, so a retry after a failed read need not wait.
+    deps.in_flight.finish(handle.uid, "DROP")
     # Observe again, because the checks and writes above took time.
     current = await client.observe_ignoring_parent(handle.spec.ownership)
     vetoed = isinstance(current, Observation) and client.kind.drop_veto(managed.spec, current)

@@ -15,6 +15,7 @@ from freehold.snowflake.client.errors import (
     CircuitOpen,
     ConfigurationError,
     LoginFailed,
+    NotSent,
     OutcomeUnknown,
     RoleNotGranted,
     SnowflakeError,
@@ -129,7 +130,7 @@ async def run_all(operations: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
     for operation in operations:
         try:
             results.append(await operation())
-        except (LoginFailed, OutcomeUnknown):
+        except (LoginFailed, NotSent, OutcomeUnknown):
             raise
         except (ReconcileError, SnowflakeError) as error:
             failures.append(error)

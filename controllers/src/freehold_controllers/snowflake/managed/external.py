@@ -20,7 +20,7 @@ from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, CreateAttempt
 from freehold.snowflake.client.credentials import KeyPair
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, before_write
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Depth, Observation, Row
@@ -113,7 +113,8 @@ class ExternalClient(Observer):
 
     async def execute(self, statement: Sql) -> None:
         """Execute a write statement."""
-        await self.authorize()
+        with before_write():
+            await self.authorize()
         timeout = self.kind.statement_timeout
         try:
             await self.snowflake.execute(
@@ -185,7 +186,8 @@ class ExternalClient(Observer):
             try:
                 # Check before every step, because the observation may be minutes old.
                 if not step.creates:
-                    await self._check_same_instance(observed, sent=sent)
+                    with nullcontext() if sent else before_write():
+                        await self._check_same_instance(observed, sent=sent)
                 if await self.should_run(step):
                     sent = True
                     if step.removes_columns:

@@ -41,7 +41,7 @@ from freehold.claims.renames import (
 from freehold.claims.reverts import find_revert, had_name, is_name_owned
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.errors import SnowflakeError, before_write
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer.dry_run import dry_run_rename
@@ -262,7 +262,9 @@ async def _send(
         await deps.registry.check_contents(source.spec.identity.identity)
         await deps.registry.authorize(target.spec)
         # Observe again, because the writes above took time.
-        if is_owned(_build_input(deps, managed, client, source), await client.observe_or_absence("shallow")):
+        with before_write():
+            state = await client.observe_or_absence("shallow")
+        if is_owned(_build_input(deps, managed, client, source), state):
             await client.execute(managed.kind.build_rename(client.target, name))
     except SnowflakeError as error:
         if error.outcome_known:

@@ -69,9 +69,9 @@ async def update(
     async with _suspended_for_transfer(client, handle, managed.spec):
         current_hash = hashes.observed_value_hash(managed.kind, observed)
         before = handle.spec.ownership
-        await handle.begin_rebind(current_hash, hashes.desired_value_hash(managed.kind, managed.spec))
         try:
             async with client.reviewed(managed.spec, decision.diffs):
+                await handle.begin_rebind(current_hash, hashes.desired_value_hash(managed.kind, managed.spec))
                 await _send_update(deps, managed, client, handle, observed, decision)
         except SnowflakeError as error:
             # If the claim had the new value already, an earlier statement may have set it and caused this error.

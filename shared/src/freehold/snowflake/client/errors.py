@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 
 from freehold.base import sql
@@ -164,6 +165,32 @@ class OutcomeUnknown(SnowflakeError):
     @property
     def outcome_known(self) -> bool:
         return False
+
+
+class NotSent(SnowflakeError):
+    """A read before a write got no answer, so the write was not sent."""
+
+    @property
+    def outcome_known(self) -> bool:
+        return True
+
+
+@contextmanager
+def before_write() -> Iterator[None]:
+    """Raise `NotSent` for a read whose outcome is unknown. Callers would otherwise assume that their write may run."""
+    try:
+        yield
+    except SnowflakeError as error:
+        if error.outcome_known:
+            raise
+        # The error is not changed, because all callers of a shared read receive it.
+        raise NotSent(
+            error.message,
+            number=error.number,
+            sqlstate=error.sqlstate,
+            query_id=error.query_id,
+            error_class=error.error_class,
+        ) from error
 
 
 class TruncatedResult(SnowflakeError):

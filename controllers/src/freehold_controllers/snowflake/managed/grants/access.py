@@ -129,11 +129,13 @@ class AccessReconciler:
         if self.deps.read_only:
             return await self._dry_run(held)
         new = [entry for entry, handle in held.items() if handle.spec.ownership is None]
+        # An earlier reconcile may have failed between its proof of ownership and its first GRANT.
+        ungranted = [entry for entry, handle in held.items() if _has_granted_nothing(handle.spec)]
         state = await self._prepare_claims(held)
         waiting = self._explain_waiting(state, [each for each in new if held[each].spec.ownership is None])
         plan = await self._converge(held, state)
         self._deferred.update(plan.deferred)
-        for handle in (held[each] for each in new if self._was_rejected(each, plan)):
+        for handle in (held[each] for each in ungranted if self._was_rejected(each, plan)):
             # An exact name is not listed, so only its GRANT shows that the object is missing. See `_record_first`.
             if not handle.spec.in_flight:
                 await handle.update(ownership=None, baseline=None, matches=None, skipped_matches=None)
@@ -419,6 +421,11 @@ class AccessReconciler:
 
 def _claims(held: Mapping[Entry, ClaimHandle]) -> dict[Entry, ClaimSpec]:
     return {entry: handle.spec for entry, handle in held.items()}
+
+
+def _has_granted_nothing(claim: ClaimSpec) -> bool:
+    """Return True unless the claim records a grant or an object that matched its entry."""
+    return claim.ownership is None or (claim.ownership.created_on == NO_TIMESTAMP and not claim.matches)
 
 
 def _settled(claim: ClaimSpec) -> ClaimSpec:

@@ -14,7 +14,7 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown
 from freehold.snowflake.model.observation import Row
 from freehold_controllers.snowflake.managed.external import ExternalClient
-from  import OUR_ROLE
+from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.unit.controllers.snowflake.managed.bindings.test_role_access import AccessRig
 from tests.unit.controllers.snowflake.managed.errors.test_policy_lockout import LOCKOUT, ON_USER, Account

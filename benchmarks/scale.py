@@ -75,7 +75,7 @@ def _apply_roles_slowly(tenant: Tenant, stop: Event) -> None:
 def run(
     *,
     seconds: Annotated[int, typer.Option(help="Duration of each of the four measurements.")] = 30,
-    workers: Annotated[int, typer.Option(help="Concurrent reconciles per replica.")] = 8,
+    workers: Annotated[int, typer.Option(help="Workers per replica. With many, one replica saturates a core.")] = 2,
     backlog: int = 1_500,
     schemas: int = 256,
     record: RecordOption = False,
@@ -105,6 +105,8 @@ def run(
             finally:
                 stop.set()
             trickle.result()
+        if len(emulator.statements('^CREATE SEQUENCE .*"NEW')) >= backlog:
+            raise RuntimeError(f"all {backlog:,} resources were created before the last measurement; raise --backlog")
 
     title = f"Replicas with {workers} workers each, statement latency {1000 * STATEMENT_SECONDS:g} ms"
     columns = ("replicas", "shards", "rate limit", "creates/s", "speed-up", "statements/s", "CPU share")

@@ -17,10 +17,12 @@ from pathlib import Path
 
 import aiohttp
 import orjson
+import typer
 from rich.console import Console
 from rich.progress import Progress
 from rich.table import Table
 
+from benchmarks.harness import results
 from benchmarks.harness.usage import ProcessUsage
 from tests.harness.processes.emulator import EmulatorProcess
 
@@ -105,7 +107,7 @@ async def _measure(emulator: EmulatorProcess, progress: Progress) -> tuple[dict[
     return rates, ProcessUsage.read(emulator.pid)
 
 
-def main() -> None:
+def main(record: results.RecordOption = False) -> None:
     """Run the benchmark, and print a table and a final line of JSON."""
     console = Console()
     with tempfile.TemporaryDirectory() as folder:
@@ -124,8 +126,11 @@ def main() -> None:
     console.print(table)
     console.print(f"{TABLES:,} tables in one schema: {usage.mib:.0f} MiB; target {TARGET_MIB}", highlight=False)
     per_cpu_second = {title: rate.per_cpu_second for title, rate in rates.items()}
-    print(orjson.dumps({"benchmark": "endpoint", "per_cpu_second": per_cpu_second, "mib": round(usage.mib)}).decode())
+    metrics = {"per_cpu_second": per_cpu_second, "mib": round(usage.mib)}
+    if record:
+        results.record("emulator", metrics)
+    print(orjson.dumps(metrics).decode())
 
 
 if __name__ == "__main__":
-    main()
+    typer.run(main)

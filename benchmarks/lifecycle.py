@@ -15,10 +15,12 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import orjson
+import typer
 import yaml
 from rich.console import Console
 from rich.table import Table
 
+from benchmarks.harness import results
 from benchmarks.harness.installation import in_sync_count
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
@@ -158,7 +160,7 @@ def _states(tenant: Tenant) -> list[str]:
     return tenant.kubectl("get", "warehouses,schemas", output).stdout.split()
 
 
-def main() -> None:
+def main(record: results.RecordOption = False) -> None:
     """Run the benchmark, and print a table and a final line of JSON."""
     console = Console()
     columns = ("phase", "objects", "reads", "changes", "GETs", "API writes")
@@ -172,8 +174,10 @@ def main() -> None:
             table.add_row(phase, str(objects), *(f"{value:.2f}" for value in per_object.values()))
     console.print(table)
     console.print(f"{time.monotonic() - started:.0f} s in total", highlight=False)
-    print(orjson.dumps({"benchmark": "lifecycle", "per_object": metrics}).decode())
+    if record:
+        results.record("lifecycle", metrics)
+    print(orjson.dumps(metrics).decode())
 
 
 if __name__ == "__main__":
-    main()
+    typer.run(main)

@@ -28,17 +28,23 @@ def test_nineteen_hanging_providers_do_not_block_others(
     for each in hanging:
         tenant.apply_provider("SAM", each, account=f"FREEHOLD-{OUTAGE_ACCOUNT}", credentials={"secretRef": SECRET})
     tenant.wait_ready("providerconfig", *hanging)
+    specs = {
+        f"{each}-{number}": {"name": f"{name}{number}", "providerRef": {"name": each}, **OBSERVE_ONLY}
+        for each in hanging
+        for number in range(10)
+    }
+    # An edited resource holds its worker while it hangs. A new one may release it, and then the queue stays empty.
+    for resource, spec in specs.items():
+        tenant.apply("Warehouse", resource, spec={**spec, "paused": True})
+    tenant.wait_for_reason("warehouse", specs, "ReconcilePaused")
     tenant.emulator.control.freeze(OUTAGE_ACCOUNT)
-    for each in hanging:
-        for number in range(10):
-            spec = {"name": f"{name}{number}", "providerRef": {"name": each}, **OBSERVE_ONLY}
-            tenant.apply("Warehouse", f"{each}-{number}", spec=spec)
-    wait_until(
-        lambda: queue_depth(controllers["account"]) > 0, DEADLINE, "the hanging provider to reach its worker limit"
-    )
+    for resource, spec in specs.items():
+        tenant.apply("Warehouse", resource, spec=spec)
+    wait_until(lambda: queue_depth(controllers["account"]) > 0, DEADLINE, "the hanging providers to use all workers")
     for number in range(5):
         tenant.apply("Warehouse", f"well{number}", spec={"name": f"{name}{number}"})
         tenant.wait_ready("warehouse", f"well{number}")
+    assert queue_depth(controllers["account"]) > 0
 
 
 def test_unreachable_account_opens_circuit_until_provider_changes(empty_tenant: Tenant) -> None:

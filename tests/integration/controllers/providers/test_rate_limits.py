@@ -16,11 +16,9 @@ NAMES = [f"w{number}" for number in range(12)]
 
 
 def statement_times(tenant: Tenant, since: int) -> list[float]:
-    """Return the times, in seconds, of the account's Warehouse statements. Session setup is excluded."""
+    """Return the times, in seconds, of the tenant's Warehouse statements. Session setup is excluded."""
     sent = tenant.emulator.since(since)
-    return [
-        each.time / 1000 for each in sent if each.account == OUTAGE_ACCOUNT and each.query_tag.find("Warehouse") > 0
-    ]
+    return [each.time / 1000 for each in sent if tenant.namespace in each.query_tag and "Warehouse" in each.query_tag]
 
 
 def test_rate_limit_is_enforced_until_it_is_raised(empty_tenant: Tenant, name: str) -> None:

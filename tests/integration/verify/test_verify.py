@@ -18,6 +18,8 @@ from typer.testing import CliRunner, Result
 
 from freehold.cli.main import app
 from freehold_controllers.verify import command, lifecycle, samples
+from freehold_controllers.verify.run import Run
+from freehold_controllers.verify.safety import Limits
 from freehold_controllers.verify.samples import SKIPPED, VERIFIED
 from freehold_devstack.base.processes import wait_until
 from tests.harness.polling import TIMEOUT_SECONDS
@@ -239,7 +241,7 @@ def test_run_that_starts_during_the_question_keeps_its_objects(
     emulator: EmulatorProcess, monkeypatch: pytest.MonkeyPatch, arguments: tuple[str, ...], exit_code: int
 ) -> None:
     if "--cleanup" in arguments:
-        emulator.sql(f"CREATE ROLE {PREFIX}LEFT COMMENT = '{MARKER}'", role="R")
+        emulator.sql(f"CREATE ROLE {PREFIX}ANALYST COMMENT = '{MARKER}'", role="R")
     create = f"CREATE WAREHOUSE {PREFIX}LOADING COMMENT = '{MARKER}'"
     monkeypatch.setattr(command, "_confirm", lambda *_: emulator.sql(create, role="R"))
     result = run("--yes", *arguments)
@@ -247,18 +249,37 @@ def test_run_that_starts_during_the_question_keeps_its_objects(
     assert result.exit_code == exit_code, result.stderr
 
 
-def test_cleanup_drops_only_objects_with_the_prefix_and_the_marker(emulator: EmulatorProcess) -> None:
+def test_failed_listing_does_not_prevent_other_drops(
+    emulator: EmulatorProcess, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def create_database(*_: object) -> None:
+        emulator.sql(f"CREATE DATABASE {PREFIX}SALES COMMENT = '{MARKER}'", role="R")
+        emulator.fault("^SHOW SHARES", "error", times=None)
+
+    monkeypatch.setattr(Run, "execute", create_database)
+    result = run("--yes", "--kind", "Schema", "--connection", "token", "--login-role", "R")
+    emulator.clear_faults()
+    assert (result.exit_code, prefixed(emulator)) == (1, set())
+    assert "cannot list the Share objects of the run" in result.stderr
+    assert "run `freehold verify --cleanup --prefix FREEHOLD_VERIFY --connection token --login-role R`" in result.stderr
+
+
+def test_cleanup_drops_only_objects_with_the_name_of_a_sample_and_the_marker(emulator: EmulatorProcess) -> None:
     decoys = {
         f"DATABASE {PREFIX}MINE": "Mine",
         f"ROLE {PREFIX}ANALYST": f"Not from {MARKER}",
         f"ROLE {PREFIX}2_ANALYST": "[freehold_verify FREEHOLD_VERIFY_2] Temporary",
         "ROLE FREEHOLD_VERIFYX": MARKER,
         "DATABASE COPY_OF_A_RUN": MARKER,
+        f"DATABASE {PREFIX}CLONE": MARKER,
     }
-    left = {f"{each} {PREFIX}LEFT": MARKER for each in ("DATABASE", "USER", "SHARE", "WAREHOUSE")}
+    run_samples = samples.Samples(Limits("FREEHOLD_VERIFY"))
+    names = {each.upper(): run_samples[each].spec["name"] for each in ("Database", "User", "Share", "Warehouse")}
+    names["USER"] += samples.RENAMED_SUFFIX
+    left = {f"{object_type} {name}": MARKER for object_type, name in names.items()}
     for name, comment in (decoys | left).items():
         emulator.sql(f"CREATE {name} COMMENT = '{comment}'", role="R")
-    emulator.sql(f"GRANT USAGE ON DATABASE {PREFIX}LEFT TO SHARE {PREFIX}LEFT", role="R")
+    emulator.sql(f"GRANT USAGE ON DATABASE {names['DATABASE']} TO SHARE {names['SHARE']}", role="R")
     before = emulator.sequence
 
     refused = run("--yes")
@@ -269,13 +290,13 @@ def test_cleanup_drops_only_objects_with_the_prefix_and_the_marker(emulator: Emu
     emulator.fault("^DROP WAREHOUSE", "error", times=None)
     incomplete = run("--cleanup", "--yes")
     assert incomplete.exit_code == 1
-    assert f'cannot drop warehouse "{PREFIX}LEFT"' in incomplete.stderr
+    assert f'cannot drop warehouse "{PREFIX}LOADING"' in incomplete.stderr
     emulator.clear_faults()
 
     result = run("--cleanup", "--yes")
     assert result.exit_code == 0, result.stderr
     assert f'database "{PREFIX}MINE" is kept' in result.stderr
-    assert f"{PREFIX}LEFT" not in prefixed(emulator)
+    assert prefixed(emulator).isdisjoint(names.values())
     for name in decoys:
         emulator.sql(f"DROP {name}")  # This fails if the cleanup has dropped it.
 

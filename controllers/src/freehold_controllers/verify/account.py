@@ -20,7 +20,7 @@ from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.verify.safety import Limits, is_read
-from freehold_controllers.verify.samples import VERIFIED
+from freehold_controllers.verify.samples import VERIFIED, Samples
 
 _TAG = QueryTag("Verify", "", "", "")
 
@@ -33,11 +33,16 @@ Listener = Callable[[Sql, tuple[Row, ...] | SnowflakeError], None]
 
 @dataclass(frozen=True, slots=True)
 class PrefixedObject:
-    """An account-level object with the prefix. `marked` is True if its comment proves that a run created it."""
+    """An account-level object with the prefix.
+
+    Attributes:
+        owned: True if a run created it: it has the name of a sample, and the marker in its comment. The marker alone
+            is no proof, because a clone inherits it.
+    """
 
     kind: Kind
     target: Target
-    marked: bool
+    owned: bool
 
 
 class GuardedAccount:
@@ -55,6 +60,7 @@ class GuardedAccount:
         )
         self.writes: list[Sql] = []
         self._listener = listener
+        self._sample_objects = Samples(limits).account_objects()
         self.snowflake.intercept(self._send)
 
     async def execute(self, statement: Sql) -> tuple[Row, ...]:
@@ -76,34 +82,46 @@ class GuardedAccount:
                     break
         return missing
 
-    async def find_prefixed(self) -> list[PrefixedObject]:
-        """Return the visible objects with the prefix, of all account-level types that a run can create."""
+    async def find_prefixed(self, errors: list[str] | None = None) -> list[PrefixedObject]:
+        """Return the visible objects with the prefix, of all account-level types that a run can create.
+
+        Args:
+            errors: Receives a message for each listing that fails. If None, the first failure raises SnowflakeError.
+        """
         found: dict[Target, PrefixedObject] = {}
         listings: dict[Sql, tuple[Row, ...]] = {}
         for kind in (KINDS[each] for each in VERIFIED):
             if kind.has_bindings or kind.scope is not Scope.ACCOUNT:
                 continue
             if (show := kind.build_show(kind.target((self.limits.name("%"),)))) not in listings:
-                listings[show] = await self.execute(show)
+                try:
+                    listings[show] = await self.execute(show)
+                except SnowflakeError as error:
+                    if errors is None:
+                        raise
+                    listings[show] = ()
+                    errors.append(f"cannot list the {kind.name} objects of the run: {error}")
             for row in (each for each in listings[show] if self.limits.contains(str(each["name"]))):
                 target = kind.target((str(row["name"]),))
                 # The kind rejects the rows of other objects with this name, such as an inbound share.
                 is_own_type = kind.find_row(target, (row,), self.login.account.key) is not None
-                marked = is_own_type and str(row.get("comment")).startswith(self.limits.marker)
-                if marked or target not in found:
-                    found[target] = PrefixedObject(kind, target, marked)
+                is_marked = str(row.get("comment")).startswith(self.limits.marker)
+                owned = is_own_type and is_marked and target in self._sample_objects
+                if owned or target not in found:
+                    found[target] = PrefixedObject(kind, target, owned)
         return list(found.values())
 
     async def clean_up(self, only: Collection[PrefixedObject] | None = None) -> list[str]:
-        """Drop the objects that have both the prefix and the marker. Return a message for each one that remains.
+        """Drop the objects that a run created. Return a message for each drop or listing that failed.
 
         Args:
             only: The objects that the user has confirmed. None means all.
         """
         order = {object_type: index for index, object_type in enumerate(_DROP_ORDER)}
         while True:
-            remaining = [each for each in await self.find_prefixed() if each.marked and (only is None or each in only)]
-            errors = []
+            unlisted, errors = list[str](), list[str]()
+            found = await self.find_prefixed(unlisted)
+            remaining = [each for each in found if each.owned and (only is None or each in only)]
             for each in sorted(remaining, key=lambda each: order.get(each.target.object_type, len(order))):
                 try:
                     await self.execute(each.kind.build_drop(each.target))
@@ -111,7 +129,7 @@ class GuardedAccount:
                     errors.append(f"cannot drop {each.target}: {error}")
             # One drop can unblock another, as that of an integration whose secret is in the database.
             if len(errors) in (0, len(remaining)):
-                return errors
+                return [*unlisted, *errors]
 
     async def _send(self, statement: Sql, send: Callable[[], Awaitable[StatementResult]]) -> StatementResult:
         self.limits.check_statement(statement)

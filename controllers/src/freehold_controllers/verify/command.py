@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+import shlex
 import signal
 import sys
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
+from dataclasses import asdict
 from difflib import get_close_matches
 from functools import partial
 from pathlib import Path
@@ -22,7 +24,6 @@ from freehold.cli.login.progress import show_progress
 from freehold.cli.login.run import EXIT_INTERRUPTED, run_with_login
 from freehold.cli.login.session import Login
 from freehold.cli.verify import VerifyOptions
-from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.references import Scope
 from freehold_controllers.verify.account import GuardedAccount, PrefixedObject
 from freehold_controllers.verify.lifecycle import STEPS, KindResult, Outcome
@@ -44,7 +45,9 @@ def run(options: VerifyOptions, login: LoginOptions) -> None:
         _check_options(options)
     except ValueError as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
-    operation = partial(_clean_up_only if options.cleanup else _verify, options, limits)
+    operation = partial(
+        _clean_up_only if options.cleanup else _verify, options, limits, _cleanup_command(options, login)
+    )
     # A new session selects the warehouse of the login, and its queries would resume it.
     warehouse = warehouse_name(limits)
     raise typer.Exit(run_with_login(operation, login, provider_config=options.provider_config, warehouse=warehouse))
@@ -64,12 +67,12 @@ def _check_options(options: VerifyOptions) -> None:
         raise ValueError("cannot ask for confirmation without a terminal; use --yes")
 
 
-async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
+async def _verify(options: VerifyOptions, limits: Limits, cleanup_command: str, login: Login) -> int:
     plan = Run(limits, options.kind or VERIFIED)
     secrets = (each for values in plan.secrets.values() for each in values.values())
     recorder = Recorder(login.reader, limits.prefix, secrets)
     account = GuardedAccount(login.reader, limits, recorder.add)
-    await _require_unused_prefix(account)
+    await _require_unused_prefix(account, cleanup_command)
     _print_plan(plan, account)
     if missing := await account.missing_privileges(plan.privileges):
         console.warning(
@@ -78,10 +81,10 @@ async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
         )
     _confirm("Create these objects?", options)
     # Another run may have started during the question, and the cleanup would drop its objects.
-    await _require_unused_prefix(account)
+    await _require_unused_prefix(account, cleanup_command)
     file = _open(options.record) if options.record else None
     try:
-        interrupted = await _execute(plan, account)
+        interrupted = await _execute(plan, account, cleanup_command)
     finally:
         if file:
             try:
@@ -99,15 +102,15 @@ async def _verify(options: VerifyOptions, limits: Limits, login: Login) -> int:
     return 0 if plan.report.passed else console.EXIT_FAILURE
 
 
-async def _require_unused_prefix(account: GuardedAccount) -> None:
+async def _require_unused_prefix(account: GuardedAccount, cleanup_command: str) -> None:
     if existing := await account.find_prefixed():
         names = format_names([str(each.target) for each in existing])
-        remedy = f"if no other run is active, run `{_cleanup_command(account.limits)}`"
-        remedy = remedy if all(each.marked for each in existing) else "use another --prefix"
+        remedy = f"if no other run is active, run `{cleanup_command}`"
+        remedy = remedy if all(each.owned for each in existing) else "use another --prefix"
         raise console.fail(f"objects with the prefix exist already: {names}; {remedy}", console.EXIT_USAGE)
 
 
-async def _execute(plan: Run, account: GuardedAccount) -> bool:
+async def _execute(plan: Run, account: GuardedAccount, cleanup_command: str) -> bool:
     """Run the plan, and clean up however it ends. Return True if a signal has interrupted it."""
 
     async def execute() -> None:
@@ -126,44 +129,50 @@ async def _execute(plan: Run, account: GuardedAccount) -> bool:
     with _on_signals(interrupt, signal.SIGINT, signal.SIGTERM, *hangup):
         try:
             await asyncio.wait([work])
-            console.err.print(f"Cleaning up. If this is interrupted, run `{_cleanup_command(account.limits)}`.")
+            console.err.print(f"Cleaning up. If this is interrupted, run `{cleanup_command}`.", markup=False)
         finally:
-            plan.report.errors += await _clean_up(account)
+            plan.report.errors += await _clean_up(account, cleanup_command)
     if not work.cancelled():
         work.result()
     return work.cancelled()
 
 
-async def _clean_up_only(options: VerifyOptions, limits: Limits, login: Login) -> int:
+async def _clean_up_only(options: VerifyOptions, limits: Limits, cleanup_command: str, login: Login) -> int:
     account = GuardedAccount(login.reader, limits)
     found = await account.find_prefixed()
-    for each in (each for each in found if not each.marked):
-        console.warning(f"{each.target} is kept, because its comment does not start with {limits.marker}")
-    if not (marked := [each for each in found if each.marked]):
-        console.err.print("Nothing to clean up.")
+    for each in (each for each in found if not each.owned):
+        console.warning(f"{each.target} is kept, because its name or comment shows that no run created it")
+    if not (owned := [each for each in found if each.owned]):
+        role, name = account.login.role, account.login.account.name
+        console.err.print(
+            f"Nothing to clean up among the objects that the role {role} can see in {name}.", markup=False
+        )
         return 0
     console.err.print(f"These objects in account {account.login.account.name} will be dropped, with their contents:")
-    for each in marked:
+    for each in owned:
         console.err.print(f"  {console.escape_unprintable(str(each.target))}", markup=False)
     _confirm("Drop these objects?", options)
-    for message in (errors := await _clean_up(account, marked)):
+    for message in (errors := await _clean_up(account, cleanup_command, owned)):
         console.error(message)
     if not errors:
-        console.err.print(f"Dropped {pluralize(len(marked), 'object')}.")
+        console.err.print(f"Dropped {pluralize(len(owned), 'object')}.")
     return console.EXIT_FAILURE if errors else 0
 
 
-async def _clean_up(account: GuardedAccount, only: Collection[PrefixedObject] | None = None) -> list[str]:
+async def _clean_up(
+    account: GuardedAccount, cleanup_command: str, only: Collection[PrefixedObject] | None = None
+) -> list[str]:
     """Drop the objects of the run, and return the error messages. See `GuardedAccount.clean_up`."""
-    try:
-        errors = await account.clean_up(only)
-    except SnowflakeError as error:
-        errors = [f"cannot list the objects of the run: {error}"]
-    return [*errors, f"the cleanup is incomplete; run `{_cleanup_command(account.limits)}`"] if errors else []
+    errors = await account.clean_up(only)
+    return [*errors, f"the cleanup is incomplete; run `{cleanup_command}`"] if errors else []
 
 
-def _cleanup_command(limits: Limits) -> str:
-    return f"freehold verify --cleanup --prefix {limits.prefix}"
+def _cleanup_command(options: VerifyOptions, login: LoginOptions) -> str:
+    """Return the command that cleans up with the same prefix and login."""
+    given = {name: value for name, value in asdict(login).items() if value != getattr(LoginOptions(), name)}
+    values = {"prefix": options.prefix, "provider_config": options.provider_config, **given}
+    words = (word for name, value in values.items() if value for word in (f"--{name.replace('_', '-')}", str(value)))
+    return shlex.join(("freehold", "verify", "--cleanup", *words))
 
 
 def _open(path: Path) -> TextIO:

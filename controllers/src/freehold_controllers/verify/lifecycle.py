@@ -27,7 +27,7 @@ from freehold.snowflake.model.references import Scope
 from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.verify.account import GuardedAccount
 from freehold_controllers.verify.safety import Refused
-from freehold_controllers.verify.samples import Manifest, Samples
+from freehold_controllers.verify.samples import RENAMED_SUFFIX, Manifest, Samples
 from freehold_controllers.verify.standalone import StandaloneController
 
 STEPS = ("create", "idle", "change", "rename", "drift", "adopt", "delete")
@@ -140,7 +140,7 @@ class Lifecycles:
         if not may_remain or kind.has_bindings or kind.scope is not Scope.ACCOUNT:
             return may_remain
         target = kind.target((manifest.spec["name"],))
-        return any(each.marked and each.target == target for each in await self.account.find_prefixed())
+        return any(each.owned and each.target == target for each in await self.account.find_prefixed())
 
     async def _discard(self, key: Key) -> None:
         """Try to delete the resource of a failed kind, so that others can create its sample again."""
@@ -183,7 +183,7 @@ class _Steps:
         if not self._kind.renamable:
             return Outcome.NOT_APPLICABLE
         name, old = self._manifest.spec["name"], self._targets()
-        _expect_writes(await self._edit(name=f"{name}_RENAMED", previousName=name))
+        _expect_writes(await self._edit(name=name + RENAMED_SUFFIX, previousName=name))
         await self._expect_absent(set(old) - set(self._targets()))
         return Outcome.OK
 

@@ -14,6 +14,7 @@ from dataclasses import asdict
 from datetime import UTC, datetime
 from importlib.metadata import version
 from typing import Any
+from urllib.parse import quote
 
 from freehold.base import redaction
 from freehold.base.sql import Sql
@@ -26,6 +27,9 @@ from freehold_controllers.verify.run import Report
 _ORGANIZATION, _ACCOUNT, _LOCATOR, _USER, _HOST = "MYORG", "MYACCOUNT", "XY00000", "MYUSER", "host.example"
 
 _DOTTED_WORD = re.compile(r"[\w.-]+")
+
+_IP_ADDRESS = re.compile(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
+_ADDRESS = "192.0.2.1"
 
 
 class Recorder:
@@ -50,11 +54,16 @@ class Recorder:
             session.user: _USER,
             settings.user or "": _USER,
         }
+        # Errors quote a name as an SQL string, an identifier or a part of a URL.
+        for name, replacement in list(words.items()):
+            words |= dict.fromkeys((name.replace("'", "''"), name.replace('"', '""'), quote(name)), replacement)
+        self._sent_addresses: set[str] = set()
         self._words = {each: words[each] for each in sorted(filter(None, words), key=len, reverse=True)}
 
     def add(self, statement: Sql, result: tuple[Row, ...] | SnowflakeError) -> None:
         """Record a statement. This is a `Listener` of `GuardedAccount`."""
         entry: dict[str, Any] = {"sql": statement.for_review}
+        self._sent_addresses.update(_IP_ADDRESS.findall(statement.for_review))
         if isinstance(result, SnowflakeError):
             entry["error"] = {"number": result.number, "sqlstate": result.sqlstate, "message": result.message}
         else:
@@ -109,6 +118,8 @@ class Recorder:
         # An account has several hosts, such as that of its image registry.
         text = _DOTTED_WORD.sub(lambda word: _HOST if _is_snowflake_host(word[0].rstrip(".")) else word[0], text)
         text = _replace(text, self._reader.settings.host, _HOST, whole_word=True)
+        # The error of a network policy has the address of the client. Those of the samples are needed for a replay.
+        text = _IP_ADDRESS.sub(lambda found: found[0] if found[0] in self._sent_addresses else _ADDRESS, text)
         for name, replacement in self._fragments.items():
             text = _replace(text, name, replacement, whole_word=False)
         for name, replacement in self._words.items():

@@ -21,6 +21,7 @@ from freehold.base.identity import Binding, Name
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import Scope, find_references, find_secret_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import sql_texts, touched_objects
@@ -59,6 +60,9 @@ SKIPPED: Mapping[str, str] = {name: reason for reason, names in _SKIPPED_BY_REAS
 
 VERIFIED = tuple(sorted(KINDS.keys() - SKIPPED.keys()))
 """The kinds of a full run."""
+
+RENAMED_SUFFIX = "_RENAMED"
+"""What the rename step appends to the name of a sample."""
 
 _OVERRIDES: Mapping[str, Spec] = {
     # Nothing may run on a schedule, even after a run was killed.
@@ -149,6 +153,15 @@ class Samples:
         for each in manifests:
             add(each)
         return list(ordered.values())
+
+    def account_objects(self) -> set[Target]:
+        """Return the account-level objects that a run can create, also with their names after the rename step."""
+        return {
+            each.kind.target((each.spec["name"] + suffix,))
+            for each in self.with_prerequisites(*self._by_kind.values())
+            if each.kind.scope is Scope.ACCOUNT and not each.kind.has_bindings
+            for suffix in ("", RENAMED_SUFFIX)
+        }
 
     def generate_secrets(self) -> dict[str, dict[str, str]]:
         """Return random values for the Kubernetes Secrets that the samples refer to, by name and key."""

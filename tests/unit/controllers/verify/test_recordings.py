@@ -48,13 +48,14 @@ def test_names_and_secrets_are_replaced_in_statements_rows_and_errors() -> None:
     session = SessionInfo("AWS_EU_WEST_1", "CN12345", "CANARYORG", "CANARY_PROD", "Canary User", "R", "", "10")
     host, password = "canaryorg-canary-prod.snowflakecomputing.com", Password("Secret", "canary-password")
     settings = replace(
-        SETTINGS, account="CANARYORG-CANARY_PROD", host=host, user="canary@example.com", credential=password
+        SETTINGS, account="CANARYORG-CANARY_PROD", host=host, user="o'canary@example.com", credential=password
     )
     recorder = Recorder(AccountReader(SnowflakeClient("test"), settings, session), "RUN", ["canary-generated"])
     cells = (
         *(f"https://{host}/x", "canaryorg-canary-prod.registry.snowflakecomputing.com/run_sales", "CN12345_SFCRole=2"),
-        *("CANARYORG.CANARY_PROD", "USER$Canary User", "canary@example.com", "canary-password", "canary-generated"),
-        "CANARYORG_CANARY_PROD_1",
+        *("CANARYORG.CANARY_PROD", "USER$Canary User", "canary-password", "canary-generated"),
+        *("o'canary@example.com", "'O''Canary@example.com'", "?user=o%27canary%40example.com"),
+        *("CANARYORG_CANARY_PROD_1", "IP/Token 198.51.100.7 is not allowed"),
     )
     secret = sql.sql('ALTER SECRET "RUN_A" SET SECRET_STRING = {value}', value=sql.literal("canary", secret=True))
     recorder.add(secret, SnowflakeError(" ".join(cells), number=1003))
@@ -66,6 +67,7 @@ def test_names_and_secrets_are_replaced_in_statements_rows_and_errors() -> None:
 
     assert "canary" not in text.lower()
     assert "CN12345" not in text
+    assert "198.51.100.7" not in text
     summary, failed, described, listed = map(json.loads, text.splitlines())
     assert summary["source"] == "snowflake"
     assert failed["error"]["number"] == 1003

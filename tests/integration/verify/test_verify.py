@@ -203,6 +203,7 @@ def test_signal_during_a_create_is_followed_by_the_cleanup(emulator: EmulatorPro
     assert any(each.is_a("DROP", "DATABASE") for each in emulator.since(before))
     assert Recording.read(Path("run.jsonl")).summary["complete"] is False
     assert "Wrote the recording to run.jsonl." in output
+    assert "Dropped the objects of the run." in output
 
 
 def test_configured_warehouse_is_not_selected_after_a_lost_session(emulator: EmulatorProcess) -> None:

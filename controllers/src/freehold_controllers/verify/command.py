@@ -131,7 +131,10 @@ async def _execute(plan: Run, account: GuardedAccount, cleanup_command: str) -> 
             await asyncio.wait([work])
             console.err.print(f"Cleaning up. If this is interrupted, run `{cleanup_command}`.", markup=False)
         finally:
-            plan.report.errors += await _clean_up(account, cleanup_command)
+            errors = await _clean_up(account, cleanup_command)
+            plan.report.errors += errors
+    if not errors:
+        console.err.print("Dropped the objects of the run.")
     if not work.cancelled():
         work.result()
     return work.cancelled()

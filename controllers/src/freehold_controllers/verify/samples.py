@@ -62,7 +62,7 @@ VERIFIED = tuple(sorted(KINDS.keys() - SKIPPED.keys()))
 """The kinds of a full run."""
 
 RENAMED_SUFFIX = "_RENAMED"
-"""What the rename step appends to the name of a sample."""
+"""The suffix that the rename step appends to the name of a sample."""
 
 _OVERRIDES: Mapping[str, Spec] = {
     # Nothing may run on a schedule, even after a run was killed.

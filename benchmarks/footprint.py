@@ -37,6 +37,8 @@ def run(*, resources: int = 10_000, starts: int = 5, record: RecordOption = Fals
     with Installation.open() as installation:
         dataset = Dataset(installation)
         dataset.tenant.apply_provider(USER, rateLimit=None)
+        dataset.tenant.wait_ready("ProviderConfig", "default")
+        dataset.settle(include_templates=True)
         baseline_startup, baseline_timeline = _measure_startup(installation, dataset.size)
         account_before = ProcessUsage.read(installation.account.pid)
         dataset.seed(resources)

@@ -173,8 +173,13 @@ class Dataset:
             self._store_copies([DatasetItem(SCHEMA, name, name) for name in self.schemas])
             self._store_copies(self.items("synced", resources))
 
-    def settle(self) -> None:
-        """Let a schema controller write `status.inputs` of the copies, which covers their UIDs and rows."""
+    def settle(self, *, include_templates: bool = False) -> None:
+        """Let a schema controller write `status.inputs` of the copies, which covers their UIDs and rows.
+
+        Args:
+            include_templates: Also wait for the templates. Their inputs change when the ProviderConfig is edited.
+        """
+        expected = self.size if include_templates else self.size - len(self.templates)
         with progress.task("statuses of the seeded resources"):
             replica = self._installation.start_replica("--account-rate=10000", "--account-burst=10000")
 
@@ -182,7 +187,7 @@ class Dataset:
                 # Resyncs are not counted: on a slow machine, they see some copies again before others are written.
                 total = partial(metric_sum, cache(replica.metrics))
                 reconciled = total("freehold_reconciles_total", result="success")
-                return reconciled >= self.size - len(self.templates) and not total("freehold_workqueue_depth")
+                return reconciled >= expected and not total("freehold_workqueue_depth")
 
             poll_until(is_settled, "the statuses of the seeded resources")
             replica.stop()

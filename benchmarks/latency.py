@@ -27,7 +27,7 @@ from freehold.kube.objects import Object
 from freehold_controllers.common.status import is_healthy
 from freehold_devstack.pki import LocalCA
 from tests.harness.processes.chart import register_webhook
-from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.controllers import BIN, ControllerProcess
 from tests.harness.processes.webhook import WebhookDeployment, eventually
 from tests.harness.tenants.tenant import HIGH_RATE_LIMIT
 
@@ -121,7 +121,7 @@ async def _measure(
     installation: Installation, dataset: Dataset, resources: int, flood: int, samples: int
 ) -> dict[str, LoadLatencies]:
     neighbor = installation.create_tenant("neighbour")
-    site = WebhookDeployment(installation.control_plane, "freehold", LocalCA(), installation.folder)
+    site = WebhookDeployment(installation.control_plane, "freehold", LocalCA(), installation.folder, BIN)
     site.prepare()
     with closing(site):
         webhook, replica = site.start_replica(), installation.start_replica()

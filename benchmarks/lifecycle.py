@@ -26,7 +26,7 @@ from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.apiserver import WRITE_VERBS, count_requests
 from tests.harness.processes.chart import install_without_pods
-from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.controllers import BIN, ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import API, Tenant
@@ -94,7 +94,7 @@ def _start_freehold() -> Iterator[tuple[ControlPlane, EmulatorProcess, Controlle
         stack.callback(emulator.stop)
         options = (f"--allowed-hosts={emulator.host}:{emulator.port}", f"--resync-interval={RESYNC_SECONDS:g}")
         for domain in ("account", "schema"):
-            controller = ControllerProcess(control_plane, domain, folder, *options)
+            controller = ControllerProcess(control_plane, domain, folder, *options, programs=BIN)
             controller.start()
             stack.callback(controller.kill)
         yield control_plane, emulator, controller

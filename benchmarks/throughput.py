@@ -39,7 +39,7 @@ from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.chart import NAMESPACE, install_without_pods
-from tests.harness.processes.controllers import ControllerProcess
+from tests.harness.processes.controllers import BIN, ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.tenants.seed import OUTAGE_ACCOUNT, PASSWORD, SEED
 from tests.harness.tenants.tenant import API, Tenant
@@ -134,6 +134,7 @@ class ThroughputBenchmark:
         controller = ControllerProcess(
             *(self.control_plane, "account", self.folder),
             f"--allowed-hosts={self.emulator.host}:{self.emulator.port}",
+            programs=BIN,
         )
         controller.start()
         try:

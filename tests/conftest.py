@@ -13,7 +13,9 @@ import pytest
 from xdist.remote import Producer
 
 from freehold_devstack.build.gomodule import GoModule
-from tests.harness.scheduling import LongestFirst
+from tests.harness.plugins.scheduling import LongestFirst
+
+pytest_plugins = ("tests.harness.plugins.cost", "tests.harness.plugins.selection")
 
 # No deadline: on a shared machine, an example's duration depends on other load.
 hypothesis.settings.register_profile("freehold", deadline=None)

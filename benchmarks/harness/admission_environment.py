@@ -31,6 +31,7 @@ from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.pki import LocalCA
 from tests.harness.processes.apiserver import count_requests
 from tests.harness.processes.chart import install_without_pods
+from tests.harness.processes.controllers import BIN
 from tests.harness.processes.webhook import VerifiedAccount, WebhookDeployment, eventually, manifest
 
 SEED_CONCURRENCY = 32
@@ -133,7 +134,7 @@ class AdmissionEnvironment:
         """
         install_without_pods(control_plane)
         control_plane.kubectl("create", "namespace", NAMESPACE)
-        site = WebhookDeployment(control_plane, "freehold", LocalCA(), folder)
+        site = WebhookDeployment(control_plane, "freehold", LocalCA(), folder, BIN)
         site.prepare()
         tls_context = ssl.create_default_context(cadata=site.authority.pair.certificate.decode())
         async with AsyncExitStack() as stack:

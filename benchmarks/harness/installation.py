@@ -16,7 +16,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from freehold.kube.sharding import SHARD_COUNT
 from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.pki import LocalCA
-from tests.harness.processes.chart import NAMESPACE, install_without_pods, register_webhook
+from tests.harness.processes.chart import install_without_pods, register_webhook
 from tests.harness.processes.controllers import BIN, ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.processes.webhook import WebhookDeployment, WebhookProcess, eventually
@@ -87,13 +87,9 @@ class Installation:
 
     def start_webhook(self, programs: Path = BIN) -> WebhookProcess:
         """Start the webhook from the folder `programs`, register it, and wait until it is ready."""
-        site = WebhookDeployment(self.control_plane, "freehold", LocalCA(), self.folder)
+        site = WebhookDeployment(self.control_plane, "freehold", LocalCA(), self.folder, programs)
         site.mount(site.issue())
-        kubeconfig = self.control_plane.kubeconfig_for(NAMESPACE, "freehold-webhook")
-        options, program = (self.allowed_hosts,), programs / "freehold-webhook"
-        webhook = WebhookProcess(self.control_plane, site.name, self.folder, kubeconfig, options, program)
-        webhook.start()
-        site.replicas.append(webhook)
+        webhook = site.start_replica(self.allowed_hosts)
         self._stack.callback(site.close)
         register_webhook(self.control_plane, webhook.url, site.authority.pair.certificate)
         asyncio.run(eventually(webhook.ready, "the webhook to be ready"))

@@ -51,6 +51,7 @@ def register_webhook(control_plane: ControlPlane, url: str, ca: bytes) -> None:
     )
     for each in configuration["webhooks"]:
         each["clientConfig"] = {"url": url, "caBundle": base64.b64encode(ca).decode()}
+        each["timeoutSeconds"] = 30  # the maximum, for a busy machine
     control_plane.api.apply(configuration)
 
 

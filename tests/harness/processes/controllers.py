@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
+import asyncio
 import signal
 import subprocess
 import sys
 import urllib.error
 import urllib.request
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
-from tests.harness.processes.chart import NAMESPACE
+from freehold_devstack.pki import LocalCA
+from tests.harness.processes.chart import NAMESPACE, register_webhook
+from tests.harness.processes.fork_server import ForkedProcess
+from tests.harness.processes.webhook import WebhookDeployment
 
 BIN = Path(sys.executable).parent
 START_SECONDS = 120.0
@@ -31,7 +35,7 @@ class ControllerProcess:
         *options: str,
         namespace: str = NAMESPACE,
         fullname: str = "freehold",
-        programs: Path = BIN,
+        programs: Path | None = None,
     ) -> None:
         """Configure the process without starting it.
 
@@ -41,7 +45,8 @@ class ControllerProcess:
             options: Extra command-line options.
             namespace: Namespace of the release.
             fullname: Name prefix of the release's objects.
-            programs: The `bin` folder of the virtual environment to run from.
+            programs: The `bin` folder of a virtual environment to run from. By default, the process is forked, which
+                is faster but distorts measurements of its start and memory.
         """
         self.log = folder / f"{namespace}-{domain}.log"
         self._control_plane = control_plane
@@ -51,7 +56,8 @@ class ControllerProcess:
         self._programs = programs
         self._options = options
         self._port = 0
-        self._process: subprocess.Popen[bytes]
+        self._before: Callable[[], None] | None = None
+        self._process: subprocess.Popen[bytes] | ForkedProcess
 
     @property
     def pid(self) -> int:
@@ -61,11 +67,6 @@ class ControllerProcess:
     def health_port(self) -> int:
         """The port of the probes and the metrics. It changes with each start."""
         return self._port
-
-    @property
-    def program(self) -> tuple[str, ...]:
-        """The command without its options."""
-        return (str(self._programs / f"freehold-{self._domain}"),)
 
     def kubeconfig(self) -> Path:
         """Return a kubeconfig for the controller's service account."""
@@ -88,17 +89,13 @@ class ControllerProcess:
     def launch(self) -> None:
         """Start the process without waiting."""
         (self._port,) = free_ports(1)
-        self._process = self._control_plane.spawn(
-            [
-                *self.program,
-                f"--namespace={self._namespace}",
-                f"--health-port={self._port}",
-                "--log-format=text",
-                *self._options,
-            ],
-            env={"KUBECONFIG": str(self.kubeconfig()), "SNOWFLAKE_DISABLE_PLATFORM_DETECTION": "true"},
-            log=self.log,
-        )
+        options = (f"--namespace={self._namespace}", f"--health-port={self._port}", "--log-format=text", *self._options)
+        env = {"KUBECONFIG": str(self.kubeconfig()), "SNOWFLAKE_DISABLE_PLATFORM_DETECTION": "true"}
+        program = f"freehold-{self._domain}"
+        if self._programs:
+            self._process = self._control_plane.spawn((str(self._programs / program), *options), env, self.log)
+        else:
+            self._process = ForkedProcess((program, *options), env, self.log, before=self._before)
 
     def new_replica(self, *options: str) -> ControllerProcess:
         """Return another replica with extra options. It is not started."""
@@ -153,3 +150,34 @@ def run_controllers(*controllers: ControllerProcess) -> Iterator[None]:
         for each in controllers:
             each.wait_ready()
         yield
+
+
+@contextmanager
+def run_snowflake_domains(
+    control_plane: ControlPlane,
+    folder: Path,
+    *options: str,
+    controller_options: Sequence[str] = (),
+    programs: Path | None = None,
+) -> Iterator[None]:
+    """Run the webhook, with the chart's admission rules, and both Snowflake controllers.
+
+    Args:
+        folder: Holds the logs and the certificate.
+        options: Command-line options of all three processes.
+        controller_options: Further options of the controllers.
+        programs: See `ControllerProcess`.
+    """
+    webhook = WebhookDeployment(control_plane, "freehold", LocalCA(), folder, programs)
+    webhook.mount(webhook.issue())
+    controllers = (
+        ControllerProcess(control_plane, domain, folder, *options, *controller_options, programs=programs)
+        for domain in ("account", "schema")
+    )
+    with closing(webhook):
+        # A long admission deadline keeps decisions independent of the machine's load.
+        replica = webhook.start_replica(*options, "--timeout=25")
+        register_webhook(control_plane, replica.url, webhook.authority.pair.certificate)
+        with run_controllers(*controllers):
+            wait_until(lambda: asyncio.run(replica.ready()), START_SECONDS, "the webhook to be ready")
+            yield

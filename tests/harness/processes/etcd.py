@@ -40,6 +40,11 @@ class EtcdClient:
         (entry,) = self._call("range", {"key": _encode(key)})["kvs"]
         return b64decode(entry["value"]).decode()
 
+    def keys(self, prefix: str) -> list[str]:
+        """Return all keys with this prefix."""
+        found = self._call("range", {"key": _encode(prefix), "range_end": _encode(f"{prefix}~"), "keys_only": True})
+        return [b64decode(each["key"]).decode() for each in found.get("kvs", ())]
+
     def put(self, values: Mapping[str, str]) -> None:
         """Store JSON by key."""
         puts = [{"requestPut": {"key": _encode(key), "value": _encode(value)}} for key, value in values.items()]

@@ -7,7 +7,6 @@ import base64
 import json
 import signal
 import subprocess
-import sys
 import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -33,11 +32,13 @@ from freehold_devstack.base.ports import free_ports
 from freehold_devstack.cluster.instance import Instance
 from freehold_devstack.pki import CertificatePair, Key, LocalCA
 from tests.harness.permissions import ALLOW_EVERYTHING
+from tests.harness.polling import until
 from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.fork_server import ForkedProcess
 
 DEADLINE = 60.0
 REPLICAS = 3
-PROGRAM = Path(sys.executable).parent / "freehold-webhook"
+PROGRAM = "freehold-webhook"
 DATABASE, SCHEMA = KINDS["Database"].resource.path, KINDS["Schema"].resource.path
 
 
@@ -67,6 +68,7 @@ class WebhookProcess:
         configuration: Name of the ValidatingWebhookConfiguration.
         folder: Directory for the certificate and the log.
         options: Additional command-line options.
+        programs: The `bin` folder of a virtual environment to run from. By default, the process is forked.
     """
 
     instance: Instance
@@ -74,25 +76,25 @@ class WebhookProcess:
     folder: Path
     kubeconfig: Path
     options: tuple[str, ...] = ()
-    program: Path = PROGRAM
+    programs: Path | None = None
     port: int = field(init=False)
     health_port: int = field(init=False)
-    process: subprocess.Popen[bytes] = field(init=False)
+    process: subprocess.Popen[bytes] | ForkedProcess = field(init=False)
 
     def start(self) -> None:
         self.port, self.health_port = free_ports(2)
-        self.process = self.instance.spawn(
-            [
-                str(self.program),
-                f"--port={self.port}",
-                f"--health-port={self.health_port}",
-                f"--certificate-dir={self.folder}",
-                f"--configuration-name={self.configuration}",
-                *self.options,
-            ],
-            env={"KUBECONFIG": str(self.kubeconfig)},
-            log=self.log,
+        options = (
+            f"--port={self.port}",
+            f"--health-port={self.health_port}",
+            f"--certificate-dir={self.folder}",
+            f"--configuration-name={self.configuration}",
+            *self.options,
         )
+        env = {"KUBECONFIG": str(self.kubeconfig)}
+        if self.programs:
+            self.process = self.instance.spawn((str(self.programs / PROGRAM), *options), env, self.log)
+        else:
+            self.process = ForkedProcess((PROGRAM, *options), env, self.log)
 
     @property
     def log(self) -> Path:
@@ -122,7 +124,8 @@ class WebhookProcess:
 
     async def wait_for_exit(self) -> int:
         """Wait for the process to exit and return its exit code."""
-        return await asyncio.wait_for(asyncio.to_thread(self.process.wait), DEADLINE)
+        await until(lambda: self.process.poll() is not None, "the webhook to exit")
+        return self.process.wait()
 
 
 @dataclass
@@ -134,12 +137,14 @@ class WebhookDeployment:
         name: Name of the ValidatingWebhookConfiguration, and prefix of the namespaces.
         authority: CA that signs the serving certificates.
         folder: The mounted Secret, in kubelet's layout.
+        programs: See `WebhookProcess`.
     """
 
     instance: Instance
     name: str
     authority: LocalCA
     folder: Path
+    programs: Path | None = None
     replicas: list[WebhookProcess] = field(default_factory=list)
 
     @property
@@ -182,7 +187,9 @@ class WebhookDeployment:
     def start_replica(self, *options: str, configuration: str | None = None) -> WebhookProcess:
         """Start a replica without waiting for it to become ready."""
         kubeconfig = self.instance.kubeconfig_for(NAMESPACE, "freehold-webhook")
-        process = WebhookProcess(self.instance, configuration or self.name, self.folder, kubeconfig, options)
+        process = WebhookProcess(
+            self.instance, configuration or self.name, self.folder, kubeconfig, options, self.programs
+        )
         process.start()
         self.replicas.append(process)
         return process

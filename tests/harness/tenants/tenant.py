@@ -16,6 +16,7 @@ from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.api import ApiError
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.etcd import EtcdClient, resource_key
 from tests.harness.sample_manifests import sample_secrets
 
 DEADLINE = 30.0
@@ -72,14 +73,16 @@ class Tenant:
         would slow down later tests, because the API server reads all claims to list those of one holder.
         """
         api = self.control_plane.api
+        # One request to etcd for each API group is much cheaper than one to the API server for each kind.
+        etcd = EtcdClient(self.control_plane)
+        keys = [key for group in {each.path.group for each in RESOURCES} for key in etcd.keys(f"/registry/{group}/")]
         for resource in reversed(RESOURCES):  # ProviderConfigs last
-            path = build_url(resource.path, self.namespace)
-            # resourceVersion 0 is served from the API server's cache.
-            listed = api.get(path, resourceVersion="0") if resource.path.namespaced else None
-            for each in listed["items"] if listed else ():
+            prefix = resource_key(resource.path, self.namespace, "")
+            for key in (each for each in keys if each.startswith(prefix)):
+                path = f"{build_url(resource.path, self.namespace)}/{key.removeprefix(prefix)}"
                 with _ignore_not_found():
-                    api.delete(f"{path}/{each['metadata']['name']}")
-                    api.patch(f"{path}/{each['metadata']['name']}", {"metadata": {"finalizers": None}})
+                    api.delete(path)
+                    api.patch(path, {"metadata": {"finalizers": None}})
         for claim in self.items("Claim"):
             if claim["spec"]["holder"]["namespace"] == self.namespace:
                 with _ignore_not_found():

@@ -15,6 +15,7 @@ import pytest
 
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import Account, ClaimedIdentity, Holder
+from tests.harness.processes.fork_server import run_cli
 from tests.harness.processes.helm_release import CLAIMS, RBAC, Release, service_account
 
 TEAM = "command-line"
@@ -42,9 +43,8 @@ class CliUser:
 
     def run(self, *arguments: str) -> tuple[int, str, str]:
         """Run `freehold` and return its exit code, standard output and standard error."""
-        process = self.start(*arguments)
-        out, err = process.communicate("", DEADLINE)
-        return process.returncode, out, err
+        result = run_cli(*arguments, env={"KUBECONFIG": str(self.kubeconfig)})
+        return result.returncode, result.stdout, result.stderr
 
 
 def create_user(release: Release, name: str) -> CliUser:

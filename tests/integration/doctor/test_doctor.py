@@ -6,7 +6,6 @@ The webhook and the account controller run as local processes.
 from __future__ import annotations
 
 import json
-import os
 import subprocess
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -17,8 +16,9 @@ from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.chart import NAMESPACE
-from tests.harness.processes.controllers import BIN, ControllerProcess
+from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.fork_server import run_cli
 from tests.harness.processes.helm_release import Release, webhook_process
 from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import DEADLINE, Tenant
@@ -37,12 +37,10 @@ class DoctorRuns:
 
     def run(self, state: str, *options: str, **environment: str) -> None:
         since = self.tenant.emulator.sequence
-        self.results[state] = subprocess.run(
-            [BIN / "freehold", "doctor", *(options or ["--output=json"])],
-            env={**os.environ, "KUBECONFIG": str(self.tenant.control_plane.kubeconfig), **environment},
-            check=False,
-            capture_output=True,
-            text=True,
+        self.results[state] = run_cli(
+            "doctor",
+            *(options or ["--output=json"]),
+            env={"KUBECONFIG": str(self.tenant.control_plane.kubeconfig), **environment},
         )
         self.logins[state] = {each.user for each in self.tenant.emulator.since(since) if each.kind == "login"}
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import Any
@@ -11,11 +10,9 @@ import pytest
 
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
-from freehold_devstack.pki import LocalCA
-from tests.harness.processes.chart import install_without_pods, register_webhook, select_kinds
-from tests.harness.processes.controllers import START_SECONDS, ControllerProcess, run_controllers
+from tests.harness.processes.chart import install_without_pods, select_kinds
+from tests.harness.processes.controllers import run_snowflake_domains
 from tests.harness.processes.emulator import EmulatorProcess
-from tests.harness.processes.webhook import WebhookDeployment
 from tests.harness.tenants.fixtures import emulator
 from tests.harness.tenants.tenant import HIGH_RATE_LIMIT, Tenant
 from tests.integration.gitops.repository import GRANT, KINDS, Commit
@@ -34,14 +31,8 @@ def control_plane(emulator: EmulatorProcess, tmp_path_factory: pytest.TempPathFa
     emulator.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE FREEHOLD")
     with ControlPlane() as started:
         install_without_pods(started, installed)
-        webhook = WebhookDeployment(started, "freehold", LocalCA(), folder)
-        webhook.mount(webhook.issue())
-        replica = webhook.start_replica(*options)
-        register_webhook(started, replica.url, webhook.authority.pair.certificate)
-        with run_controllers(*(ControllerProcess(started, each, folder, *options) for each in ("account", "schema"))):
-            wait_until(lambda: asyncio.run(replica.ready()), START_SECONDS, "the webhook to be ready")
+        with run_snowflake_domains(started, folder, *options):
             yield started
-        webhook.close()
 
 
 @dataclass

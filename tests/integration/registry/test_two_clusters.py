@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import subprocess
 from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
@@ -16,8 +14,9 @@ import pytest
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.chart import install_without_pods, select_kinds
-from tests.harness.processes.controllers import BIN, ControllerProcess, run_controllers
+from tests.harness.processes.controllers import ControllerProcess, run_controllers
 from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.fork_server import run_cli
 from tests.harness.tenants.clusters import REGISTRY, on_objects, setup_statements
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 
@@ -76,8 +75,7 @@ class Cluster:
             "KUBECONFIG": str(self.team.control_plane.kubeconfig),
             "SNOWFLAKE_DISABLE_PLATFORM_DETECTION": "true",
         }
-        command = [str(BIN / "freehold"), "claims", "takeover", *options, f"--timeout={DEADLINE:.0f}"]
-        result = subprocess.run(command, env=os.environ | environment, capture_output=True, text=True, check=False)
+        result = run_cli("claims", "takeover", *options, f"--timeout={DEADLINE:.0f}", env=environment)
         assert result.returncode == 0, result.stderr
 
     def reasons(self, prefix: str) -> dict[str, str]:

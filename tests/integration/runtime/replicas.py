@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import os
 import signal
-import sys
 import threading
 import time
 from collections.abc import Callable
@@ -24,12 +23,13 @@ from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.relay import relay
 from tests.harness.shard_ownership import LeaseVersion
+from tests.integration.runtime.hooks import SkewedClock, install_hooks
 
 DEADLINE = 90.0
 
 
 class ReplicaProcess(ControllerProcess):
-    """A controller process started through `hooked.py`.
+    """A controller process with the hooks of `hooks.py`.
 
     Attributes:
         name: The replica's identity.
@@ -43,11 +43,7 @@ class ReplicaProcess(ControllerProcess):
         self.name = name
         (self.proxy_port,) = free_ports(1)
         self.disconnected = False
-        self._skew = skew
-
-    @property
-    def program(self) -> tuple[str, ...]:
-        return sys.executable, str(Path(__file__).with_name("hooked.py")), str(self.log.parent), str(self._skew)
+        self._before = partial(install_hooks, folder, SkewedClock(skew))
 
     @property
     def exit_code(self) -> int | None:

@@ -39,7 +39,7 @@ from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import Tenant
 from tests.reliability.chaos.account import FOREIGN_ROLE, LIMITED_ROLE, LIMITED_USER, REGISTRY_USER, USER
 from tests.reliability.chaos.lane import Lane, Provider
-from tests.reliability.chaos.process import ForkedController
+from tests.reliability.chaos.process import start_controller
 from tests.reliability.chaos.proxy import CrashProxy, Upstream
 from tests.reliability.chaos.templates import SECRET, SETUP_STATEMENTS
 
@@ -180,7 +180,7 @@ class ChaosEnvironment:
         log = self._folder / "furnishing.log"
         domains = {"account", *(kind.domain.value for kind in self._referenced)}
         processes = [
-            ForkedController(domain, (*options, f"--health-port={port}"), self._kubeconfigs[domain], log)
+            start_controller(domain, (*options, f"--health-port={port}"), self._kubeconfigs[domain], log)
             for domain, port in zip(domains, free_ports(len(domains)), strict=True)
         ]
         try:
@@ -188,6 +188,7 @@ class ChaosEnvironment:
         finally:
             for process in processes:
                 process.kill()
+                process.wait()
         foreign_statements = (
             f"CREATE DATABASE {FOREIGN_DATABASE}",
             f"CREATE SCHEMA {FOREIGN_DATABASE}.{FOREIGN_DATABASE}",

@@ -14,7 +14,8 @@ from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES
 from freehold_devstack.base.ports import free_ports
 from tests.harness.polling import TIMEOUT_SECONDS, eventually
-from tests.reliability.chaos.process import ForkedController
+from tests.harness.processes.fork_server import ForkedProcess
+from tests.reliability.chaos.process import start_controller
 from tests.reliability.chaos.proxy import CrashProxy
 
 _WORKERS = 512
@@ -81,7 +82,7 @@ class Lane:
         self._kubeconfigs = kubeconfigs
         self._options = options
         self._health_ports = dict(zip(kubeconfigs, free_ports(len(kubeconfigs)), strict=True))
-        self._processes: dict[Domain, ForkedController] = {}
+        self._processes: dict[Domain, ForkedProcess] = {}
         self._uses_registry = False
 
     @property
@@ -112,12 +113,14 @@ class Lane:
                 "--log-format=text",
                 *self._options,
             )
-            self._processes[domain] = ForkedController(domain.value, options, self._kubeconfigs[domain.value], self.log)
+            self._processes[domain] = start_controller(domain.value, options, self._kubeconfigs[domain.value], self.log)
 
     def kill(self) -> None:
         """Kill the controllers with SIGKILL."""
         while self._processes:
-            self._processes.popitem()[1].kill()
+            _, process = self._processes.popitem()
+            process.kill()
+            process.wait()
 
     async def kill_and_expire_leases(self) -> None:
         """Kill the controllers and release their Leases as if they had expired."""

@@ -1,18 +1,9 @@
-"""Controller processes that start quickly, because they are forked from a server with preloaded modules.
-
-The Snowflake connector does not work after a fork, so each process imports it itself.
-"""
+"""Controller processes whose timing the proxy controls."""
 
 from __future__ import annotations
 
 import asyncio
-import ctypes
-import importlib
 import math
-import multiprocessing
-import os
-import signal
-import sys
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import nullcontext
 from datetime import timedelta
@@ -22,8 +13,7 @@ from typing import Any
 from unittest.mock import patch
 
 from freehold_controllers.common.claim_moves import PointerFollower
-
-_PR_SET_PDEATHSIG = 1
+from tests.harness.processes.fork_server import ForkedProcess
 
 
 async def _read_alone(reads: Any, settings: Any, query: Any, tag: Any, _scope: object = None) -> SimpleNamespace:
@@ -49,49 +39,11 @@ request arrives during the next process's first reconcile, however early that is
 over time, so an empty queue means that they are complete.
 """
 
-_FORK_CONTEXT = multiprocessing.get_context("forkserver")
-_FORK_CONTEXT.set_forkserver_preload(
-    [
-        "cryptography.hazmat.primitives.serialization",
-        "freehold.admission.options",
-        "freehold.admission.validate",
-        "freehold.claims.store",
-        "freehold.snowflake.kinds.registry",
-        "freehold.kube.client",
-        "freehold_controllers.runtime.manager",
-        "google.protobuf.message",
-        "tests.reliability.chaos.process",
-        "tomlkit",
-        "typer",
-        "unittest.mock",
-    ]
-)
 
-
-class ForkedController:
-    """The controller process of one domain, run as from the command line."""
-
-    def __init__(self, domain: str, options: Sequence[str], kubeconfig: Path, log: Path) -> None:
-        """Start the process.
-
-        Args:
-            domain: "account" or "schema".
-            options: Command-line options.
-            log: File to which the output is appended.
-        """
-        self._process = _FORK_CONTEXT.Process(
-            target=_run, args=(domain, options, str(kubeconfig), str(log)), daemon=True
-        )
-        self._process.start()
-
-    @property
-    def alive(self) -> bool:
-        return self._process.is_alive()
-
-    def kill(self) -> None:
-        """Send SIGKILL and wait for the process to exit."""
-        self._process.kill()
-        self._process.join()
+def start_controller(domain: str, options: Sequence[str], kubeconfig: Path, log: Path) -> ForkedProcess:
+    """Start the controller of the domain "account" or "schema". Its output is appended to `log`."""
+    env = {"KUBECONFIG": str(kubeconfig), "SNOWFLAKE_DISABLE_PLATFORM_DETECTION": "true"}
+    return ForkedProcess((f"freehold-{domain}", *options), env, log, before=_override_timing)
 
 
 def _in_background(follow: Callable[..., Awaitable[None]]) -> Callable[..., Awaitable[None]]:
@@ -108,14 +60,7 @@ def _in_background(follow: Callable[..., Awaitable[None]]) -> Callable[..., Awai
     return start
 
 
-def _run(domain: str, options: Sequence[str], kubeconfig: str, log: str) -> None:
-    # The fork server exits with its parent. This makes each fork exit with the server.
-    ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
-    output = os.open(log, os.O_WRONLY | os.O_CREAT | os.O_APPEND)
-    for stream in (sys.stdout, sys.stderr):
-        os.dup2(output, stream.fileno())
-    os.environ.update(KUBECONFIG=kubeconfig, SNOWFLAKE_DISABLE_PLATFORM_DETECTION="true")
-    sys.argv = [f"freehold-{domain}", *options]
+def _override_timing() -> None:
     for name, value in _TIMING_OVERRIDES.items():
         patch(name, value).start()
     # The tasks of all runs share one schema but no task graph. A task that the proxy blocks must not block the others.
@@ -123,4 +68,3 @@ def _run(domain: str, options: Sequence[str], kubeconfig: str, log: str) -> None
     patch.object(PointerFollower, "_follow", _in_background(PointerFollower._follow)).start()
     # A few tables are then enough for both ON ALL and single statements.
     patch("freehold.snowflake.planner.scope_grants.MAX_SINGLE_STATEMENTS", 1).start()
-    getattr(importlib.import_module("freehold_controllers.snowflake.main"), f"{domain}_main")()

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.harness.paths import ROOT
-from tests.harness.scheduling import CONTROLLERS, SHARED_CLUSTER, SLOW_GROUPS, group_of
+from tests.harness.plugins.scheduling import CONTROLLERS, SHARED_CLUSTER, SLOW_GROUPS, group_of
 
 
 def groups(folder: str) -> set[str]:

@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 import json
-import os
-import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
+from tests.harness.processes.fork_server import run_cli
 from tests.harness.tenants.seed import PASSWORD
 from tests.harness.tenants.tenant import API, Tenant
 
-FREEHOLD = Path(sys.executable).parent / "freehold"
 READS = ("SHOW ", "DESCRIBE ", "DESC ", "SELECT ", "USE ")
 
 
@@ -20,12 +17,13 @@ def plan(tenant: Tenant, folder: Path, *manifests: dict[str, Any], **environment
     file = folder / "manifests.json"
     file.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": manifests}))
     host = f"--allowed-hosts={tenant.emulator.host}:{tenant.emulator.port}"
-    result = subprocess.run(
-        [FREEHOLD, "plan", "-f", file, "--output=json", host],
-        env={**os.environ, "KUBECONFIG": str(tenant.control_plane.kubeconfig), **environment},
-        check=False,
-        capture_output=True,
-        text=True,
+    result = run_cli(
+        "plan",
+        "-f",
+        file,
+        "--output=json",
+        host,
+        env={"KUBECONFIG": str(tenant.control_plane.kubeconfig), **environment},
     )
     assert result.stdout, result.stderr
     return json.loads(result.stdout), result.returncode

@@ -1,18 +1,9 @@
-"""Run the account controller with a skewed clock and hooks around its fence.
-
-Arguments: `FOLDER SKEW OPTIONS...`.
-
-If FOLDER contains a file `before` or `after`, the first process to reach that side of the fence with an ALTER renames
-the file to `frozen-<pid>` and stops itself with SIGSTOP. SIGUSR1 advances the clock by one minute. The grace period
-after SIGTERM is one second.
-"""
+"""A skewed clock, and hooks around the fence of a controller process."""
 
 from __future__ import annotations
 
-import importlib
 import os
 import signal
-import sys
 import time
 from collections.abc import Callable
 from contextlib import suppress
@@ -61,7 +52,14 @@ def _with_hooks(fence: Callable[[], None], folder: Path) -> Callable[[], None]:
     return check
 
 
-def main(folder: Path, clock: SkewedClock) -> None:
+def install_hooks(folder: Path, clock: SkewedClock) -> None:
+    """Patch the current process.
+
+    If `folder` contains a file `before` or `after`, the first process to reach that side of the fence with an ALTER
+    renames the file to `frozen-<pid>` and stops itself with SIGSTOP. SIGUSR1 advances the clock by one minute. The
+    grace period after SIGTERM is one second.
+    """
+
     async def send(
         executor: Executor, settings: ConnectionSettings, statement: Any, tag: Any, **options: Any
     ) -> StatementResult:
@@ -74,8 +72,3 @@ def main(folder: Path, clock: SkewedClock) -> None:
     patch("time.time", clock.time).start()
     patch("freehold.kube.lease.datetime", clock).start()
     signal.signal(signal.SIGUSR1, clock.jump)
-    importlib.import_module("freehold_controllers.snowflake.main").account_main()
-
-
-if __name__ == "__main__":
-    main(Path(sys.argv.pop(1)), SkewedClock(float(sys.argv.pop(1))))

@@ -1,4 +1,4 @@
-"""A test that creates, updates, repairs and deletes the documented sample of every kind."""
+"""Takes the documented sample of every kind through its lifecycle, with the webhook and both Snowflake controllers."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+import pytest
 import yaml
 
 from freehold.api.resource import Domain
@@ -17,6 +18,8 @@ from freehold.snowflake.model.kind import BindingKind
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.snowflake.engine.journal import JournalEntry
 from tests.harness.paths import SAMPLES
+from tests.harness.processes.apiserver import denial_message
+from tests.harness.tenants.seed import PASSWORD
 from tests.harness.tenants.tenant import RETRY_DEADLINE, Tenant
 
 _WRITES = "^(ALTER|COMMENT|CREATE|DROP|GRANT|REVOKE)"
@@ -40,7 +43,8 @@ class _Edit:
 
     Attributes:
         statement: Regular expression for the start of the one statement that applies the change.
-        drift: (old, new) text that turns this statement into an external change. By default, the binding is removed.
+        drift: A pattern and a replacement that turn this statement into an external change. By default, the binding
+            is removed.
         second_policy: Kind of the policy that the change refers to. It is a copy of that kind's sample.
     """
 
@@ -50,6 +54,8 @@ class _Edit:
     second_policy: str | None = None
 
 
+_REVOKED = ("GRANT (.*) TO ", r"REVOKE \1 FROM ")
+
 _EDITS = {
     "AccountParameter": _Edit({"value": "false"}, "ALTER ACCOUNT SET PREVENT_UNLOAD_TO_INLINE_URL = FALSE"),
     "GrantOwnership": _Edit(
@@ -58,6 +64,12 @@ _EDITS = {
         f'GRANT OWNERSHIP ON SEQUENCE .* "{_NEW_OWNER}"',
         (_NEW_OWNER, "DATA_STEWARD"),
     ),
+    "GrantPrivilegesToShare": _Edit(
+        {"privileges": ["USAGE", "REFERENCE_USAGE"]}, "GRANT REFERENCE_USAGE ON DATABASE .* TO SHARE", _REVOKED
+    ),
+    "RoleAccess": _Edit(
+        {"warehouses": [{"name": "LOADING", "level": "Operate"}]}, 'GRANT OPERATE ON WAREHOUSE "LOADING"', _REVOKED
+    ),
     "ResourceMonitor": _Edit({"creditQuota": 600}, "ALTER RESOURCE MONITOR .* CREDIT_QUOTA = 600", ("600", "700")),
     "TableConstraint": _Edit({"properties": {"rely": True}}, "ALTER TABLE .* RELY", (" RELY", " NORELY")),
     "TagAssociation": _Edit({"tagValue": "public"}, "ALTER SCHEMA .* SET TAG .* = 'public'"),
@@ -65,8 +77,8 @@ _EDITS = {
 """Edits of the kinds that have no mutable comment, grant option or policy."""
 
 
-def _edit(kind: str, name: str) -> _Edit | None:
-    """Return the edit of a sample with this fully qualified name, or None if the kind has nothing to alter."""
+def _edit(kind: str, name: str) -> _Edit:
+    """Return the edit of a sample with this fully qualified name."""
     declared = KINDS[kind]
     fields = {each.name: each.property for each in declared.fields}
     mutable = {field for field, each in fields.items() if each.managed and not each.always_recreates}
@@ -82,11 +94,11 @@ def _edit(kind: str, name: str) -> _Edit | None:
         policy = _SAMPLES[reference.kind]["spec"]["name"]
         spec = {"policyRef": {"name": "second"}}
         return _Edit(spec, f'ALTER .* (SET|ADD) .*"{policy}_2"', second_policy=reference.kind)
-    assert not mutable, f"{kind} has the mutable fields {sorted(mutable)}; add it to _EDITS"
-    return None
+    raise AssertionError(f"no edit is derived from the mutable fields {sorted(mutable)} of {kind}; add it to _EDITS")
 
 
-def test_sample_of_every_kind_is_created_updated_repaired_and_dropped(tenant: Tenant) -> None:
+@pytest.mark.smoke
+def test_sample_of_every_kind_is_created_updated_repaired_and_dropped(tenant: Tenant, other_tenant: Tenant) -> None:
     tenant.allow_export_writes()
     tenant.apply_sample_secrets()
     tenant.wait_ready("providerconfig", "default")
@@ -95,10 +107,11 @@ def test_sample_of_every_kind_is_created_updated_repaired_and_dropped(tenant: Te
         tenant.apply(kind, _NAMES[kind], spec=sample["spec"])
     _wait_ready(tenant, KINDS)
     sent = _writes(tenant, since)
+    _check_second_owners(tenant, other_tenant)
     _check_custom_kinds(tenant)
     objects = {kind: (tenant.get(kind, name) or {})["status"]["fullyQualifiedName"] for kind, name in _NAMES.items()}
     objects["RoleAccess"] = _ROLE_ACCESS_GRANTS
-    edits = {kind: edit for kind, name in objects.items() if (edit := _edit(kind, name))}
+    edits = {kind: _edit(kind, name) for kind, name in objects.items()}
     policies = [each.second_policy for each in edits.values() if each.second_policy]
     for kind in policies:
         spec = _SAMPLES[kind]["spec"]
@@ -175,18 +188,15 @@ def _drift_and_wait_for_repair(
 ) -> None:
     """Change every object and binding outside of Freehold, and wait until a resync has restored it."""
     since = tenant.emulator.sequence
-    repairs: dict[str, str] = {}
     for kind, name in objects.items():
-        if (edit := edits.get(kind)) and edit.drift:
-            tenant.emulator.sql(updates[kind].text.replace(*edit.drift))
-            repairs[kind] = edit.statement
+        if drift := edits[kind].drift:
+            tenant.emulator.sql(re.sub(*drift, updates[kind].text))
         else:
             tenant.emulator.sql(_unbind(kind, name.split(", ")[0]))
-            repairs[kind] = edit.statement if edit else re.escape(_statement_prefixes(kind, name)[0][0])
     sent: list[JournalEntry] = []
 
     def count(kind: str) -> int:
-        return sum(bool(re.match(repairs[kind], each.text)) for each in sent)
+        return sum(bool(re.match(edits[kind].statement, each.text)) for each in sent)
 
     def is_repaired(kind: str) -> bool:
         if not count(kind):
@@ -210,24 +220,61 @@ def _unbind(kind: str, fqn: str) -> str:
     return statement.text if statement else ""
 
 
+def _denial_of_copy(tenant: Tenant, sample: Mapping[str, Any]) -> str:
+    """Apply a sample under another resource name, and return the denial, or an empty string."""
+    return denial_message(lambda: tenant.apply(sample["kind"], "copy", api=sample["apiVersion"], spec=sample["spec"]))
+
+
+def _check_second_owners(tenant: Tenant, other_tenant: Tenant) -> None:
+    """Declare every object again in its own namespace, and the database in another one."""
+    # A second resource for a grant is admitted in the same namespace, so that the grant can move to it.
+    kinds = [kind for kind, declared in KINDS.items() if not declared.is_grant]
+    denials = {kind: _denial_of_copy(tenant, _SAMPLES[kind]) for kind in kinds}
+    assert not {kind: text for kind, text in denials.items() if f"{tenant.namespace}/{_NAMES[kind]}" not in text}
+    assert not {kind: text for kind, text in denials.items() if " is owned by " not in text}
+    other_tenant.setup_provider("CARL", PASSWORD)
+    other_tenant.wait_ready("ProviderConfig", "default")
+    assert "is owned by a Database in another namespace" in _denial_of_copy(other_tenant, _SAMPLES["Database"])
+
+
 def _check_custom_kinds(tenant: Tenant) -> None:
-    """Apply and delete the custom kinds' samples, which depend on the other samples."""
+    """Take the custom kinds' samples through their lifecycle. They depend on the other samples."""
     samples = {kind: _sample(kind) for kind, each in CUSTOM_KINDS.items() if each.domain is not Domain.POSTGRES}
     since = tenant.emulator.sequence
     for kind, sample in samples.items():
         tenant.apply(kind, sample["metadata"]["name"], api=sample["apiVersion"], spec=sample["spec"])
     for kind, sample in samples.items():
         tenant.wait_ready(kind, sample["metadata"]["name"])
-    assert (tenant.get("ConfigMap", "loader-settings") or {})["data"] == {"warehouse-size": "Small"}
+    assert _exported(tenant) == {"warehouse-size": "Small"}
+    # A SQLStatement declares no object, so it can have no second owner.
+    assert " is owned by " in _denial_of_copy(tenant, samples["FieldExport"])
+
+    edits = {"FieldExport": {"from": {"path": ".status.showOutput.name"}}, "SQLStatement": {"idempotent": True}}
+    for kind, sample in samples.items():
+        tenant.patch(kind, sample["metadata"]["name"], spec=edits[kind])
+        tenant.wait_ready(kind, sample["metadata"]["name"])
+    assert _exported(tenant) == {"warehouse-size": "LOADING"}
+
+    tenant.patch("ConfigMap", "loader-settings", data={"warehouse-size": "drifted"})
+    tenant.emulator.sql(samples["SQLStatement"]["spec"]["revert"], role="FREEHOLD")
+    wait_until(lambda: _exported(tenant) == {"warehouse-size": "LOADING"}, RETRY_DEADLINE, "the export to be repaired")
+    observe = samples["SQLStatement"]["spec"]["observe"]
+    wait_until(lambda: bool(tenant.emulator.sql(observe)), RETRY_DEADLINE, "the statement to run again")
+    tenant.wait_ready("SQLStatement", samples["SQLStatement"]["metadata"]["name"])
+
     for kind, sample in samples.items():
         tenant.delete(kind, sample["metadata"]["name"])
     for kind, sample in samples.items():
         tenant.wait_deleted(kind, sample["metadata"]["name"])
-    sent = [each.text for each in tenant.emulator.statements("ORDERS_AS_DELIVERED", since=since, outcome="ok")]
-    assert [text for text in sent if not text.startswith("SHOW")] == [
-        samples["SQLStatement"]["spec"][each] for each in ("execute", "revert")
+    sent = tenant.emulator.statements("ORDERS_AS_DELIVERED", since=since, outcome="ok")
+    assert [each.text for each in sent if each.query_tag and not each.is_a("SHOW")] == [
+        samples["SQLStatement"]["spec"][each] for each in ("execute", "execute", "revert")
     ]
     assert tenant.get("ConfigMap", "loader-settings") is None
+
+
+def _exported(tenant: Tenant) -> Any:
+    return (tenant.get("ConfigMap", "loader-settings") or {})["data"]
 
 
 def _statement_prefixes(kind: str, name: str) -> list[tuple[str, str | None]]:

@@ -1,0 +1,1 @@
+"""pytest plugins that select, schedule and measure the tests."""

@@ -1,0 +1,33 @@
+"""A control plane with the webhook and both Snowflake controllers, started from their console scripts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.chart import install_without_pods
+from tests.harness.processes.controllers import BIN, run_snowflake_domains
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants.fixtures import empty_tenant, emulator, other_tenant, tenant
+
+__all__ = ["empty_tenant", "emulator", "other_tenant", "tenant"]
+
+
+@pytest.fixture(scope="module")
+def control_plane(emulator: EmulatorProcess, tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControlPlane]:
+    options = (
+        f"--allowed-hosts={emulator.host}:{emulator.port}",
+        "--allowed-privileged-roles=ACCOUNTADMIN",
+    )
+    with ControlPlane() as started:
+        install_without_pods(started)
+        with run_snowflake_domains(
+            started,
+            tmp_path_factory.mktemp("freehold"),
+            *options,
+            controller_options=("--field-exports", "--sql-statements", "--resync-interval=2"),
+            programs=BIN,
+        ):
+            yield started

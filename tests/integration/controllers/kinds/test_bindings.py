@@ -7,8 +7,6 @@ import pytest
 from freehold_devstack.base.processes import wait_until
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 
-ADOPT = {"adoptionPolicy": "adopt"}
-
 
 @pytest.fixture
 def role(tenant: Tenant, name: str) -> str:
@@ -43,28 +41,6 @@ def test_externally_revoked_assignment_is_granted_again(tenant: Tenant, role: st
     wait_until(lambda: f"{role}_LEAD" in grantees(tenant, role), DEADLINE, "the grant to be restored", tenant.describe)
 
 
-def test_preexisting_grant_is_not_modified(tenant: Tenant, role: str) -> None:
-    tenant.emulator.sql(f'GRANT ROLE "{role}" TO ROLE "{role}_LEAD"')
-    before = tenant.emulator.sequence
-    tenant.apply("AccountRoleAssignment", "a", spec={"roleName": role, "toRole": f"{role}_LEAD"})
-    (message,) = tenant.wait_for_reason("accountroleassignment", "a", "ResourceAlreadyExists")
-    assert "adoptionPolicy" in message
-    tenant.delete("accountroleassignment", "a")
-    tenant.wait_deleted("accountroleassignment", "a")
-    assert not tenant.emulator.statements(f'(GRANT|REVOKE) .*"{role}"', since=before)
-    assert f"{role}_LEAD" in grantees(tenant, role)
-
-
-def test_adopted_grant_is_revoked_on_deletion(tenant: Tenant, role: str) -> None:
-    tenant.emulator.sql(f'GRANT ROLE "{role}" TO ROLE "{role}_LEAD"')
-    spec = {"roleName": role, "toRole": f"{role}_LEAD", "managementPolicies": ADOPT}
-    tenant.apply("AccountRoleAssignment", "a", spec=spec)
-    tenant.wait_ready("accountroleassignment", "a")
-    tenant.delete("accountroleassignment", "a")
-    tenant.wait_deleted("accountroleassignment", "a")
-    assert f"{role}_LEAD" not in grantees(tenant, role)
-
-
 @pytest.fixture
 def schema(tenant: Tenant, name: str) -> str:
     """Create a schema with managed access, so that its owner can also issue future grants."""
@@ -72,68 +48,6 @@ def schema(tenant: Tenant, name: str) -> str:
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, "managedAccess": True})
     tenant.wait_ready("schema", "s")
     return f'"{name}"."S"'
-
-
-def schema_privileges(tenant: Tenant, schema: str, role: str) -> set[str]:
-    """Return a role's privileges on a schema."""
-    rows = tenant.emulator.sql(f"SHOW GRANTS ON SCHEMA {schema}")
-    return {str(row["privilege"]) for row in rows if str(row["grantee_name"]).strip('"') == role}
-
-
-def test_each_privilege_is_granted_and_revoked_separately(tenant: Tenant, schema: str, role: str) -> None:
-    spec = {"accountRole": role, "onSchema": {"schemaRef": {"name": "s"}}}
-    tenant.emulator.sql(f'GRANT MODIFY ON SCHEMA {schema} TO ROLE "{role}"')
-    kind = "GrantPrivilegesToAccountRole"
-    tenant.apply(kind, "g", spec={**spec, "privileges": ["USAGE", "MONITOR", "CREATE TABLE"]})
-    tenant.wait_ready(kind, "g")
-    assert schema_privileges(tenant, schema, role) == {"MODIFY", "USAGE", "MONITOR", "CREATE TABLE"}
-    before = tenant.emulator.sequence
-    tenant.apply(kind, "g", spec={**spec, "privileges": ["USAGE", "CREATE VIEW"]})
-    expected = {"MODIFY", "USAGE", "CREATE VIEW"}
-    wait_until(
-        lambda: schema_privileges(tenant, schema, role) == expected,
-        DEADLINE,
-        "the privileges to change",
-        tenant.describe,
-    )
-    tenant.wait_ready(kind, "g")
-    sent = [each.text for each in tenant.emulator.statements(f"^(GRANT|REVOKE) .*{schema}", since=before)]
-    assert sorted(sent) == [
-        f'GRANT CREATE VIEW ON SCHEMA {schema} TO ROLE "{role}"',
-        f'REVOKE CREATE TABLE ON SCHEMA {schema} FROM ROLE "{role}"',
-        f'REVOKE MONITOR ON SCHEMA {schema} FROM ROLE "{role}"',
-    ]
-    tenant.delete(kind, "g")
-    tenant.wait_deleted(kind, "g")
-    assert schema_privileges(tenant, schema, role) == {"MODIFY"}
-
-
-def test_conflicting_privilege_does_not_block_others(tenant: Tenant, schema: str, role: str) -> None:
-    tenant.emulator.sql(f'GRANT MONITOR ON SCHEMA {schema} TO ROLE "{role}"')
-    kind = "GrantPrivilegesToAccountRole"
-    spec = {"accountRole": role, "onSchema": {"schemaRef": {"name": "s"}}, "privileges": ["MONITOR", "USAGE", "MODIFY"]}
-    tenant.apply(kind, "g", spec=spec)
-    (message,) = tenant.wait_for_reason(kind, "g", "ResourceAlreadyExists")
-    assert "MONITOR" in message
-    assert schema_privileges(tenant, schema, role) == {"MONITOR", "USAGE", "MODIFY"}
-
-
-def test_future_grant_is_granted_and_revoked(tenant: Tenant, schema: str, role: str) -> None:
-    kind = "GrantPrivilegesToAccountRole"
-    future = {"objectTypePlural": "TABLES", "inSchemaRef": {"name": "s"}}
-    tenant.emulator.sql(f'GRANT SELECT ON FUTURE VIEWS IN SCHEMA {schema} TO ROLE "{role}"')
-    spec = {"accountRole": role, "onSchemaObject": {"future": future}, "privileges": ["SELECT"]}
-    tenant.apply(kind, "g", spec=spec)
-    tenant.wait_ready(kind, "g")
-
-    def types() -> set[str]:
-        rows = tenant.emulator.sql(f"SHOW FUTURE GRANTS IN SCHEMA {schema}")
-        return {str(row["grant_on"]) for row in rows}
-
-    assert types() == {"TABLE", "VIEW"}
-    tenant.delete(kind, "g")
-    tenant.wait_deleted(kind, "g")
-    assert types() == {"VIEW"}
 
 
 def test_all_privileges_are_corrected_and_revoked_individually(tenant: Tenant, schema: str, role: str) -> None:

@@ -70,17 +70,6 @@ def test_hourly_limit_counts_drops_of_both_controllers(tenant: Tenant, name: str
     assert tenant.emulator.exists("DATABASE", name)
 
 
-def test_provider_default_orphan_policy_keeps_objects(tenant: Tenant, name: str) -> None:
-    tenant.apply_provider("ANNA", deletion={"default": "Orphan"})
-    tenant.apply("Database", "silent", spec={"name": f"{name}1"})
-    tenant.apply("Database", "explicit", spec={"name": f"{name}2", "deletionPolicy": "Delete"})
-    tenant.wait_ready("database", "silent", "explicit")
-    tenant.delete("database", "silent", "explicit")
-    tenant.wait_deleted("database", "silent", "explicit")
-    assert tenant.emulator.exists("DATABASE", f"{name}1")
-    assert not tenant.emulator.exists("DATABASE", f"{name}2")
-
-
 def test_abandon_dependents_releases_all_resources_while_login_fails(tenant: Tenant, name: str) -> None:
     names = create_databases(tenant, name, 3)
     before = tenant.emulator.sequence
@@ -116,93 +105,6 @@ def test_orphan_and_abandon_skip_provider_restrictions_and_login(tenant: Tenant,
     assert tenant.emulator.exists("DATABASE", name)
     tenant.apply_secret("default", PASSWORD)
     tenant.wait_ready("providerconfig", "default")
-
-
-def test_external_drop_is_confirmed_from_history(tenant: Tenant, name: str) -> None:
-    tenant.setup_provider("BERT", PASSWORD, name="shortsighted")
-    provider = {"providerRef": {"name": "shortsighted"}}
-    tenant.apply("Database", "db", spec={"name": name, **provider})
-    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, **provider})
-    tenant.wait_ready("schema", "s")
-    tenant.emulator.sql(f'DROP DATABASE "{name}"')
-    # BERT's role cannot see all objects, so absence from SHOW is no proof.
-    tenant.wait_for_reason("database", "db", "ExternalObjectMissing")
-    before = tenant.emulator.sequence
-    tenant.delete("database", "db")
-    tenant.delete("schema", "s")
-    tenant.wait_deleted("schema", "s")
-    tenant.wait_deleted("database", "db")
-    assert not tenant.emulator.statements(f'DROP .*"{name}"', since=before)
-
-
-def test_drop_of_role_with_future_ownership_is_blocked(tenant: Tenant, name: str) -> None:
-    tenant.apply("AccountRole", "role", spec={"name": name})
-    tenant.apply("Database", "db", spec={"name": name})
-    tenant.wait_ready("accountrole", "role")
-    tenant.wait_ready("database", "db")
-    future = f'OWNERSHIP ON FUTURE TABLES IN DATABASE "{name}"'
-    tenant.emulator.sql(f'GRANT {future} TO ROLE "{name}"')
-    tenant.delete("accountrole", "role")
-    (message,) = tenant.wait_for_reason("accountrole", "role", "DeleteBlocked", "DeleteBlocked")
-    assert f"future OWNERSHIP of {name}.<TABLE>" in message
-    assert "force-destroy" not in message
-    tenant.emulator.sql(f'REVOKE {future} FROM ROLE "{name}"')
-    tenant.wait_deleted("accountrole", "role")
-
-
-def test_policies_tags_and_database_roles_block_database_drop(tenant: Tenant, name: str) -> None:
-    tenant.apply("Database", "db", spec={"name": name})
-    tenant.wait_ready("database", "db")
-    children = {
-        "MASKING POLICY": f'"{name}".PUBLIC.HIDE',
-        "TAG": f'"{name}".PUBLIC.COST',
-        "DATABASE ROLE": f'"{name}".READERS',
-    }
-    tenant.emulator.sql(f"CREATE TAG {children['TAG']}")
-    tenant.emulator.sql(f"CREATE MASKING POLICY {children['MASKING POLICY']} AS (v STRING) RETURNS STRING -> '*'")
-    tenant.emulator.sql(f"CREATE DATABASE ROLE {children['DATABASE ROLE']}")
-    tenant.delete("database", "db")
-
-    def reported() -> list[str]:
-        message = blocked_message(tenant)
-        return [kind for kind, fqn in children.items() if f'"{fqn.rpartition(".")[2]}"' in message]
-
-    # The message names one type at a time.
-    while children:
-        wait_until(lambda: bool(reported()), DEADLINE, f"one of {list(children)} to be reported", tenant.describe)
-        kind = reported()[0]
-        tenant.emulator.sql(f"DROP {kind} {children.pop(kind)}")
-    tenant.wait_deleted("database", "db")
-
-
-def blocked_message(tenant: Tenant) -> str:
-    """Return the database's DeleteBlocked message."""
-    return str(tenant.conditions("database", "db").get("DeleteBlocked", {}).get("message", ""))
-
-
-def test_tag_drop_unsets_only_its_own_masking_policies(tenant: Tenant, name: str) -> None:
-    sql = tenant.emulator.sql
-    sql(f'CREATE DATABASE "{name}"', role="FREEHOLD")
-    # A tag's policies are listed by a table function, which needs a warehouse.
-    sql(f'CREATE WAREHOUSE "{name}"', role="FREEHOLD")
-    sql("GRANT APPLY MASKING POLICY ON ACCOUNT TO ROLE FREEHOLD")
-    for policy, type_ in (("OURS", "VARCHAR"), ("THEIRS", "NUMBER")):
-        sql(f'CREATE MASKING POLICY "{name}".PUBLIC.{policy} AS (v {type_}) RETURNS {type_} -> NULL', role="FREEHOLD")
-    tenant.apply_provider("ANNA", warehouse=name, allowedRoles=["*"])
-    spec = {"databaseName": name, "schemaName": "PUBLIC", "name": "T", "maskingPolicies": [f'"{name}".PUBLIC.OURS']}
-    tenant.apply("Tag", "t", spec=spec)
-    tenant.wait_ready("tag", "t")
-    sql(f'ALTER TAG "{name}".PUBLIC.T SET MASKING POLICY "{name}".PUBLIC.THEIRS')
-    tenant.delete("tag", "t")
-    (message,) = tenant.wait_for_reason("tag", "t", "DeleteBlocked")
-    assert "THEIRS" in message
-    assert "attachments that this resource does not manage" in message
-    assert "OURS" not in message
-    assert not tenant.emulator.statements(f'^(DROP TAG|ALTER TAG .*UNSET).*"{name}"')
-    sql(f'ALTER TAG "{name}".PUBLIC.T UNSET MASKING POLICY "{name}".PUBLIC.THEIRS')
-    tenant.wait_deleted("tag", "t")
-    sql(f'DROP MASKING POLICY "{name}".PUBLIC.OURS')
-    sql(f'DROP DATABASE "{name}"')
 
 
 def test_namespace_deletion_keeps_data_masked_until_it_is_dropped_by_hand(

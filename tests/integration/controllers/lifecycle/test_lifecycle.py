@@ -39,17 +39,6 @@ def test_drift_is_corrected(tenant: Tenant, name: str) -> None:
     wait_until(lambda: any(each[0] == "DriftCorrected" for each in tenant.events("db")), DEADLINE, "the Event")
 
 
-def test_detect_only_reports_drift_without_correcting_it(tenant: Tenant, name: str) -> None:
-    policies = {"driftPolicy": "detect-only"}
-    tenant.apply("Database", "db", spec={"name": name, "comment": "ours", "managementPolicies": policies})
-    tenant.wait_ready("database", "db")
-    tenant.emulator.sql(f"ALTER DATABASE \"{name}\" SET COMMENT = 'theirs'")
-    (message,) = tenant.wait_for_reason("database", "db", "DriftDetected", "DriftDetected")
-    assert '"theirs"' in message
-    assert '"ours"' in message
-    assert database_comment(tenant, name) == "theirs"
-
-
 def test_deletion_drops_only_owned_objects(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
@@ -77,59 +66,6 @@ def test_drop_with_lost_response_is_awaited_and_not_repeated(tenant: Tenant, nam
 
     wait_until(is_waiting, DEADLINE, "the controller to wait for the DROP", tenant.describe)
     assert [each.outcome for each in tenant.emulator.statements(f'DROP WAREHOUSE "{name}"')] == ["ok"]
-
-
-def test_observe_only_sends_only_show(tenant: Tenant, name: str) -> None:
-    tenant.emulator.sql(f"CREATE DATABASE \"{name}\" COMMENT = 'theirs'", role="SYSADMIN")
-    before = tenant.emulator.sequence
-    policies = {"observeOnly": True}
-    tenant.apply("Database", "db", spec={"name": name, "comment": "ours", "managementPolicies": policies})
-    tenant.wait_ready("database", "db")
-    tenant.delete("database", "db")
-    tenant.wait_deleted("database", "db")
-    sent = [each.text for each in tenant.emulator.statements(f"\"{name}\"|'{name}'", since=before)]
-    assert {text.split()[0] for text in sent} == {"SHOW"}
-
-
-def test_public_schema_is_dropped_on_creation_when_requested(tenant: Tenant, name: str) -> None:
-    tenant.apply("Database", "db", spec={"name": name, "dropPublicSchemaOnCreation": True})
-    tenant.wait_ready("database", "db")
-    schemas = tenant.emulator.sql(f'SHOW SCHEMAS IN DATABASE "{name}"')
-    assert {row["name"] for row in schemas} == {"INFORMATION_SCHEMA"}
-
-
-def test_unmanaged_schema_blocks_database_drop_until_forced(tenant: Tenant, name: str) -> None:
-    tenant.apply("Database", "db", spec={"name": name})
-    tenant.wait_ready("database", "db")
-    tenant.emulator.sql(f'CREATE SCHEMA "{name}".THEIRS')
-    tenant.delete("database", "db")
-    (message,) = tenant.wait_for_reason("database", "db", "DeleteBlocked")
-    assert '"THEIRS"' in message
-    assert tenant.emulator.exists("DATABASE", name)
-    tenant.annotate("database", "db", force_destroy="true")
-    tenant.wait_deleted("database", "db")
-    assert not tenant.emulator.exists("DATABASE", name)
-
-
-def test_paused_resource_is_not_dropped(tenant: Tenant, name: str) -> None:
-    tenant.apply("Warehouse", "wh", spec={"name": name})
-    tenant.wait_ready("warehouse", "wh")
-    tenant.apply("Warehouse", "wh", spec={"name": name, "paused": True})
-    tenant.wait_for_reason("warehouse", "wh", "ReconcilePaused", "Synced")
-    tenant.delete("warehouse", "wh")
-    tenant.wait_for_reason("warehouse", "wh", "DeleteBlocked")
-    assert tenant.emulator.exists("WAREHOUSE", name)
-    tenant.patch("warehouse", "wh", spec={"paused": False})
-    tenant.wait_deleted("warehouse", "wh")
-    assert not tenant.emulator.exists("WAREHOUSE", name)
-
-
-def test_abandoned_resource_keeps_its_object(tenant: Tenant, name: str) -> None:
-    tenant.apply("Database", "db", spec={"name": name}, annotations={"freehold.dev/abandon-on-delete": "true"})
-    tenant.wait_ready("database", "db")
-    tenant.delete("database", "db")
-    tenant.wait_deleted("database", "db")
-    assert tenant.emulator.exists("DATABASE", name)
 
 
 def test_provider_config_deletion_is_blocked_while_in_use(tenant: Tenant, name: str) -> None:

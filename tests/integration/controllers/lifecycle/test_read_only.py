@@ -30,8 +30,8 @@ def read_only_controller(controller: ControllerProcess, tenant: Tenant) -> Itera
         controller.start()
 
 
-def plan(tenant: Tenant, name: str, kind: str = "warehouse") -> list[str]:
-    status = (tenant.get(kind, name) or {}).get("status", {})
+def plan(tenant: Tenant, name: str) -> list[str]:
+    status = (tenant.get("warehouse", name) or {}).get("status", {})
     return list(status.get("plan", ()))
 
 
@@ -76,22 +76,3 @@ def test_read_only_plan_matches_later_statements(
     tenant.wait_ready("warehouse", "drifted", "new")
     tenant.wait_deleted("warehouse", "going")
     assert sent() == sorted(expected.values())
-
-
-def test_plan_includes_detach_statements_before_drop(
-    tenant: Tenant, name: str, controllers: dict[str, ControllerProcess]
-) -> None:
-    parents = {"databaseName": name, "schemaName": "PUBLIC"}
-    policy = f'"{name}"."PUBLIC"."P"'
-    tenant.emulator.sql(f'CREATE DATABASE "{name}"', role="FREEHOLD")
-    tenant.emulator.sql(f"CREATE MASKING POLICY {policy} AS (V VARCHAR) RETURNS VARCHAR -> V", role="FREEHOLD")
-    tenant.apply("Tag", "tag", spec={**parents, "name": "T", "maskingPolicies": [policy], "deletionPolicy": "Delete"})
-    tenant.wait_ready("tag", "tag")
-    expected = [
-        f'ALTER TAG "{name}"."PUBLIC"."T" UNSET MASKING POLICY {policy}',
-        f'DROP TAG "{name}"."PUBLIC"."T"',
-    ]
-    with read_only_controller(controllers["schema"], tenant):
-        tenant.delete("tag", "tag")
-        wait_until(lambda: plan(tenant, "tag", "tag") == expected, DEADLINE, str(expected), tenant.describe)
-    tenant.wait_deleted("tag", "tag")

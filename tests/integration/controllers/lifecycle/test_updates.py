@@ -10,24 +10,6 @@ from tests.harness.tenants.tenant import DEADLINE, Tenant
 CREATE_OR_ALTER = {"managementPolicies": {"createOrAlter": True}}
 
 
-def test_force_new_recreates_object(tenant: Tenant, name: str) -> None:
-    tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
-    tenant.wait_ready("database", "db")
-    before = tenant.emulator.sequence
-    spec = {"name": name, "comment": "ours", "transient": True}
-    tenant.apply("Database", "db", spec=spec)
-    (message,) = tenant.wait_for_reason("database", "db", "ImmutableField")
-    assert not tenant.emulator.statements(f'DROP .*"{name}"', since=before)
-    (force_new_hash,) = re.findall(r"freehold.dev/force-new=(\w+)", message)
-    tenant.apply("Database", "db", spec=spec, annotations={"freehold.dev/force-new": force_new_hash})
-    tenant.wait_ready("database", "db")
-    sent = [each.text for each in tenant.emulator.statements(f'(DROP|CREATE) .*"{name}"', since=before)]
-    assert sent == [f'DROP DATABASE "{name}"', f"CREATE TRANSIENT DATABASE \"{name}\" COMMENT = 'ours'"]
-    (claim,) = tenant.claims(name)
-    assert claim["ownership"]["forceNew"] == force_new_hash
-    assert "intent" not in claim
-
-
 def test_recreation_is_blocked_by_declared_children(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
@@ -41,26 +23,6 @@ def test_recreation_is_blocked_by_declared_children(tenant: Tenant, name: str) -
     assert f"Schema {tenant.namespace}/s" in message
     tenant.delete("schema", "s")
     tenant.wait_ready("database", "db")
-
-
-def test_create_or_alter_is_used_when_enabled(tenant: Tenant, name: str) -> None:
-    tenant.apply("Database", "db", spec={"name": name, "comment": "old", **CREATE_OR_ALTER})
-    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, "comment": "old", **CREATE_OR_ALTER})
-    tenant.apply("AccountRole", "r", spec={"name": name, "comment": "old", **CREATE_OR_ALTER})
-    tenant.wait_ready("schema", "s")
-    tenant.wait_ready("accountrole", "r")
-    before = tenant.emulator.sequence
-    tenant.apply("Database", "db", spec={"name": name, "comment": "new", **CREATE_OR_ALTER})
-    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, "comment": "new", **CREATE_OR_ALTER})
-    tenant.apply("AccountRole", "r", spec={"name": name, "comment": "new", **CREATE_OR_ALTER})
-    for kind, resource in (("database", "db"), ("schema", "s"), ("accountrole", "r")):
-        tenant.wait_ready(kind, resource)
-    sent = {each.text for each in tenant.emulator.statements(f'(ALTER|CREATE) .*"{name}"', since=before)}
-    assert sent == {
-        f"CREATE OR ALTER DATABASE \"{name}\" COMMENT = 'new'",
-        f'CREATE OR ALTER SCHEMA "{name}"."S" COMMENT = \'new\'',
-        f"CREATE OR ALTER ROLE \"{name}\" COMMENT = 'new'",
-    }
 
 
 def test_unmanaged_parameter_survives_create_or_alter(tenant: Tenant, name: str) -> None:

@@ -50,14 +50,6 @@ def test_foreign_object_is_not_altered_or_dropped(tenant: Tenant, name: str) -> 
     assert tenant.emulator.exists("DATABASE", name)
 
 
-def test_invisible_foreign_object_is_reported_as_existing(tenant: Tenant, name: str) -> None:
-    tenant.setup_provider("BERT", PASSWORD, name="shortsighted")
-    tenant.emulator.sql(f'CREATE DATABASE "{name}"', role="ACCOUNTADMIN")
-    tenant.apply("Database", "db", spec={"name": name, "providerRef": {"name": "shortsighted"}})
-    (message,) = tenant.wait_for_reason("database", "db", "ResourceAlreadyExists")
-    assert "role SHORTSIGHTED cannot see" in message
-
-
 def test_adoption_policy_adopts_existing_object(tenant: Tenant, name: str) -> None:
     tenant.emulator.sql(f'CREATE WAREHOUSE "{name}"', role="FREEHOLD")
     policies = {"adoptionPolicy": "adopt"}
@@ -66,44 +58,6 @@ def test_adoption_policy_adopts_existing_object(tenant: Tenant, name: str) -> No
     assert ownership_proof(tenant, name)["origin"] == "adopted"
     (row,) = [each for each in tenant.emulator.sql("SHOW WAREHOUSES") if each["name"] == name]
     assert row["comment"] == "ours"
-
-
-def test_replaced_object_is_not_altered_or_dropped(tenant: Tenant, name: str) -> None:
-    tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
-    tenant.wait_ready("database", "db")
-    tenant.emulator.sql(f'DROP DATABASE "{name}"')
-    before = tenant.emulator.sequence
-    tenant.emulator.sql(f"CREATE DATABASE \"{name}\" COMMENT = 'theirs'", role="SYSADMIN")
-    tenant.wait_for_reason("database", "db", "Replaced")
-    tenant.delete("database", "db")
-    tenant.wait_deleted("database", "db")
-    assert not tenant.emulator.statements(f'(ALTER|DROP) DATABASE "{name}"', since=before)
-    assert tenant.emulator.exists("DATABASE", name)
-
-
-def test_missing_database_is_recreated_only_with_recreate_policy(tenant: Tenant, name: str) -> None:
-    tenant.apply("Database", "db", spec={"name": name})
-    tenant.wait_ready("database", "db")
-    tenant.emulator.sql(f'DROP DATABASE "{name}"')
-    (message,) = tenant.wait_for_reason("database", "db", "ExternalObjectMissing")
-    assert "UNDROP" in message
-    tenant.apply("Database", "db", spec={"name": name, "managementPolicies": {"missingPolicy": "Recreate"}})
-    tenant.wait_ready("database", "db")
-    assert tenant.emulator.exists("DATABASE", name)
-
-
-def test_invisible_object_is_not_treated_as_dropped(tenant: Tenant, name: str) -> None:
-    tenant.setup_provider("BERT", PASSWORD, name="shortsighted")
-    tenant.apply("Warehouse", "wh", spec={"name": name, "providerRef": {"name": "shortsighted"}})
-    tenant.wait_ready("warehouse", "wh")
-    tenant.emulator.sql(f'GRANT OWNERSHIP ON WAREHOUSE "{name}" TO ROLE ACCOUNTADMIN REVOKE CURRENT GRANTS')
-    tenant.delete("warehouse", "wh")
-    (message,) = tenant.wait_for_reason("warehouse", "wh", "NotVisible")
-    assert "GRANT RESOLVE ALL ON ACCOUNT TO ROLE" in message
-    assert "freehold.dev/abandon-on-delete" in message
-    assert tenant.emulator.exists("WAREHOUSE", name)
-    tenant.annotate("warehouse", "wh", abandon_on_delete="true")
-    tenant.wait_deleted("warehouse", "wh")
 
 
 def test_one_of_ten_resources_owns_database_without_webhook(tenant: Tenant, name: str) -> None:
@@ -141,22 +95,6 @@ def test_conflict_across_namespaces_does_not_reveal_owner(tenant: Tenant, other_
     assert name in message
     assert "secretive" not in message
     assert tenant.namespace not in message.replace(other_tenant.namespace, "")
-
-
-def test_identity_change_stops_reconciliation(tenant: Tenant, name: str) -> None:
-    tenant.apply("Database", "one", spec={"name": name})
-    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
-    tenant.apply("Database", "db", spec={"name": f"{name}_A"})
-    tenant.wait_ready("schema", "s")
-    tenant.annotate("database", "db", abandon_on_delete="true")
-    tenant.delete("database", "db")
-    tenant.wait_deleted("database", "db")
-    before = tenant.emulator.sequence
-    tenant.apply("Database", "db", spec={"name": f"{name}_B"})
-    (message,) = tenant.wait_for_reason("schema", "s", "IdentityChanged")
-    assert f'"{name}_A"."S"' in message
-    assert f'"{name}_B"."S"' in message
-    assert not tenant.emulator.statements(f'SCHEMA "{name}', since=before)
 
 
 def test_references_can_be_edited_and_a_schema_implies_its_database(tenant: Tenant, name: str) -> None:

@@ -19,6 +19,7 @@ from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.objects import load
 from tests.harness.fakes.emulated_account import SqlConnection
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.tenants.memory_tenant import MemoryTenant
 
 SETUP = ["CREATE ROLE R", "GRANT CREATE DATABASE, RESOLVE ALL ON ACCOUNT TO ROLE R", "GRANT ROLE R TO ROLE SYSADMIN"]
 SOURCES = [
@@ -163,3 +164,34 @@ async def test_public_schema_is_dropped_in_an_edition_that_lacks_some_types() ->
     rig = ReconcilerRig(SETUP, SeedAccount(edition="STANDARD"))
     key = rig.apply("Database", "d", {"name": "D", "dropPublicSchemaOnCreation": True})
     assert 'DROP SCHEMA "D"."PUBLIC"' in await rig.reconcile(key, key)
+
+
+async def test_public_schema_is_dropped_on_creation_when_requested(tenant: MemoryTenant) -> None:
+    await tenant.create("Database", "db", {"name": "D", "dropPublicSchemaOnCreation": True})
+    assert {row["name"] for row in tenant.sql("SHOW SCHEMAS IN DATABASE D")} == {"INFORMATION_SCHEMA"}
+
+
+async def test_unmanaged_schema_blocks_database_drop_until_forced(tenant: MemoryTenant) -> None:
+    database = await tenant.create("Database", "db", {"name": "D"})
+    tenant.sql("CREATE SCHEMA D.THEIRS")
+    assert '"THEIRS"' in await tenant.expect_reason(tenant.delete(database), "DeleteBlocked")
+    assert tenant.exists("DATABASE", "D")
+    tenant.annotate(database, force_destroy="true")
+    await tenant.expect_deleted(database)
+    assert not tenant.exists("DATABASE", "D")
+
+
+async def test_policies_tags_and_database_roles_block_database_drop(tenant: MemoryTenant) -> None:
+    database = await tenant.create("Database", "db", {"name": "D"})
+    children = {"MASKING POLICY": "D.PUBLIC.HIDE", "TAG": "D.PUBLIC.COST", "DATABASE ROLE": "D.READERS"}
+    tenant.sql(f"CREATE TAG {children['TAG']}")
+    tenant.sql(f"CREATE MASKING POLICY {children['MASKING POLICY']} AS (v STRING) RETURNS STRING -> '*'")
+    tenant.sql(f"CREATE DATABASE ROLE {children['DATABASE ROLE']}")
+    tenant.delete(database)
+    # The message names one type at a time.
+    while children:
+        message = await tenant.expect_reason(database, "DeleteBlocked", "DeleteBlocked")
+        reported = [kind for kind, fqn in children.items() if f'"{fqn.rpartition(".")[2]}"' in message]
+        assert reported, message
+        tenant.sql(f"DROP {reported[0]} {children.pop(reported[0])}")
+    await tenant.expect_deleted(database)

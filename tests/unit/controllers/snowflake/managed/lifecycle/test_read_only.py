@@ -11,6 +11,7 @@ import pytest
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.runtime.worker import RetryableError
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, CrashPoint, ReconcilerEnv
+from tests.harness.tenants.memory_tenant import MemoryTenant
 
 ADOPT: dict[str, Any] = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 
@@ -201,3 +202,19 @@ async def test_planned_statements_metric_decreases_when_plan_is_cleared() -> Non
     env.edit(comment="ours")
     await reconciler(env.key)
     assert planned_count("Warehouse", "ALTER") == before
+
+
+async def test_plan_includes_detach_statements_before_drop(tenant: MemoryTenant) -> None:
+    policy = '"D"."PUBLIC"."P"'
+    tenant.sql("GRANT APPLY MASKING POLICY ON ACCOUNT TO ROLE R")
+    for each in ("WAREHOUSE W", "DATABASE D", f"MASKING POLICY {policy} AS (V VARCHAR) RETURNS VARCHAR -> V"):
+        tenant.sql(f"CREATE {each}", role="R")
+    tenant.warehouse = "W"
+    spec = {"databaseName": "D", "schemaName": "PUBLIC", "name": "T", "maskingPolicies": [policy]}
+    tag = await tenant.create("Tag", "tag", {**spec, "deletionPolicy": "Delete"})
+    await tenant.reconcile(tenant.delete(tag), read_only=True)
+    assert tenant.stored(tag)["status"]["plan"] == [
+        f'ALTER TAG "D"."PUBLIC"."T" UNSET MASKING POLICY {policy}',
+        'DROP TAG "D"."PUBLIC"."T"',
+    ]
+    await tenant.expect_deleted(tag)

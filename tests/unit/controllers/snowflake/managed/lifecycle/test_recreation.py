@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from contextlib import suppress
 from typing import Any
 
@@ -11,6 +12,7 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
 from freehold_controllers.runtime.worker import RetryableError
 from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed, ReconcilerEnv, crash_at_each_request
+from tests.harness.tenants.memory_tenant import MemoryTenant
 
 
 async def request_recreation(env: ReconcilerEnv) -> str:
@@ -210,3 +212,18 @@ async def test_used_force_new_does_not_recreate_adopted_replacement(env: Reconci
     assert env.results("DROP") == ["ok"]
     assert env.reason == "ImmutableField"
     assert "was already applied" in env.message
+
+
+async def test_force_new_recreates_object(tenant: MemoryTenant) -> None:
+    database = await tenant.create("Database", "db", {"name": "D", "comment": "ours"})
+    before = tenant.sequence
+    message = await tenant.expect_reason(tenant.edit(database, transient=True), "ImmutableField")
+    assert not tenant.sent("DROP ", since=before)
+    (force_new_hash,) = re.findall(r"freehold.dev/force-new=(\w+)", message)
+    tenant.annotate(database, force_new=force_new_hash)
+    await tenant.expect_ready(database)
+    sent = tenant.sent('(DROP|CREATE) .*"D"', since=before)
+    assert sent == ['DROP DATABASE "D"', "CREATE TRANSIENT DATABASE \"D\" COMMENT = 'ours'"]
+    (claim,) = (each.spec for each in tenant.claims if each.spec["identity"]["fqn"] == '"D"')
+    assert claim["ownership"]["forceNew"] == force_new_hash
+    assert "intent" not in claim

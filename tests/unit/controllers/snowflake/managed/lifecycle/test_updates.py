@@ -13,6 +13,7 @@ from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
 from freehold.snowflake.model.observation import Parameter
 from freehold_controllers.runtime.worker import RetryableError
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, ProcessCrashed, new_env
+from tests.harness.tenants.memory_tenant import MemoryTenant
 
 CREATE_OR_ALTER: dict[str, Any] = {"managementPolicies": {"createOrAlter": True}}
 DETECT: dict[str, Any] = {"managementPolicies": {"driftPolicy": "detect-only"}}
@@ -234,3 +235,19 @@ async def test_status_is_not_written_to_resource_recreated_during_reconcile() ->
     with pytest.raises(Conflict):
         await env.new_reconciler()(env.key)
     assert "status" not in env.kube.objects[env.store_key]
+
+
+async def test_create_or_alter_is_used_when_enabled(tenant: MemoryTenant) -> None:
+    common = {"comment": "old", "managementPolicies": {"createOrAlter": True}}
+    keys = [
+        await tenant.create("Database", "db", {"name": "D", **common}),
+        await tenant.create("Schema", "s", {"name": "S", "databaseRef": {"name": "db"}, **common}),
+        await tenant.create("AccountRole", "r", {"name": "READER", **common}),
+    ]
+    before = tenant.sequence
+    await tenant.expect_ready(*(tenant.edit(each, comment="new") for each in keys))
+    assert set(tenant.sent("^(ALTER|CREATE) ", since=before)) == {
+        "CREATE OR ALTER DATABASE \"D\" COMMENT = 'new'",
+        'CREATE OR ALTER SCHEMA "D"."S" COMMENT = \'new\'',
+        "CREATE OR ALTER ROLE \"READER\" COMMENT = 'new'",
+    }

@@ -19,6 +19,7 @@ from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from tests.harness.fakes.reconciler import SETTINGS, START_TIME, CrashPoint, MemorySnowflake, ReconcilerEnv
+from tests.harness.tenants.memory_tenant import MemoryTenant
 
 WAREHOUSE = KINDS["Warehouse"]
 PROOF = OwnershipProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
@@ -106,3 +107,27 @@ async def test_failed_contents_query_blocks_drop_unless_feature_is_unsupported(
         await env.new_reconciler()(env.key)
     assert ("W" not in env.snowflake.rows) == dropped
     assert env.exists != dropped
+
+
+async def test_invisible_object_is_not_treated_as_dropped(tenant: MemoryTenant) -> None:
+    tenant.limit_visibility()
+    warehouse = await tenant.create("Warehouse", "wh", {"name": "W"})
+    tenant.sql("GRANT OWNERSHIP ON WAREHOUSE W TO ROLE ACCOUNTADMIN REVOKE CURRENT GRANTS")
+    message = await tenant.expect_reason(tenant.delete(warehouse), "NotVisible")
+    assert "GRANT RESOLVE ALL ON ACCOUNT TO ROLE" in message
+    assert "freehold.dev/abandon-on-delete" in message
+    assert tenant.exists("WAREHOUSE", "W")
+    tenant.annotate(warehouse, abandon_on_delete="true")
+    await tenant.expect_deleted(warehouse)
+
+
+async def test_external_drop_is_confirmed_from_history(tenant: MemoryTenant) -> None:
+    tenant.limit_visibility()
+    database = await tenant.create("Database", "db", {"name": "D"})
+    schema = await tenant.create("Schema", "s", {"name": "S", "databaseRef": {"name": "db"}})
+    tenant.sql("DROP DATABASE D")
+    # The role cannot see all objects, so absence from SHOW is no proof.
+    await tenant.expect_reason(database, "ExternalObjectMissing")
+    before = tenant.sequence
+    await tenant.expect_deleted(tenant.delete(database), tenant.delete(schema))
+    assert not tenant.sent("DROP ", since=before)

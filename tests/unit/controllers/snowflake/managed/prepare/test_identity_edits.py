@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.tenants.memory_tenant import MemoryTenant
 
 GRANT = "GrantPrivilegesToAccountRole"
 USAGE: dict[str, Any] = {"privileges": ["USAGE"], "accountRole": "A", "onSchema": {"schemaName": "D.PUBLIC"}}
@@ -101,3 +102,18 @@ async def test_schema_reference_implies_the_database(rig: ReconcilerRig) -> None
     rig.stored(stream)["spec"]["databaseName"] = "E"
     assert await rig.reconcile(stream) == []
     assert rig.sync_error(stream).startswith("IdentityChanged")
+
+
+async def test_identity_change_stops_reconciliation(tenant: MemoryTenant) -> None:
+    await tenant.create("Database", "one", {"name": "D"})
+    schema = tenant.apply("Schema", "s", {"name": "S", "databaseRef": {"name": "db"}})
+    database = tenant.apply("Database", "db", {"name": "D_A"})
+    await tenant.expect_ready(schema)
+    tenant.annotate(database, abandon_on_delete="true")
+    await tenant.expect_deleted(tenant.delete(database))
+    before = tenant.sequence
+    tenant.apply("Database", "db", {"name": "D_B"})
+    message = await tenant.expect_reason(schema, "IdentityChanged")
+    assert '"D_A"."S"' in message
+    assert '"D_B"."S"' in message
+    assert not tenant.sent('SCHEMA "D', since=before)

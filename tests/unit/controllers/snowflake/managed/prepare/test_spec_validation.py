@@ -11,6 +11,7 @@ from freehold.kube.objects import Object
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed.context import ManagedResource
 from tests.harness.fakes.stub_kinds import TASK
+from tests.harness.tenants.memory_tenant import MemoryTenant
 
 
 def task(**metadata: Any) -> Object:
@@ -36,3 +37,10 @@ def test_abandoned_resource_with_invalid_policy_can_be_deleted() -> None:
         ManagedResource.parse(Object({**deleted.raw, "spec": spec}), TASK)
     annotated = {**deleted.metadata, "annotations": {"freehold.dev/abandon-on-delete": "true"}}
     assert ManagedResource.parse(Object({**deleted.raw, "metadata": annotated, "spec": spec}), TASK).abandoned
+
+
+async def test_invalid_table_name_is_reported_before_claiming(tenant: MemoryTenant) -> None:
+    warehouse = tenant.apply("Warehouse", "wh", {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]})
+    # An exception that the worker would log as "reconcile failed" fails the test here.
+    await tenant.expect_reason(warehouse, "ValidationFailed")
+    assert tenant.claims == []

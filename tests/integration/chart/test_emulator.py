@@ -1,4 +1,4 @@
-"""Tests of the chart's emulator manifests and of its pod's API requests. No pod is started."""
+"""Tests of the emulator's namespace and of its pod's API requests. No pod is started."""
 
 from __future__ import annotations
 
@@ -16,61 +16,15 @@ from freehold_devstack.pki import LocalCA
 from freehold_devstack.snowflake.pod import ApiServer, PendingError, ProviderConfigManager
 from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
 from tests.harness.processes.helm_release import Release
+from tests.integration.chart.helpers.emulator import ENABLED, TEAM, VALUES
 from tests.integration.chart.helpers.manifests import containers, of_kind
 
-TEAM = "emulated"
-ENABLED = ("crds.enabled=false", "emulator.enabled=true")
-VALUES = (*ENABLED, f"emulator.providerConfig.namespace={TEAM}", "networkPolicy.enabled=true")
-HOST = f"freehold-emulator.{NAMESPACE}.svc"
 CA = LocalCA().pair.certificate.decode()
 
 
 @pytest.fixture(scope="module")
 def manifests(release: Release) -> list[dict[str, Any]]:
     return release.manifests(*VALUES)
-
-
-def test_emulator_is_disabled_by_default(release: Release) -> None:
-    assert "emulator" not in release.render("crds.enabled=false").stdout
-
-
-def test_rendering_is_deterministic_without_secret_values_or_hooks(
-    release: Release, manifests: list[dict[str, Any]]
-) -> None:
-    assert release.manifests(*VALUES) == manifests
-    assert [each.keys() & {"data", "stringData"} for each in of_kind(manifests, "Secret")] == [set()]
-    assert not {each["kind"] for each in manifests} & {"Job", "ProviderConfig"}
-
-
-def test_emulator_objects_are_labeled_not_for_production(manifests: list[dict[str, Any]]) -> None:
-    labels = [each["metadata"]["labels"] for each in manifests if each["metadata"]["name"] == "freehold-emulator"]
-    assert {each["freehold.dev/emulator"] for each in labels} == {"not-for-production"}
-
-
-def test_emulator_host_is_added_to_allowed_hosts(manifests: list[dict[str, Any]]) -> None:
-    for component in ("webhook", "account", "schema"):
-        allowed = f"--allowed-hosts=.snowflakecomputing.com,.snowflakecomputing.cn,{HOST}:8443"
-        assert allowed in containers(manifests)[component]["args"]
-
-
-def test_controllers_read_only_the_emulator_secret_in_release_namespace(release: Release) -> None:
-    rendered = release.manifests(*ENABLED)
-    [role] = (each for each in of_kind(rendered, "Role") if each["metadata"]["name"] == "freehold-credentials")
-    assert role["rules"][0]["resourceNames"] == ["snowflake", "freehold-emulator"]
-    assert "freehold-secrets" not in {each["metadata"]["name"] for each in of_kind(rendered, "RoleBinding")}
-
-
-def test_network_policies_only_allow_controllers(manifests: list[dict[str, Any]]) -> None:
-    policies = {each["metadata"]["name"]: each["spec"] for each in of_kind(manifests, "NetworkPolicy")}
-    controllers = [policies[f"freehold-{each}"] for each in ("account", "schema")]
-    [rule] = (each for each in policies["freehold-emulator"]["ingress"] if {"port": 8443} in each["ports"])
-    assert rule["from"] == [{"podSelector": each["podSelector"]} for each in controllers]
-    for each in controllers:
-        assert {"port": 8443, "protocol": "TCP"} in each["egress"][0]["ports"]
-
-
-def test_namespace_is_not_rendered_without_cluster_access(manifests: list[dict[str, Any]]) -> None:
-    assert not of_kind(manifests, "Namespace")
 
 
 def test_existing_namespace_is_not_adopted(release: Release) -> None:
@@ -82,22 +36,6 @@ def test_existing_namespace_is_not_adopted(release: Release) -> None:
         return [each["metadata"]["name"] for each in rendered_namespaces]
 
     assert (namespaces("default"), namespaces("missing")) == ([], ["missing"])
-
-
-@pytest.mark.parametrize(
-    ("values", "message"),
-    [
-        (
-            "account.enabled=false,schema.enabled=false,postgres.enabled=true",
-            "emulator.enabled requires account.enabled",
-        ),
-        ("account.replicas=0", "account.replicas above 0"),
-        ("watchNamespaces={team}", "set emulator.providerConfig.namespace to one of watchNamespaces"),
-        ("emulator.providerConfig.namespace=Data", "/emulator/providerConfig/namespace"),
-    ],
-)
-def test_invalid_values_are_rejected(release: Release, values: str, message: str) -> None:
-    assert message in release.render(*ENABLED, values, check=False).stderr
 
 
 @dataclass(frozen=True)

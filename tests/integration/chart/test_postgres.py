@@ -15,7 +15,7 @@ from freehold_devstack.base.processes import wait_until
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.helm_release import GROUPS, READY_SECONDS, Release, service_account
-from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind
+from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, of_kind
 from tests.integration.chart.helpers.rbac import (
     EDIT,
     EVENTS,
@@ -108,48 +108,6 @@ def test_process_cannot_request_tokens_run_pods_or_change_rbac_and_admission(ena
         assert "is forbidden: User" in denial_message(request), path
 
 
-@pytest.mark.parametrize(
-    "values",
-    [
-        "postgres.namespaces={team-a,team-b}",
-        "postgres.namespaces={team-a,team-b},watchNamespaces={team-a,team-b,team-c}",
-        f"watchNamespaces={{team-a,team-b,{NAMESPACE}}}",
-    ],
-)
-def test_postgres_controller_is_bound_in_the_namespaces_that_it_watches(release: Release, values: str) -> None:
-    manifests = release.manifests("postgres.enabled=true", values)
-    bound = [
-        each for each in manifests if each["metadata"]["name"] == "freehold-postgres-children" and "roleRef" in each
-    ]
-    assert {(each["kind"], each["metadata"]["namespace"]) for each in bound} == {
-        ("RoleBinding", "team-a"),
-        ("RoleBinding", "team-b"),
-    }
-    assert "--watch-namespaces=team-a,team-b" in containers(manifests)["postgres"]["args"]
-
-
-def test_postgres_controller_gets_no_snowflake_settings(release: Release) -> None:
-    container = containers(release.manifests(POSTGRES_ENABLED, "workloadIdentity.enabled=true"))["postgres"]
-    assert container["command"] == ["freehold-postgres"]
-    assert {each.partition("=")[0] for each in container["args"]} == {
-        *("--health-port", "--namespace", "--identity", "--conflict-detail", "--log-level", "--log-format"),
-        *("--metrics-port", "--workers", "--watch-namespaces"),
-    }
-    assert {each["name"] for each in container["env"]} == {"HOME", "POD_NAME"}
-    assert {each["name"] for each in container["volumeMounts"]} == {"tmp"}
-
-
-def test_nothing_is_rendered_when_postgres_is_disabled(release: Release) -> None:
-    assert "postgres" not in containers(release.manifests())
-    assert not [each for each in of_kind(release.manifests(), "ClusterRole") if "-children" in each["metadata"]["name"]]
-
-
-def test_read_only_mode_rejects_postgres(release: Release) -> None:
-    result = release.render(POSTGRES_ENABLED, "mode=ReadOnly", check=False)
-    assert result.returncode != 0
-    assert "set postgres.enabled=false" in result.stderr
-
-
 def test_editing_classes_requires_dedicated_role(enabled: Release) -> None:
     user = "platform"
     role = "freehold-postgresclusterclasses-edit"
@@ -174,14 +132,3 @@ def test_service_binding_controller_can_discover_and_read_databases(enabled: Rel
     assert role["metadata"]["labels"]["servicebinding.io/controller"] == "true"
     (rule,) = role["rules"]
     assert (rule["apiGroups"], rule["resources"], set(rule["verbs"])) == ([DATABASES.group], [DATABASES.plural], READ)
-
-
-def test_webhook_rules_cover_cluster_scoped_classes(release: Release) -> None:
-    [configuration] = of_kind(release.manifests(), "ValidatingWebhookConfiguration")
-    webhook, _ = configuration["webhooks"]
-    scopes = {(rule["scope"], name) for rule in webhook["rules"] for name in rule["resources"]}
-    assert {
-        ("Cluster", CLUSTER_CLASSES.plural),
-        ("Namespaced", CLUSTERS.plural),
-        ("Namespaced", DATABASES.plural),
-    } <= scopes

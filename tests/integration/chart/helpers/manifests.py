@@ -4,6 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
+import yaml
+
+from tests.harness.paths import ROOT
+
 POSTGRES_ENABLED = "postgres.enabled=true,postgres.namespaces={default}"
 
 
@@ -15,3 +19,8 @@ def containers(manifests: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
     """Return the containers of all Deployments by name."""
     templates = (deployment["spec"]["template"]["spec"] for deployment in of_kind(manifests, "Deployment"))
     return {container["name"]: container for template in templates for container in template["containers"]}
+
+
+def standalone_manifests(name: str) -> list[dict[str, Any]]:
+    """Load a manifest file for installations without Helm."""
+    return list(yaml.safe_load_all((ROOT / "certs" / name).read_text()))

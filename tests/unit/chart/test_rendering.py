@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -13,19 +12,19 @@ from freehold.claims.acquire import ROLLBACK_TIMEOUT_SECONDS
 from freehold.cli.doctor.admission import POLICIES
 from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS
 from tests.harness.paths import ROOT
-from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import CHART, NAMESPACE, parse_manifests
-from tests.harness.processes.helm_release import WITH_CRDS, WITHOUT_CRDS, Release, builtin_manifests
-from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind
+from tests.harness.processes.helm_release import WITH_CRDS, WITHOUT_CRDS
+from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind, standalone_manifests
+from tests.unit.chart.rendering import helm, render, render_manifests
 
 
-def test_helm_lint_passes(release: Release) -> None:
-    release.control_plane.helm("lint", "--strict", str(CHART))
+def test_helm_lint_passes() -> None:
+    helm("lint", "--strict", str(CHART))
 
 
-def test_controller_replicas_are_unset_by_default(release: Release) -> None:
+def test_controller_replicas_are_unset_by_default() -> None:
     def replicas(*values: str) -> dict[str, int | None]:
-        deployments = of_kind(release.manifests(*values), "Deployment")
+        deployments = of_kind(render_manifests(*values), "Deployment")
         return {each["metadata"]["name"]: each["spec"].get("replicas") for each in deployments}
 
     assert replicas() == {"freehold-webhook": 2, "freehold-account": None, "freehold-schema": None}
@@ -59,42 +58,20 @@ def test_controller_replicas_are_unset_by_default(release: Release) -> None:
         ("image.registry=", "image.registry is required; set it to the registry that hosts Freehold's images"),
     ],
 )
-def test_invalid_value_is_rejected_by_name(release: Release, value: str, message: str) -> None:
-    result = release.render(value, check=False)
+def test_invalid_value_is_rejected_by_name(value: str, message: str) -> None:
+    result = render(value, check=False)
     assert result.returncode != 0
     assert message in result.stderr
 
 
-STRICT = ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=pull")
+@pytest.mark.slow
+def test_rendering_is_deterministic() -> None:
+    assert render().stdout == render().stdout
 
 
-@pytest.mark.parametrize("values", [(), STRICT])
-def test_api_server_accepts_builtin_kinds_unchanged(release: Release, values: tuple[str, ...]) -> None:
-    release.dry_run(builtin_manifests(release.manifests(WITH_CRDS, *values)))
-
-
-@pytest.mark.go
-@pytest.mark.parametrize("values", [(), STRICT])
-def test_api_server_accepts_all_manifests_unchanged(default_release: Release, values: tuple[str, ...]) -> None:
-    default_release.dry_run(default_release.manifests(WITH_CRDS, *values))
-
-
-def test_provided_certificates_change_no_permission_or_policy(release: Release) -> None:
-    """Tests of the installed release, which has no cert-manager, therefore also cover the default values."""
-
-    def common(*values: str) -> list[dict[str, Any]]:
-        different = ("Deployment", "ValidatingWebhookConfiguration")
-        return [each for each in builtin_manifests(release.manifests(*values)) if each["kind"] not in different]
-
-    assert common(*release.values) == common()
-
-
-def test_rendering_is_deterministic(release: Release) -> None:
-    assert release.render().stdout == release.render().stdout
-
-
-def test_crds_match_generated_files_and_are_kept_on_uninstall(release: Release) -> None:
-    definitions = of_kind(parse_manifests(release.render().stdout), "CustomResourceDefinition")
+@pytest.mark.slow
+def test_crds_match_generated_files_and_are_kept_on_uninstall() -> None:
+    definitions = of_kind(parse_manifests(render().stdout), "CustomResourceDefinition")
     rendered = {manifest["metadata"]["name"]: manifest for manifest in definitions}
     generated = [yaml.load(path.read_text(), yaml.CSafeLoader) for path in sorted((ROOT / "crds").glob("*.yaml"))]
     assert sorted(rendered) == sorted(definition["metadata"]["name"] for definition in generated)
@@ -104,14 +81,15 @@ def test_crds_match_generated_files_and_are_kept_on_uninstall(release: Release) 
         assert manifest["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
 
 
-def test_crds_keep_false_removes_resource_policy(release: Release) -> None:
-    definitions = of_kind(release.manifests(WITH_CRDS, "crds.keep=false"), "CustomResourceDefinition")
+@pytest.mark.slow
+def test_crds_keep_false_removes_resource_policy() -> None:
+    definitions = of_kind(render_manifests(WITH_CRDS, "crds.keep=false"), "CustomResourceDefinition")
     assert definitions
     assert all("helm.sh/resource-policy" not in each["metadata"].get("annotations", {}) for each in definitions)
 
 
-def test_crds_can_be_disabled(release: Release) -> None:
-    assert not of_kind(release.manifests(WITHOUT_CRDS), "CustomResourceDefinition")
+def test_crds_can_be_disabled() -> None:
+    assert not of_kind(render_manifests(WITHOUT_CRDS), "CustomResourceDefinition")
 
 
 @pytest.mark.parametrize(
@@ -121,20 +99,13 @@ def test_crds_can_be_disabled(release: Release) -> None:
         ("issuer.yaml", ("certificates.issuerRef.name=company", "certificates.issuerRef.kind=ClusterIssuer")),
     ],
 )
-def test_standalone_certificate_manifests_match_chart(release: Release, name: str, values: tuple[str, ...]) -> None:
-    from_chart = [each for each in release.manifests(*values) if each["apiVersion"] == "cert-manager.io/v1"]
+def test_standalone_certificate_manifests_match_chart(name: str, values: tuple[str, ...]) -> None:
+    from_chart = [each for each in render_manifests(*values) if each["apiVersion"] == "cert-manager.io/v1"]
     assert without_labels(from_chart) == without_labels(standalone_manifests(name))
 
 
-@pytest.mark.go
-def test_api_server_accepts_standalone_manifests(default_release: Release) -> None:
-    default_release.dry_run(
-        [each for path in (ROOT / "certs").glob("*.yaml") for each in standalone_manifests(path.name)]
-    )
-
-
-def test_standalone_self_managed_manifests_grant_same_permissions_as_chart(release: Release) -> None:
-    from_chart = release.manifests("certificates.mode=selfManaged")
+def test_standalone_self_managed_manifests_grant_same_permissions_as_chart() -> None:
+    from_chart = render_manifests("certificates.mode=selfManaged")
     names = ("freehold-webhook-authority", "freehold-ca-bundle")
     ca_manifests = [each for each in from_chart if each["metadata"]["name"] in names]
     manifests = standalone_manifests("self-managed.yaml")
@@ -146,15 +117,10 @@ def test_standalone_self_managed_manifests_grant_same_permissions_as_chart(relea
     assert all(rule in role["rules"] for rule in bundle["rules"])
 
 
-def test_doctor_checks_every_admission_policy(release: Release) -> None:
-    manifests = release.manifests()
+def test_doctor_checks_every_admission_policy() -> None:
+    manifests = render_manifests()
     for kind in "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding":
         assert {each["metadata"]["name"] for each in of_kind(manifests, kind)} == {f"freehold-{n}" for n in POLICIES}
-
-
-def standalone_manifests(name: str) -> list[dict[str, Any]]:
-    """Load a manifest file for installations without Helm."""
-    return list(yaml.safe_load_all((ROOT / "certs" / name).read_text()))
 
 
 def without_labels(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -177,32 +143,32 @@ def without_labels(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
         (("image.registry=10.1.2.3:5000/my-team", "image.tag=v1"), "10.1.2.3:5000/my-team/freehold/webhook:v1"),
     ],
 )
-def test_image_reference_uses_registry_tag_and_digest(release: Release, values: tuple[str, ...], image: str) -> None:
-    assert containers(release.manifests(*values))["webhook"]["image"] == image
+def test_image_reference_uses_registry_tag_and_digest(values: tuple[str, ...], image: str) -> None:
+    assert containers(render_manifests(*values))["webhook"]["image"] == image
 
 
-def test_strict_admission_sets_failure_policy_fail(release: Release) -> None:
-    manifests = release.manifests("strictAdmission=true")
+def test_strict_admission_sets_failure_policy_fail() -> None:
+    manifests = render_manifests("strictAdmission=true")
     [configuration] = of_kind(manifests, "ValidatingWebhookConfiguration")
     assert [webhook["failurePolicy"] for webhook in configuration["webhooks"]] == ["Fail", "Ignore"]
     assert "--strict" in containers(manifests)["webhook"]["args"]
 
 
-def test_webhook_timeout_exceeds_admission_deadline_and_dry_runs_are_reviewed(release: Release) -> None:
-    [configuration] = of_kind(release.manifests(), "ValidatingWebhookConfiguration")
+def test_webhook_timeout_exceeds_admission_deadline_and_dry_runs_are_reviewed() -> None:
+    [configuration] = of_kind(render_manifests(), "ValidatingWebhookConfiguration")
     for webhook in configuration["webhooks"]:
         # The timeout must also cover the rollback of claims and the network round trip.
         assert webhook["timeoutSeconds"] > DECISION_TIMEOUT_SECONDS + ROLLBACK_TIMEOUT_SECONDS
         assert webhook["sideEffects"] == "NoneOnDryRun"
 
 
-def test_conflict_detail_reaches_every_process(release: Release) -> None:
-    for container in containers(release.manifests("conflictDetail=none")).values():
+def test_conflict_detail_reaches_every_process() -> None:
+    for container in containers(render_manifests("conflictDetail=none")).values():
         assert "--conflict-detail=none" in container["args"]
 
 
-def test_watch_namespaces_limit_webhook_and_controllers(release: Release) -> None:
-    manifests = release.manifests("watchNamespaces={team-a,team-b}")
+def test_watch_namespaces_limit_webhook_and_controllers() -> None:
+    manifests = render_manifests("watchNamespaces={team-a,team-b}")
     [configuration] = of_kind(manifests, "ValidatingWebhookConfiguration")
     named = {"key": "kubernetes.io/metadata.name", "operator": "In", "values": ["team-a", "team-b"]}
     assert [each["namespaceSelector"] for each in configuration["webhooks"]] == [{"matchExpressions": [named]}] * 2
@@ -210,9 +176,9 @@ def test_watch_namespaces_limit_webhook_and_controllers(release: Release) -> Non
         assert "--watch-namespaces=team-a,team-b" in containers(manifests)[component]["args"]
 
 
-def test_monitoring_scrapes_every_pod_and_includes_alerts(release: Release) -> None:
+def test_monitoring_scrapes_every_pod_and_includes_alerts() -> None:
     labels = ("monitoring.serviceMonitor.labels.release=p", "monitoring.prometheusRule.labels.release=p")
-    manifests = release.manifests(
+    manifests = render_manifests(
         "monitoring.serviceMonitor.enabled=true",
         "monitoring.prometheusRule.enabled=true",
         POSTGRES_ENABLED,
@@ -230,43 +196,41 @@ def test_monitoring_scrapes_every_pod_and_includes_alerts(release: Release) -> N
     assert rule["spec"] == yaml.safe_load((CHART / "files/alerts.yaml").read_text())
 
 
-def test_extra_env_reaches_every_process(release: Release) -> None:
+def test_extra_env_reaches_every_process() -> None:
     values = ("extraEnv[0].name=OTEL_EXPORTER_OTLP_ENDPOINT", "extraEnv[0].value=http://collector:4318")
-    by_container = containers(release.manifests(*values))
+    by_container = containers(render_manifests(*values))
     assert by_container.keys() == {"webhook", "account", "schema"}
     for container in by_container.values():
         assert container["env"][-1] == {"name": "OTEL_EXPORTER_OTLP_ENDPOINT", "value": "http://collector:4318"}
 
 
-def test_allowed_hosts_reach_every_process(release: Release) -> None:
-    manifests = release.manifests("allowedHosts={.example.com,10.1.2.3:8443}")
+def test_allowed_hosts_reach_every_process() -> None:
+    manifests = render_manifests("allowedHosts={.example.com,10.1.2.3:8443}")
     for container in containers(manifests).values():
         assert "--allowed-hosts=.example.com,10.1.2.3:8443" in container["args"]
 
 
-def test_platform_namespaces_reach_every_process_and_include_the_release(release: Release) -> None:
-    for container in containers(release.manifests("platformNamespaces={platform}")).values():
+def test_platform_namespaces_reach_every_process_and_include_the_release() -> None:
+    for container in containers(render_manifests("platformNamespaces={platform}")).values():
         assert "--platform-namespaces=freehold,platform" in container["args"]
 
 
-def test_allowed_privileged_roles_reach_every_process_and_default_to_none(release: Release) -> None:
+def test_allowed_privileged_roles_reach_every_process_and_default_to_none() -> None:
     for values, expected in ((), []), (("allowedPrivilegedRoles={ORGADMIN,ACCOUNTADMIN}",), ["ORGADMIN,ACCOUNTADMIN"]):
-        for container in containers(release.manifests(*values)).values():
+        for container in containers(render_manifests(*values)).values():
             actual = [each for each in container["args"] if each.startswith("--allowed-privileged-roles=")]
             assert [each.partition("=")[2] for each in actual] == expected
 
 
-def test_workload_identity_namespaces_reach_every_process_and_default_to_release_namespace(
-    release: Release,
-) -> None:
+def test_workload_identity_namespaces_reach_every_process_and_default_to_release_namespace() -> None:
     for values, expected in ((), NAMESPACE), (("workloadIdentity.namespaces={one,two}",), "one,two"):
-        for container in containers(release.manifests(*values)).values():
+        for container in containers(render_manifests(*values)).values():
             assert f"--workload-identity-namespaces={expected}" in container["args"]
 
 
-def test_cloud_identity_reaches_only_the_snowflake_controllers(release: Release) -> None:
+def test_cloud_identity_reaches_only_the_snowflake_controllers() -> None:
     impersonation = "workloadIdentity.allowedImpersonation={a,b}"
-    manifests = release.manifests("workloadIdentity.cloudProvider=Azure", impersonation, POSTGRES_ENABLED)
+    manifests = render_manifests("workloadIdentity.cloudProvider=Azure", impersonation, POSTGRES_ENABLED)
     for deployment in of_kind(manifests, "Deployment"):
         pod = deployment["spec"]["template"]
         [container] = pod["spec"]["containers"]
@@ -276,10 +240,10 @@ def test_cloud_identity_reaches_only_the_snowflake_controllers(release: Release)
         assert ("azure.workload.identity/use" in pod["metadata"]["labels"]) is expected
 
 
-def test_snowflake_token_is_projected_into_controllers_only_when_enabled(release: Release) -> None:
+def test_snowflake_token_is_projected_into_controllers_only_when_enabled() -> None:
     def tokens(*values: str) -> dict[str, Any]:
         by_container = {}
-        for deployment in of_kind(release.manifests(*values), "Deployment"):
+        for deployment in of_kind(render_manifests(*values), "Deployment"):
             pod = deployment["spec"]["template"]["spec"]
             for source in (
                 each for volume in pod["volumes"] for each in volume.get("projected", {}).get("sources", ())
@@ -297,18 +261,8 @@ def test_snowflake_token_is_projected_into_controllers_only_when_enabled(release
     assert {(each["path"], each["audience"]) for each in actual.values()} == {("token", "https://snowflake.example")}
 
 
-def test_pods_meet_restricted_security_standard(release: Release) -> None:
-    manifests = release.manifests("workloadIdentity.enabled=true", POSTGRES_ENABLED, "metrics.tls.enabled=true")
-    for deployment in of_kind(manifests, "Deployment"):
-        spec = deployment["spec"]["template"]["spec"] | {"serviceAccountName": "freehold-account"}
-        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pod", "namespace": NAMESPACE}, "spec": spec}
-        create = partial(release.api().create, pod, dryRun="All")
-        create()
-        del spec["securityContext"]
-        assert 'violates PodSecurity "restricted' in denial_message(create)
-
-
-def test_packaged_chart_includes_crds(release: Release, tmp_path: Path) -> None:
-    release.control_plane.helm("package", str(CHART), "--destination", str(tmp_path))
+@pytest.mark.slow
+def test_packaged_chart_includes_crds(tmp_path: Path) -> None:
+    helm("package", str(CHART), "--destination", str(tmp_path))
     [archive] = tmp_path.glob("freehold-*.tgz")
-    assert release.render(chart=archive).stdout == release.render().stdout
+    assert render(chart=archive).stdout == render().stdout

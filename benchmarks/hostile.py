@@ -72,6 +72,7 @@ def _serve(connection: Connection) -> None:
     for kind in ALL_KINDS:
         loop.run_until_complete(webhook.review(parse_review(request_body(kind, load_sample(kind)["spec"]))))
     gc.collect()
+    gc.freeze()  # as the entry point of the webhook does
     tune_interpreter()
     idle = ProcessUsage.read(os.getpid()).mib
     while True:

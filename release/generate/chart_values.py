@@ -10,7 +10,7 @@ from freehold.api.model import Model
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import OPTIONAL_KINDS
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, RateLimit
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.telemetry.logs import Format
 
 StringMap = dict[str, str]

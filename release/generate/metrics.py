@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import importlib
+import io
 import json
 import subprocess
 import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import redirect_stdout, suppress
 from importlib.metadata import EntryPoint, entry_points
 from typing import NamedTuple
 
@@ -67,7 +68,7 @@ def metrics_page() -> str:
 
 
 def _metrics_of_process(process: EntryPoint) -> list[MetricInfo]:
-    output = subprocess.run([sys.executable, "-m", __name__, process.module], check=True, stdout=subprocess.PIPE).stdout
+    output = subprocess.run([sys.executable, "-m", __name__, process.name], check=True, stdout=subprocess.PIPE).stdout
     return [
         MetricInfo(name, type_, tuple(labels), documentation)
         for name, type_, labels, documentation in json.loads(output)
@@ -81,5 +82,9 @@ def _metric_row(metric: MetricInfo, processes: list[str], process_count: int) ->
 
 
 if __name__ == "__main__":
-    importlib.import_module(sys.argv[1])
+    [script] = entry_points(group="console_scripts", name=sys.argv[1])
+    # An entry point imports its program only when it runs.
+    sys.argv = [script.name, "--help"]
+    with redirect_stdout(io.StringIO()), suppress(SystemExit):
+        script.load()()
     json.dump(list(registered_metrics()), sys.stdout)

@@ -8,7 +8,8 @@ from functools import partial
 import pytest
 
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
+from freehold.snowflake.planner.role_options import AbsenceProof
+from freehold.snowflake.planner.role_script import required_grants
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.demo.environment import SnowflakeDemo
 from tests.e2e.helm import UNINSTALL

@@ -16,7 +16,8 @@ from typing import Any
 import yaml
 
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.role_script import AbsenceProof, TenantObject, render_script, tenant_grants
+from freehold.snowflake.planner.role_options import AbsenceProof, TenantObject
+from freehold.snowflake.planner.role_script import render_script, tenant_grants
 from tests.harness.paths import ROOT
 
 FOLDERS = ROOT / "docs/scenarios"

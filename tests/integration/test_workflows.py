@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 
 from freehold.cli.login.connections import load_connection
-from freehold.cli.verify import VerifyOptions
+from freehold.cli.options import VerifyOptions
 from freehold_devstack.build import conda
 from release import REPOSITORY, version
 

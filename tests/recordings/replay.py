@@ -21,6 +21,7 @@ from freehold.snowflake.client.session import Session, SessionInfo
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script
+from freehold.snowflake.planner.role_options import AbsenceProof
 from freehold_controllers.verify.account import GuardedAccount
 from freehold_controllers.verify.run import Run
 from freehold_controllers.verify.safety import Limits, is_read
@@ -37,7 +38,7 @@ Entry = Mapping[str, Any]
 
 def role_statements(role: str, user: str | None = None) -> list[str]:
     """Return the statements of the role script that the guide recommends."""
-    absence = role_script.AbsenceProof.MANAGE_GRANTS
+    absence = AbsenceProof.MANAGE_GRANTS
     grants = role_script.required_grants((KINDS[each] for each in VERIFIED), role, absence)
     return [each for each in role_script.render_script(grants, role, absence, user) if not each.startswith("--")]
 

@@ -15,7 +15,8 @@ from freehold.cli.plan import session
 from freehold.cli.plan.output import PlanEntry
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.login_policy import LoginPolicy
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 

@@ -8,7 +8,7 @@ from typing import Any
 from freehold.admission.result import AdmissionResult
 from freehold.api.resource import ResourceType
 from freehold.catalog.resolve import claim_store
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql.script import ScriptPolicy

@@ -17,7 +17,8 @@ from freehold.snowflake.client.session import Session
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, RegistrySpec
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.registry.declaration import CLUSTER_NAMESPACE, installation_id
 from freehold.snowflake.registry.markers import Installation, Marker, RegistryState
 from freehold.snowflake.registry.setup import render_setup

@@ -14,8 +14,8 @@ from aiohttp import ClientSession, web
 from aiohttp.test_utils import RawTestServer
 
 from freehold.base.sql import keywords
-from freehold.cli.login.options import LoginOptions
 from freehold.cli.login.session import open_login
+from freehold.cli.options import LoginOptions
 from freehold.importing.account.claimed import read_claimed
 from freehold.importing.inventory import Inventory
 from freehold.importing.reader import Progress

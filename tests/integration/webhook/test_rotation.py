@@ -17,8 +17,9 @@ from cryptography.hazmat.primitives.asymmetric import ec, rsa
 
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import SECRETS, VALIDATING_WEBHOOK_CONFIGURATIONS
 from freehold_devstack.pki import CertificatePair, Key, LocalCA
 from freehold_webhook.admission import AdmissionValidator

@@ -14,8 +14,9 @@ from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import OwnershipProof
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
 from freehold.telemetry.metrics import REGISTRY
 from freehold_devstack.pki import LocalCA

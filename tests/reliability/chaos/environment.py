@@ -17,7 +17,8 @@ from freehold.kube.informer import Reflector
 from freehold.kube.objects import NAMESPACES, ROLE_BINDINGS, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.planner.role_script import AbsenceProof, required_grants
+from freehold.snowflake.planner.role_options import AbsenceProof
+from freehold.snowflake.planner.role_script import required_grants
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.declaration import CLUSTER_NAMESPACE
 from freehold_devstack.base.ports import free_ports

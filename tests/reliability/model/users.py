@@ -13,7 +13,7 @@ from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM
 from freehold.claims.store import ClaimStore
 from freehold.kube import objects
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import hashes

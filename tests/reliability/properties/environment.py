@@ -27,7 +27,8 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.runtime.worker import RetryableError

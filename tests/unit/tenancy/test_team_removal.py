@@ -11,7 +11,7 @@ import pytest
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script
-from freehold.snowflake.planner.role_script import AbsenceProof, TenantObject
+from freehold.snowflake.planner.role_options import AbsenceProof, TenantObject
 from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, sales
 
 GRANT, ASSIGNMENT = "GrantPrivilegesToAccountRole", "AccountRoleAssignment"

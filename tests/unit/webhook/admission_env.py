@@ -9,7 +9,7 @@ from freehold.api.resource import ResourceType
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG

@@ -16,8 +16,8 @@ from freehold.base.identity import Identity, Name
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.claims.model import CLAIM
 from freehold.claims.rules import GRACE_PERIOD
-from freehold.kube.client import live_getter
 from freehold.kube.errors import Unavailable
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import create_clause

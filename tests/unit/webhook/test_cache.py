@@ -6,7 +6,7 @@ from typing import Any
 
 from freehold.api.resource import ResourceType
 from freehold.catalog.resolve import Resolved, resolve
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG

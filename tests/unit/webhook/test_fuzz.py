@@ -16,7 +16,7 @@ import pytest
 
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_devstack.pki import LocalCA
 from freehold_webhook.admission import AdmissionValidator

@@ -11,7 +11,7 @@ from freehold.api.annotations import TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATI
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import ClaimSpec
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind

@@ -12,7 +12,7 @@ from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Unresolved, resolve_account, resolve_holder
 from freehold.claims.model import Account
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import CLUSTERS, POSTGRES_GROUP
 from freehold.postgres.api.database import DATABASE, PostgresDatabaseSpec

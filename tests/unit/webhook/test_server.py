@@ -18,7 +18,7 @@ from yarl import URL
 
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
 from freehold.telemetry.tls import CertificateError
 from freehold_devstack.pki import CertificatePair, Key, LocalCA

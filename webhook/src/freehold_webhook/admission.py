@@ -29,8 +29,8 @@ from freehold.catalog.registry import DECLARED_KINDS, DeclaredKind
 from freehold.claims.acquire import Acquired, ClaimConflict, HolderUnknown, TransferPending
 from freehold.claims.model import Holder
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import ApiError
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.registry.declaration import declarations

@@ -7,7 +7,8 @@ from collections.abc import Collection, Iterator
 from functools import partial
 
 from freehold.api.resource import ResourceType
-from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.client import KubeClient
+from freehold.kube.getter import live_getter
 from freehold.kube.informer import Reflector, hanging_watches_error
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS

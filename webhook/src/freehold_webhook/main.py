@@ -1,4 +1,4 @@
-"""Entry point of `freehold-webhook`: options, startup and shutdown."""
+"""The `freehold-webhook` command: options, startup and shutdown."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ from typing import Annotated
 import typer
 
 from freehold.admission.options import (
-    DEFAULT_ALLOWED_HOSTS,
     AllowedHosts,
     AllowedPrivilegedRoles,
     ConflictDetail,
@@ -23,13 +22,14 @@ from freehold.admission.options import (
     SqlStatementWords,
     WorkloadIdentityNamespaces,
     run_command,
-    with_option_groups,
 )
+from freehold.base.option_groups import with_option_groups
 from freehold.catalog import registry
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import claim_store
 from freehold.kube.client import KubeClient
 from freehold.kube.probes import Endpoints, serve_health
+from freehold.snowflake.provider.hosts import DEFAULT_ALLOWED_HOSTS
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold.telemetry import logs, tracing
 from freehold.telemetry.tls import CertificateError
@@ -42,7 +42,7 @@ from freehold_webhook.tuning import tune_interpreter
 
 
 def main() -> None:
-    """Entry point."""
+    """Run the `freehold-webhook` command."""
     tune_interpreter()
     run_command(run)
 

@@ -10,10 +10,8 @@ _M_TRIM_THRESHOLD, _M_MMAP_THRESHOLD = -1, -3
 
 
 def tune_interpreter() -> None:
-    """Tune the process for requests that may be large. Call once, after all imports."""
-    # The garbage collector would otherwise scan all imported objects, also at exit.
-    gc.freeze()
-    # It would also scan the items of a long list many times while the list is being checked.
+    """Tune the process for requests that may be large."""
+    # The garbage collector would otherwise scan the items of a long list many times while the list is being checked.
     gc.set_threshold(20_000)
     if mallopt := getattr(ctypes.CDLL(None), "mallopt", None):
         # By default the first large request raises these thresholds, and the memory of later ones is not returned.

@@ -14,8 +14,9 @@ from functools import partial
 from typing import Any
 
 from freehold.api.resource import ResourceType
-from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, Invalid, NotFound, Unavailable
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.cnpg import ownership

@@ -21,20 +21,25 @@ from http import HTTPStatus
 from typing import Any
 
 import aiohttp
-import kopf
 import orjson
 from prometheus_client import Counter
 from yarl import URL
 
 from freehold.api.resource import ResourceType
 from freehold.base.backoff import Backoff
+from freehold.base.imports import hidden_modules
 from freehold.kube.client import DEFAULT_PAGE_SIZE
+from freehold.kube.environment import in_cluster
 from freehold.kube.informer import WATCH_FAILURES
 from freehold.kube.objects import Key, Object
-from freehold.kube.transport import KeepAliveConnector, build_url, in_cluster
+from freehold.kube.transport import KeepAliveConnector, build_url
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.postgres.watches import LABEL_SELECTORS, WATCHED_TYPES, EventMapper
 from freehold_controllers.runtime.watches import ReconcileRequest
+
+# kopf would import the typed API of kubernetes_asyncio, about 850 modules, for features that Freehold does not use.
+with hidden_modules("kubernetes_asyncio"):
+    import kopf
 
 ListCallback = Callable[[ResourceType, str | None, Collection[Key]], None]
 """Receives the type, namespace (None for all) and object keys of each completed list."""

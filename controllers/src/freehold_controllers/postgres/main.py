@@ -7,8 +7,9 @@ from collections.abc import Iterable
 from functools import partial
 from random import SystemRandom
 
-from freehold.admission.options import ConflictDetail, LogFormat, LogLevel, run_command, with_option_groups
+from freehold.admission.options import ConflictDetail, LogFormat, LogLevel, run_command
 from freehold.api.resource import Domain, ResourceType
+from freehold.base.option_groups import with_option_groups
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import claim_store
 from freehold.kube.client import KubeClient

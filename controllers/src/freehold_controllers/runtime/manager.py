@@ -12,7 +12,6 @@ from __future__ import annotations
 import asyncio
 import ctypes
 import fcntl
-import gc
 import os
 import resource
 import signal
@@ -315,9 +314,7 @@ class Manager:
 
 
 def tune_interpreter() -> None:
-    """Tune the interpreter for a long-lived process with many connections. Call once, after all imports."""
-    # Imported objects are never freed. Without this, every full collection would pause to scan them.
-    gc.freeze()
+    """Tune the interpreter for a long-lived process with many connections."""
     # While a thread works on a large input, the event loop waits this long for the interpreter lock after any I/O.
     sys.setswitchinterval(0.0005)
     # Each kind and worker has a connection with a 256 KiB buffer, but a TLS record is at most 16 KiB.

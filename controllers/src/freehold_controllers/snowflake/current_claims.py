@@ -14,8 +14,8 @@ from dataclasses import dataclass
 from freehold.base.identity import Identity
 from freehold.claims.model import Claim, Holder
 from freehold.claims.store import ClaimStore, parse_claim
-from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import Conflict, NotFound
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.informer import Reflector
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.claim_index import ClaimIndex

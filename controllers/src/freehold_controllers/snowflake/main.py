@@ -13,7 +13,6 @@ from typing import Annotated
 import typer
 
 from freehold.admission.options import (
-    DEFAULT_ALLOWED_HOSTS,
     AllowedHosts,
     AllowedPrivilegedRoles,
     ConflictDetail,
@@ -26,10 +25,10 @@ from freehold.admission.options import (
     SqlStatementWords,
     WorkloadIdentityNamespaces,
     run_command,
-    with_option_groups,
 )
 from freehold.api.annotations import LOCK_LABEL as TURN
 from freehold.api.resource import Domain, ResourceType
+from freehold.base.option_groups import with_option_groups
 from freehold.catalog import registry
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import CUSTOM_KINDS
@@ -47,6 +46,7 @@ from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS, kinds_in_domain
 from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, PROVIDER_CONFIG, RateLimit
+from freehold.snowflake.provider.hosts import DEFAULT_ALLOWED_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy, is_user_of_other_namespace
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold.telemetry import logs, tracing

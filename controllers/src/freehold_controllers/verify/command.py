@@ -19,11 +19,10 @@ import typer
 
 from freehold.base.text import format_names, pluralize
 from freehold.cli import console
-from freehold.cli.login.options import LoginOptions
 from freehold.cli.login.progress import show_progress
 from freehold.cli.login.run import EXIT_INTERRUPTED, run_with_login
 from freehold.cli.login.session import Login
-from freehold.cli.verify import VerifyOptions
+from freehold.cli.options import LoginOptions, VerifyOptions
 from freehold.snowflake.model.references import Scope
 from freehold_controllers.verify.account import GuardedAccount, PrefixedObject
 from freehold_controllers.verify.lifecycle import STEPS, KindResult, Outcome

@@ -21,7 +21,7 @@ from freehold.base.sql import Sql
 from freehold.importing.reader import AccountReader
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold_controllers.verify.run import Report
 
 _ORGANIZATION, _ACCOUNT, _LOCATOR, _USER, _HOST = "MYORG", "MYACCOUNT", "XY00000", "MYUSER", "host.example"

@@ -1,131 +1,23 @@
-"""Run the emulator as a separate process. `devstack snowflake` runs this module."""
+"""Entry points of the emulator. They configure the garbage collector before the emulator is imported."""
 
-import asyncio
 import gc
-import json
-import os
-import signal
-from collections.abc import Iterator
-from contextlib import contextmanager
-from pathlib import Path
-from typing import Annotated
-
-import typer
-
-from freehold_devstack.snowflake.engine.seed import Seed
-from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
-from freehold_devstack.snowflake.server.tls import Certificate, issue
-
-app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
+from importlib import import_module
 
 
-def _file_option(help_text: str) -> typer.models.OptionInfo:
-    """Return an option that takes the path of an existing file."""
-    option: typer.models.OptionInfo = typer.Option(help=help_text, exists=True, dir_okay=False)
-    return option
+def _run(module: str, program: str) -> None:
+    """Import a module of this package and run its `app`."""
+    # Imports create many objects and free almost none. The collector would scan them repeatedly, and again at exit.
+    gc.disable()
+    app = import_module(f"freehold_devstack.snowflake.{module}").app
+    gc.freeze()
+    gc.enable()
+    app(prog_name=program)
 
 
-@app.command()
-def serve(
-    seed: Annotated[
-        Path | None,
-        _file_option(
-            "YAML or JSON file with the initial accounts, users, roles and statements. "
-            "Defaults to the account FREEHOLD-DEVSTACK without users."
-        ),
-    ] = None,
-    host: Annotated[str, typer.Option(help="Address to listen on.")] = "127.0.0.1",
-    port: Annotated[int, typer.Option(help="Port to listen on; 0 picks a free one.", min=0, max=65535)] = 0,
-    state: Annotated[
-        Path | None,
-        typer.Option(
-            help="File that persists the catalog and journal across restarts. "
-            "It overrides the users, roles and statements of the seed. The seed still defines the accounts."
-        ),
-    ] = None,
-    tls_dir: Annotated[
-        Path, typer.Option(help="Folder for the test CA and the server certificate. Created if missing.")
-    ] = Path("tls"),
-    san: Annotated[
-        list[str] | None, typer.Option(help="Additional host name or address for the certificate. Repeatable.")
-    ] = None,
-    cert: Annotated[
-        Path | None, _file_option("Server certificate to use instead of a generated one. Requires --key and --ca.")
-    ] = None,
-    key: Annotated[Path | None, _file_option("Private key for --cert.")] = None,
-    ca: Annotated[Path | None, _file_option("CA certificate that issued --cert.")] = None,
-    control_token_file: Annotated[
-        Path | None,
-        _file_option("File with the token for the control API. Defaults to a random token, written to --ready-file."),
-    ] = None,
-    ready_file: Annotated[
-        Path | None,
-        typer.Option(
-            help="JSON file to write when the emulator is ready, with the host, port, CA, control token and PID."
-        ),
-    ] = None,
-) -> None:
-    """Run only the Snowflake emulator, until interrupted."""
-    tls_files = [path for path in (cert, key, ca) if path is not None]
-    if tls_files and len(tls_files) < 3:
-        raise typer.BadParameter("--cert, --key and --ca must be used together")
-    with _as_usage_error("--seed"):
-        loaded_seed = Seed() if seed is None else Seed.load(seed)
-    if cert and key and ca:
-        certificate = Certificate(ca, cert, key)
-    else:
-        certificate = issue(tls_dir, dict.fromkeys([*(san or []), host, "localhost", "127.0.0.1"]))
-    with _as_usage_error("--seed or --state"):
-        emulator = SnowflakeEmulator(
-            loaded_seed,
-            certificate,
-            host=host,
-            port=port,
-            state=state,
-            control_token=control_token_file.read_text().strip() if control_token_file else None,
-        )
-    accounts = ", ".join(f"{each.organization}-{each.name}" for each in loaded_seed.accounts)
-    with _as_usage_error("--host, --port, --cert, --key or --ready-file"):
-        asyncio.run(_serve(emulator, accounts, ready_file))
-
-
-@contextmanager
-def _as_usage_error(options: str) -> Iterator[None]:
-    """Report an OSError or ValueError as a usage error of the given options."""
-    try:
-        yield
-    except (OSError, ValueError) as error:
-        raise typer.BadParameter(str(error), param_hint=options) from error
-
-
-async def _serve(emulator: SnowflakeEmulator, accounts: str, ready_file: Path | None) -> None:
-    stopped = asyncio.Event()
-    loop = asyncio.get_running_loop()
-    for signum in (signal.SIGINT, signal.SIGTERM):
-        loop.add_signal_handler(signum, stopped.set)
-    async with emulator:
-        if ready_file is not None:
-            _write_ready_file(emulator, ready_file)
-        address = f"{emulator.host}:{emulator.port}"
-        typer.echo(f"Snowflake emulator ready on {address} for {accounts}, CA {emulator.certificate.ca}")
-        await stopped.wait()
-
-
-def _write_ready_file(emulator: SnowflakeEmulator, path: Path) -> None:
-    """Write the ready file atomically, because a waiting process may read it immediately."""
-    ready = {
-        "host": emulator.host,
-        "port": emulator.port,
-        "ca": str(emulator.certificate.ca.resolve()),
-        "control_token": emulator.control_token,
-        "pid": os.getpid(),
-    }
-    temporary = path.with_name(f".{path.name}.partial")
-    temporary.touch(mode=0o600)
-    temporary.write_text(json.dumps(ready))
-    temporary.replace(path)
+def pod() -> None:
+    """Run `snowflake-emulator`."""
+    _run("pod", "snowflake-emulator")
 
 
 if __name__ == "__main__":
-    gc.freeze()  # the garbage collector would otherwise scan all imported objects, also at exit
-    app(prog_name="devstack snowflake")
+    _run("command", "devstack snowflake")

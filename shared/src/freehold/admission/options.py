@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-import inspect
 from collections.abc import Callable
-from dataclasses import is_dataclass
-from functools import wraps
-from typing import Annotated, Any, get_type_hints
+from typing import Annotated
 
 import typer
 
 from freehold.catalog import registry
 from freehold.catalog.conflicts import OwnerDetail
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS
 from freehold.telemetry import logs
 
 
@@ -31,7 +27,6 @@ WorkloadIdentityNamespaces = Annotated[
 PlatformNamespaces = Annotated[
     str, typer.Option(help="Comma-separated namespaces whose ProviderConfigs affect other namespaces.")
 ]
-DEFAULT_ALLOWED_HOSTS = ",".join(SNOWFLAKE_HOSTS)
 AllowedPrivilegedRoles = Annotated[str, typer.Option(help="Comma-separated privileged roles that resources may use.")]
 ConflictDetail = Annotated[OwnerDetail, typer.Option(help="How much a conflict message reveals about the owner.")]
 SqlStatements = Annotated[bool, typer.Option("--sql-statements", help="Enable the execution of SQLStatements.")]
@@ -50,31 +45,6 @@ DisabledKinds = Annotated[
 ]
 LogLevel = Annotated[str, typer.Option(help="Log level: debug, info, warning or error.")]
 LogFormat = Annotated[logs.Format, typer.Option(help="Log format.")]
-
-
-def with_option_groups(command: Callable[..., None]) -> Callable[..., None]:
-    """Expand each dataclass parameter of a command into one option per field. typer has no option groups."""
-    declared = _keyword_parameters(command)
-    groups = {
-        name: _keyword_parameters(each.annotation) for name, each in declared.items() if is_dataclass(each.annotation)
-    }
-    flat = [part for name, each in declared.items() for part in groups.get(name, {name: each}).values()]
-
-    @wraps(command)
-    def run(**options: Any) -> None:
-        for name, fields in groups.items():
-            options[name] = declared[name].annotation(**{field: options.pop(field) for field in fields})
-        command(**options)
-
-    run.__annotations__ = {each.name: each.annotation for each in flat}
-    vars(run)["__signature__"] = inspect.Signature(flat)
-    return run
-
-
-def _keyword_parameters(target: Any) -> dict[str, inspect.Parameter]:
-    hints = get_type_hints(target, include_extras=True)
-    declared = inspect.signature(target).parameters
-    return {name: each.replace(kind=each.KEYWORD_ONLY, annotation=hints[name]) for name, each in declared.items()}
 
 
 def run_command(command: Callable[..., None]) -> None:

@@ -18,8 +18,8 @@ from freehold.base.identity import Identity
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.claims.rules import transfer_target
 from freehold.claims.succession import namespace_target
-from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import Forbidden
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.touched import TouchedObject

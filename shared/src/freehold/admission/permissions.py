@@ -22,7 +22,7 @@ from freehold.base.identity import Binding
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, is_usable_by, resolve, resolve_provider
 from freehold.claims.model import ClaimSpec
-from freehold.kube.client import ResourceGetter
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind

@@ -21,7 +21,7 @@ from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, resolve, resolve_provider, resolve_references
 from freehold.claims.model import Holder
 from freehold.custom_kind import CustomKind
-from freehold.kube.client import ResourceGetter
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import DatabaseMismatch, find_references

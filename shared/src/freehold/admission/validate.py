@@ -24,7 +24,7 @@ from freehold.base.large_inputs import MAX_SMALL_KIB, is_large
 from freehold.catalog.registry import DeclaredKind
 from freehold.claims.store import ClaimStore
 from freehold.custom_kind import CustomKind
-from freehold.kube.client import ResourceGetter
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.postgres.api.cluster import PostgresClusterSpec
 from freehold.postgres.api.database import PostgresDatabaseSpec

@@ -19,7 +19,7 @@ class Model(BaseModel):
     """Immutable model with camelCase aliases that rejects unknown fields. Attribute docstrings become descriptions."""
 
     model_config = ConfigDict(
-        alias_generator=to_camel,
+        alias_generator=cache(to_camel),  # most field names occur in many models
         populate_by_name=True,
         defer_build=True,  # build validators on first use, not for all kinds at startup
         extra="forbid",

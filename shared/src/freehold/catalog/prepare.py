@@ -11,7 +11,7 @@ from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Reason
 from freehold.base.large_inputs import without_blocking
 from freehold.catalog.resolve import Unresolved, resolve
-from freehold.kube.client import ResourceGetter
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind

@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache, partial
 from operator import attrgetter
-from typing import TypeVar, cast
+from typing import TYPE_CHECKING, TypeVar, cast
 
 from pydantic import ValidationError
 
@@ -28,8 +28,8 @@ from freehold.claims.rules import transfer_target
 from freehold.claims.store import ClaimStore, HolderState
 from freehold.claims.succession import Requester
 from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY, CustomKind
-from freehold.kube.client import KubeClient, ResourceGetter
 from freehold.kube.errors import ApiError
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
@@ -38,6 +38,9 @@ from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
 from freehold.snowflake.tenancy.allowlists import allows_namespace
+
+if TYPE_CHECKING:  # The offline commands import this module.
+    from freehold.kube.client import KubeClient
 
 T = TypeVar("T")
 

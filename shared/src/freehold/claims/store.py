@@ -7,7 +7,7 @@ from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
 from freehold.api.annotations import (
     BULK_GRANTEE_LABEL,
@@ -21,9 +21,12 @@ from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder, Phase
 from freehold.claims.renames import NameChange, later_identities
-from freehold.kube.client import KubeClient, ResourceGetter, live_getter
 from freehold.kube.errors import NotFound
+from freehold.kube.getter import ResourceGetter, live_getter
 from freehold.kube.objects import Object
+
+if TYPE_CHECKING:  # The offline commands import this module.
+    from freehold.kube.client import KubeClient
 
 _READ_BATCH_SIZE = 16
 

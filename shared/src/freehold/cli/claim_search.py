@@ -8,9 +8,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Annotated, Any
-
-import typer
+from typing import Any
 
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.identity import Binding, Identity, Name, split_arguments
@@ -21,6 +19,7 @@ from freehold.claims.rules import Liveness
 from freehold.claims.store import ClaimStore
 from freehold.cli import console
 from freehold.cli.kinds import find_kind
+from freehold.cli.options import OutputFormat
 from freehold.snowflake.sql.datatypes import InvalidDataType, signature
 
 LIVENESS_BATCH_SIZE = 50
@@ -72,9 +71,9 @@ async def with_liveness(store: ClaimStore, claims: Sequence[Claim]) -> list[Clai
     return entries
 
 
-def print_claims(entries: Sequence[ClaimEntry], now: datetime, output: console.OutputFormat) -> None:
+def print_claims(entries: Sequence[ClaimEntry], now: datetime, output: OutputFormat) -> None:
     """Print claims as a table or as JSON, given the API server's time. All entries have a liveness, or none."""
-    if output is console.OutputFormat.JSON:
+    if output is OutputFormat.JSON:
         console.print_json([entry.to_json() for entry in entries])
     elif entries:
         has_liveness = entries[0].liveness is not None
@@ -105,14 +104,6 @@ def _format_age(age: timedelta) -> str:
 
 
 _NAME_AND_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(]|(?!))++)(\(.*\))?')
-
-AccountOption = Annotated[
-    str | None, typer.Option(help="Filter by account, given as ORGANIZATION.ACCOUNT or REGION.LOCATOR.")
-]
-ClassOption = Annotated[
-    str | None,
-    typer.Option("--class", "--kind", help="Filter by object class, such as TABLE, or by a kind in that class."),
-]
 
 
 @dataclass(frozen=True, slots=True)

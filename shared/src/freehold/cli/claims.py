@@ -6,9 +6,7 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 from datetime import datetime
-from enum import StrEnum
 from pathlib import Path
-from typing import Annotated
 
 import typer
 
@@ -22,9 +20,7 @@ from freehold.claims.rules import GRACE_PERIOD, Liveness
 from freehold.claims.store import ClaimStore
 from freehold.cli import console
 from freehold.cli.claim_search import (
-    AccountOption,
     ClaimEntry,
-    ClassOption,
     ObjectQuery,
     is_in_account,
     parse_object_query,
@@ -32,74 +28,41 @@ from freehold.cli.claim_search import (
     search_claims,
     with_liveness,
 )
-from freehold.cli.cluster import ContextOption, ListCache, NamespaceOption, context_namespace, run_in_cluster
-from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE, OutputFormat, OutputOption
+from freehold.cli.cluster import ListCache, run_in_cluster
+from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE
 from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
 from freehold.cli.kinds import is_named, parse_kind
 from freehold.cli.manifest_files import ManifestError
 from freehold.cli.manifests import load_manifests, manifest_namespace, set_namespaces
-from freehold.cli.takeover.command import takeover
+from freehold.cli.options import (
+    LivenessFilter,
+    OriginFilter,
+    OutputFormat,
+    PhaseFilter,
+)
 from freehold.kube.client import KubeClient
+from freehold.kube.environment import context_namespace
 from freehold.kube.errors import Conflict, Forbidden, NotFound
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
-app = typer.Typer(name="claims", help="Inspect, transfer and release ownership claims.", no_args_is_help=True)
-app.command()(takeover)
-
 _CLAIM_NAME_PATTERN = re.compile(rf"[a-z2-7]{{{HASH_LENGTH}}}")
 _NAMESPACE_PATTERN = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
 
 
-class OriginFilter(StrEnum):
-    """Values of --origin: how the holder came to own the object."""
-
-    CREATED = "created"
-    ADOPTED = "adopted"
-    NONE = "none"
-
-
-class PhaseFilter(StrEnum):
-    """Values of --phase."""
-
-    PENDING = "Pending"
-    BOUND = "Bound"
-    RELEASED = "Released"
-    RENAMED = "Renamed"
-    RESERVED = "Reserved"
-
-
-ClaimArgument = Annotated[
-    str, typer.Argument(metavar="CLAIM", help="Name of the claim or of its object, such as DB.SCHEMA.TABLE.")
-]
-
-
-@app.command("list")
-def list_(
-    kind: Annotated[str | None, typer.Option(help="Filter by the holder's kind or its short name.")] = None,
-    namespace: Annotated[
-        str | None, typer.Option("--namespace", "-n", help="Filter by the holder's namespace.")
-    ] = None,
-    account: AccountOption = None,
-    origin: Annotated[
-        OriginFilter | None, typer.Option(help="Filter by how the holder came to own the object.")
-    ] = None,
-    phase: Annotated[
-        PhaseFilter | None,
-        typer.Option(case_sensitive=False, help="Filter by phase. A Released claim records a retained object."),
-    ] = None,
-    liveness: Annotated[
-        list[Liveness] | None,
-        typer.Option(
-            metavar="<live|free|unknown>",
-            help="Filter by liveness: live, free or unknown. Reads every holder. Can be repeated.",
-        ),
-    ] = None,
-    output: OutputOption = OutputFormat.TABLE,
-    context: ContextOption = None,
+def list_claims(
+    *,
+    kind: str | None,
+    namespace: str | None,
+    account: str | None,
+    origin: OriginFilter | None,
+    phase: PhaseFilter | None,
+    liveness: list[LivenessFilter] | None,
+    output: OutputFormat,
+    context: str | None,
 ) -> None:
-    """List claims, showing which resource owns which object."""
+    """Print the claims that match all filters."""
     holder_kind = parse_kind(kind).name if kind else None
 
     def matches(spec: ClaimSpec) -> bool:
@@ -116,7 +79,8 @@ def list_(
         store = claim_store(kube, ListCache(kube).get)
         claims = await search_claims(store, matches)
         if liveness:
-            entries = [each for each in await with_liveness(store, claims) if each.liveness in liveness]
+            selected = {Liveness(each.value) for each in liveness}
+            entries = [each for each in await with_liveness(store, claims) if each.liveness in selected]
         else:
             entries = [ClaimEntry(claim) for claim in claims]
         return entries, store.now()
@@ -127,15 +91,10 @@ def list_(
         console.err.print("No claims found.")
 
 
-@app.command()
-def show(
-    claim: ClaimArgument,
-    account: AccountOption = None,
-    namespace_class: ClassOption = None,
-    output: OutputOption = OutputFormat.TABLE,
-    context: ContextOption = None,
+def show_claim(
+    *, claim: str, account: str | None, namespace_class: str | None, output: OutputFormat, context: str | None
 ) -> None:
-    """Show the details and the liveness of a claim."""
+    """Print the details of one claim."""
     entry = _load_entry(_parse_claim_argument(claim, account, namespace_class), context)
     if output is OutputFormat.JSON:
         console.print_json(entry.to_json())
@@ -143,21 +102,16 @@ def show(
         console.print_fields(_claim_details(entry))
 
 
-@app.command()
-def explain(
-    kind: Annotated[str | None, typer.Argument(metavar="KIND", help="Kind of the resource, or its short name.")] = None,
-    name: Annotated[str | None, typer.Argument(metavar="[NAMESPACE/]NAME", help="Name of the resource.")] = None,
-    file: Annotated[
-        Path | None,
-        typer.Option(
-            "--filename", "-f", help="Explain the manifests in this file or directory. Use - for standard input."
-        ),
-    ] = None,
-    namespace: NamespaceOption = None,
-    output: OutputOption = OutputFormat.TABLE,
-    context: ContextOption = None,
+def explain_resources(
+    *,
+    kind: str | None,
+    name: str | None,
+    file: Path | None,
+    namespace: str | None,
+    output: OutputFormat,
+    context: str | None,
 ) -> None:
-    """Explain why a resource is or would be denied. Runs the admission checks without changing anything."""
+    """Print the results of the admission checks. Exit with 1 if a resource is denied."""
     default_namespace = namespace or context_namespace(context)
     if file is not None and kind is None:
         requests = _requests_from_file(file, default_namespace, enforce=bool(namespace))
@@ -181,18 +135,10 @@ def explain(
     raise typer.Exit(0 if all(each.accepted for each in explanations) else EXIT_FAILURE)
 
 
-@app.command()
-def release(
-    claim: ClaimArgument,
-    account: AccountOption = None,
-    namespace_class: ClassOption = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Skip the confirmation prompt.")] = False,
-    force: Annotated[
-        bool, typer.Option("--force", help="Release the claim even if it is live or its liveness is unknown.")
-    ] = False,
-    context: ContextOption = None,
+def release_claim(
+    *, claim: str, account: str | None, namespace_class: str | None, yes: bool, force: bool, context: str | None
 ) -> None:
-    """Release a claim whose holder no longer exists. The object is not changed, and its next owner must adopt it."""
+    """Delete one claim after a confirmation."""
     entry = _load_entry(_parse_claim_argument(claim, account, namespace_class), context)
     if entry.liveness is not Liveness.FREE and not force:
         raise console.fail(_format_release_denial(entry))
@@ -214,20 +160,16 @@ def release(
     console.out.print(f"released {fqn}", markup=False)
 
 
-@app.command()
-def transfer(
-    to_namespace: Annotated[str, typer.Option(help="Namespace whose resources may take over the objects.")],
-    claim: Annotated[
-        str | None, typer.Argument(metavar="[CLAIM]", help="Name of a Released claim or of its object.")
-    ] = None,
-    from_namespace: Annotated[
-        str | None, typer.Option(help="Transfer everything that this namespace owns, instead of one claim.")
-    ] = None,
-    account: AccountOption = None,
-    namespace_class: ClassOption = None,
-    context: ContextOption = None,
+def transfer_claims(
+    *,
+    to_namespace: str,
+    claim: str | None,
+    from_namespace: str | None,
+    account: str | None,
+    namespace_class: str | None,
+    context: str | None,
 ) -> None:
-    """Let another namespace take over a retained object, or all objects of a namespace. No SQL is sent."""
+    """Set the target namespace of one Released claim, or of all claims of a namespace."""
     if (claim is None) == (from_namespace is None) or (from_namespace and (account or namespace_class)):
         raise console.fail("specify either CLAIM, or --from-namespace without --account and --class", EXIT_USAGE)
     if not _NAMESPACE_PATTERN.fullmatch(to_namespace) or to_namespace == from_namespace:

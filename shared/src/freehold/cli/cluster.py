@@ -3,14 +3,9 @@
 from __future__ import annotations
 
 import asyncio
-import os
 from collections.abc import Callable, Coroutine
-from contextlib import suppress
-from pathlib import Path
-from typing import Annotated, Any, TypeVar
+from typing import Any, TypeVar
 
-import typer
-import yaml
 from pydantic import ValidationError
 
 from freehold.api.resource import ResourceType
@@ -19,27 +14,8 @@ from freehold.kube.client import KubeClient
 from freehold.kube.configuration import ConfigException
 from freehold.kube.errors import ApiError, Forbidden, NotServed, Unauthorized
 from freehold.kube.objects import Object
-from freehold.kube.transport import in_cluster
 
 T = TypeVar("T")
-
-AllowedHostsOption = Annotated[
-    str,
-    typer.Option(envvar="FREEHOLD_ALLOWED_HOSTS", help="Comma-separated hosts that ProviderConfigs may connect to."),
-]
-
-ContextOption = Annotated[
-    str | None, typer.Option(help="Name of the kubeconfig context. Defaults to the current context.")
-]
-
-NamespaceOption = Annotated[
-    str | None,
-    typer.Option(
-        "--namespace", "-n", help="Namespace of resources that specify none. Defaults to that of the context."
-    ),
-]
-
-_POD_NAMESPACE_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
 
 _REMEDIES: tuple[tuple[type[ApiError], str], ...] = (
     (Forbidden, "ask your cluster administrator for access (the ClusterRole freehold-claims-view can read claims)"),
@@ -47,22 +23,6 @@ _REMEDIES: tuple[tuple[type[ApiError], str], ...] = (
     (NotServed, "install Freehold in this cluster or use another --context"),
     (ApiError, "check that kubectl can reach the cluster, and that --context and $KUBECONFIG are correct"),
 )
-
-
-def context_namespace(context: str | None) -> str:
-    """Return the namespace that kubectl would use. An unusable kubeconfig gives `default`; connecting reports it."""
-    if context is None and in_cluster():
-        with suppress(OSError):
-            return _POD_NAMESPACE_FILE.read_text().strip()
-    namespaces: dict[str, str | None] = {}
-    # The first file that sets a value wins.
-    for file in (os.environ.get("KUBECONFIG") or "~/.kube/config").split(os.pathsep):
-        with suppress(OSError, ValueError, yaml.YAMLError, AttributeError, LookupError, TypeError):
-            config = yaml.safe_load(Path(file).expanduser().read_text())
-            context = context or config.get("current-context")
-            for each in config.get("contexts") or ():
-                namespaces.setdefault(each["name"], each["context"].get("namespace"))
-    return namespaces.get(context or "") or "default"
 
 
 def run_in_cluster(

@@ -5,9 +5,8 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Sequence
-from enum import StrEnum
 from itertools import zip_longest
-from typing import Annotated, Any
+from typing import Any
 
 import orjson
 import typer
@@ -30,16 +29,6 @@ _STYLES = {
     **dict.fromkeys(("created", "adopted"), "cyan"),
     **dict.fromkeys(("denied", "failed"), "red"),
 }
-
-
-class OutputFormat(StrEnum):
-    """Output format."""
-
-    TABLE = "table"
-    JSON = "json"
-
-
-OutputOption = Annotated[OutputFormat, typer.Option("--output", "-o", help="Output format.")]
 
 
 def print_table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> None:

@@ -8,8 +8,8 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 
 
-def kinds() -> None:
-    """List the Snowflake kinds and their short names."""
+def print_kinds() -> None:
+    """Print a table of the Snowflake kinds."""
     rows = [
         (
             kind.name,

@@ -2,34 +2,25 @@
 
 from __future__ import annotations
 
-import gc
-from importlib.metadata import version
 from typing import Annotated
 
 import typer
 from typer.main import get_command
 
-from freehold.cli import claims, kinds, role_script, verify, whoowns
-from freehold.cli.access.command import access
-from freehold.cli.doctor.command import doctor
-from freehold.cli.importing import command as import_command
-from freehold.cli.plan.command import PlanCommand, plan
+from freehold.base.imports import rare_collections
+from freehold.cli.commands import claims, importing, top_level
 
 # The rich help format shows a type, <bool>, after every flag.
 app = typer.Typer(no_args_is_help=True, rich_markup_mode=None)
-app.command()(access)
-app.command()(doctor)
-app.command()(kinds.kinds)
-app.command(cls=PlanCommand)(plan)
-app.command()(role_script.role_script)
-app.command()(verify.verify)
-app.command()(whoowns.whoowns)
+app.add_typer(top_level.app)
 app.add_typer(claims.app)
-app.add_typer(import_command.app)
+app.add_typer(importing.app)
 
 
 def _print_version(requested: bool) -> None:
     if requested:
+        from importlib.metadata import version  # noqa: PLC0415  # Help and shell completion do not need it.
+
         typer.echo(f"freehold {version('freehold')}")
         raise typer.Exit
 
@@ -45,14 +36,14 @@ def _global_options(
 
 def main() -> None:
     """Run the CLI."""
-    gc.freeze()  # Keep the garbage collector from scanning imported objects, including at exit.
-    app()
+    with rare_collections():
+        app()
 
 
 def kubectl_plugin() -> None:
     """Run the CLI as `kubectl freehold`."""
-    gc.freeze()
     command = get_command(app)
     # Shells complete the arguments of kubectl, not those of its plugins.
     command.params = [each for each in command.params if not str(each.name).endswith("_completion")]
-    command(prog_name="kubectl freehold")
+    with rare_collections():
+        command(prog_name="kubectl freehold")

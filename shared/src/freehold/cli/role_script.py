@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Annotated
-
-import typer
-
 from freehold.base.identifiers import InvalidName, qualified, split, split_in_database, validate_name
 from freehold.cli import console
 from freehold.cli.kinds import parse_kind
+from freehold.cli.options import DEFAULT_ROLE
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script as script
+from freehold.snowflake.planner.role_options import AbsenceProof, TenantObject
 from freehold.snowflake.provider.config import RegistrySpec
 from freehold.snowflake.registry.setup import render_setup
-
-_DEFAULT_ROLE = "FREEHOLD"
 
 
 def _parse_registry(schema: str, role: str) -> RegistrySpec:
@@ -22,50 +18,21 @@ def _parse_registry(schema: str, role: str) -> RegistrySpec:
     return RegistrySpec.model_validate({"database": database, "schema": name, "role": validate_name(role)})
 
 
-def role_script(
-    role: Annotated[str, typer.Option(help="Name of the role. Case-sensitive.")] = _DEFAULT_ROLE,
-    user: Annotated[str | None, typer.Option(help="User that Freehold logs in as. Case-sensitive.")] = None,
-    absence: Annotated[
-        script.AbsenceProof | None,
-        typer.Option(
-            help="Privilege used to verify that an object does not exist. The script explains the trade-offs. "
-            "Defaults to resolve-all, or to none with --tenant."
-        ),
-    ] = None,
-    kind: Annotated[
-        list[str] | None, typer.Option(metavar="KIND", help="Kind to manage. Defaults to all. Can be repeated.")
-    ] = None,
-    database: Annotated[
-        list[str] | None,
-        typer.Option(metavar="DATABASE", help="Another role's database to create schemas in. Can be repeated."),
-    ] = None,
-    schema: Annotated[
-        list[str] | None,
-        typer.Option(metavar="DATABASE.SCHEMA", help="Another role's schema to create objects in. Can be repeated."),
-    ] = None,
-    warehouse: Annotated[
-        list[str] | None,
-        typer.Option(
-            metavar="WAREHOUSE", help="Warehouse that the ProviderConfig uses. Can be repeated with --tenant."
-        ),
-    ] = None,
-    tenant: Annotated[
-        bool, typer.Option("--tenant", help="Limit the role to the given databases, schemas and warehouses.")
-    ] = False,
-    create: Annotated[
-        list[script.TenantObject] | None,
-        typer.Option(
-            metavar=f"<{'|'.join(script.TenantObject)}>",
-            help="With --tenant, a type of object that the team creates itself. Can be repeated.",
-        ),
-    ] = None,
-    registry: Annotated[
-        str | None,
-        typer.Option(metavar="DATABASE.SCHEMA", help="Print only the SQL that creates this schema as the registry."),
-    ] = None,
-    registry_role: Annotated[str, typer.Option(help="Role of the registry. Case-sensitive.")] = "FREEHOLD_REGISTRY",
+def print_role_script(
+    *,
+    role: str,
+    user: str | None,
+    absence: AbsenceProof | None,
+    kind: list[str] | None,
+    database: list[str] | None,
+    schema: list[str] | None,
+    warehouse: list[str] | None,
+    tenant: bool,
+    create: list[TenantObject] | None,
+    registry: str | None,
+    registry_role: str,
 ) -> None:
-    """Print SQL that creates Freehold's least-privilege role."""
+    """Print the script, or exit with 2 if the options contradict each other."""
     try:
         role_name = validate_name(role)
         databases = [split(each)[0] for each in database or ()]
@@ -87,9 +54,9 @@ def role_script(
     if tenant:
         creates = create or ()
         # RESOLVE ALL would show the objects of other teams, with the SQL of their tasks and views.
-        absence = absence or script.AbsenceProof.NONE
+        absence = absence or AbsenceProof.NONE
         _check_tenant_options(
-            role_name, absence, has_container=bool(databases or paths or script.TenantObject.DATABASE in creates)
+            role_name, absence, has_container=bool(databases or paths or TenantObject.DATABASE in creates)
         )
         statements = script.tenant_grants(
             kinds, role_name, absence, databases=databases, schemas=paths, warehouses=warehouses, creates=creates
@@ -98,7 +65,7 @@ def role_script(
     elif len(warehouses) > 1:
         raise console.fail("--warehouse can be repeated only with --tenant", console.EXIT_USAGE)
     else:
-        absence = absence or script.AbsenceProof.RESOLVE_ALL
+        absence = absence or AbsenceProof.RESOLVE_ALL
         statements = script.required_grants(
             kinds, role_name, absence, databases=databases, schemas=paths, warehouse=next(iter(warehouses), None)
         )
@@ -106,10 +73,10 @@ def role_script(
         console.out.print(line, markup=False)
 
 
-def _check_tenant_options(role: str, absence: script.AbsenceProof, *, has_container: bool) -> None:
-    if role == _DEFAULT_ROLE:
+def _check_tenant_options(role: str, absence: AbsenceProof, *, has_container: bool) -> None:
+    if role == DEFAULT_ROLE:
         raise console.fail(f"--tenant needs its own role; set --role, for example to {role}_SALES", console.EXIT_USAGE)
-    if absence is script.AbsenceProof.MANAGE_GRANTS:
+    if absence is AbsenceProof.MANAGE_GRANTS:
         message = "--absence manage-grants gives access to every object; with --tenant, use none or resolve-all"
         raise console.fail(message, console.EXIT_USAGE)
     if not has_container:

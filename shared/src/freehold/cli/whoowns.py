@@ -4,44 +4,29 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Annotated
-
-import typer
 
 from freehold.catalog.resolve import claim_store
 from freehold.claims.model import Claim
 from freehold.cli import console
 from freehold.cli.claim_search import (
-    AccountOption,
     ClaimEntry,
-    ClassOption,
     ObjectQuery,
     parse_object_query,
     print_claims,
     search_claims,
     with_liveness,
 )
-from freehold.cli.cluster import ContextOption, run_in_cluster
-from freehold.cli.console import OutputFormat, OutputOption
+from freehold.cli.cluster import run_in_cluster
+from freehold.cli.options import OutputFormat
 from freehold.kube.client import KubeClient
 
 _MAX_SUGGESTIONS = 5
 
 
-def whoowns(
-    name: Annotated[
-        str,
-        typer.Argument(
-            metavar="OBJECT",
-            help="Object name, such as DB.SCHEMA.TABLE or 'DB.S.F(INT)'. Unquoted parts are uppercased, as in SQL.",
-        ),
-    ],
-    account: AccountOption = None,
-    namespace_class: ClassOption = None,
-    output: OutputOption = OutputFormat.TABLE,
-    context: ContextOption = None,
+def print_owners(
+    *, name: str, account: str | None, namespace_class: str | None, output: OutputFormat, context: str | None
 ) -> None:
-    """Show which resource owns an object. Searches all accounts and object classes by default."""
+    """Print the claims that match a name. Exit with 1 if there are none."""
     query = parse_object_query(name, account, namespace_class)
 
     async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], list[Claim], datetime]:

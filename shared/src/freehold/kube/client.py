@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
+from collections.abc import AsyncGenerator, Mapping, Sequence
 from typing import Any
 
 import aiohttp
 import orjson
 
 from freehold.api.resource import ResourceType
-from freehold.kube.errors import NotFound, error_from_response
+from freehold.kube.errors import error_from_response
 from freehold.kube.objects import Object, Page, WatchEvent
 from freehold.kube.transport import Body, Query, Transport, build_url
 
@@ -189,19 +189,3 @@ def _parse_event(line: bytes) -> WatchEvent:
     if event["type"] == "ERROR":
         raise error_from_response(event["object"].get("code") or 500, orjson.dumps(event["object"]))
     return WatchEvent(event["type"], Object(event["object"]))
-
-
-ResourceGetter = Callable[[ResourceType, str, str], Awaitable[Object | None]]
-"""Reads a resource by type, namespace and name. Returns None if it does not exist and raises `ApiError` on failure."""
-
-
-def live_getter(kube: KubeClient) -> ResourceGetter:
-    """Return a getter that reads directly from the API server."""
-
-    async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
-        try:
-            return await kube.get(path, name, namespace)
-        except NotFound:
-            return None
-
-    return get

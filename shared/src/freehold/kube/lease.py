@@ -14,8 +14,9 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from freehold.base.text import micro_time
-from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, Conflict, NotFound
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import LEASES, Key, Object
 
 NEVER = float("-inf")

@@ -16,8 +16,9 @@ from uuid import uuid4
 from freehold.api.annotations import LOCK_DATA_ANNOTATION, LOCK_LABEL
 from freehold.base.backoff import jittered
 from freehold.base.locks import AnnotationCheck, HeldLock, LocalLocks
-from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, ApiError, Conflict
+from freehold.kube.getter import live_getter
 from freehold.kube.lease import delete_lease, lease_duration_seconds, write_lease
 from freehold.kube.objects import LEASES, Object
 

@@ -33,6 +33,7 @@ from freehold.base import context
 from freehold.base.backoff import Backoff
 from freehold.base.text import serialize_body
 from freehold.kube.configuration import ConfigException, Configuration, load_incluster_config, load_kube_config
+from freehold.kube.environment import in_cluster
 from freehold.kube.errors import ApiError, NotFound, TooManyRequests, Unavailable, connection_error, error_from_response
 from freehold.kube.objects import LEASES
 from freehold.telemetry.metrics import REGISTRY
@@ -187,11 +188,6 @@ _log = logging.getLogger(__name__)
 
 Query = Mapping[str, str | None]
 Body = Mapping[str, Any]
-
-
-def in_cluster() -> bool:
-    """Return True if the process runs in a pod and $KUBECONFIG is unset, so that the service account is used."""
-    return "KUBECONFIG" not in os.environ and "KUBERNETES_SERVICE_HOST" in os.environ
 
 
 class Transport:

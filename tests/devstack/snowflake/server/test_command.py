@@ -16,7 +16,7 @@ from typer.testing import CliRunner
 import freehold_devstack
 from freehold_devstack import cli
 from freehold_devstack.base.errors import DevstackError
-from freehold_devstack.snowflake.__main__ import app
+from freehold_devstack.snowflake.command import app
 from freehold_devstack.snowflake.server.control_client import ControlApiError, ControlClient
 from freehold_devstack.snowflake.server.tls import issue
 from tests.devstack.snowflake.helpers import Connect, fetch_rows

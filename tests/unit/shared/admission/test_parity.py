@@ -27,7 +27,8 @@ from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import CONFIG_MAPS, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import validation
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.runtime.worker import RetryableError

@@ -11,7 +11,7 @@ from freehold.api.model import format_validation_error
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import Resolved, Unresolved, resolve, resolves_to
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec

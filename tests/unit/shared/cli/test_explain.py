@@ -17,8 +17,8 @@ from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.store import ClaimStore
 from freehold.cli.explanation import AdmissionFinding, CheckResult, ExplainRequest, explain_resource
-from freehold.kube.client import live_getter
 from freehold.kube.errors import Forbidden
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.postgres.api.cluster_class import CLUSTER_CLASS
 from freehold.snowflake.kinds.registry import KINDS

@@ -13,8 +13,9 @@ from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script
-from freehold.snowflake.planner.role_script import AbsenceProof
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.planner.role_options import AbsenceProof
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.login_policy import LoginPolicy
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.paths import ROOT
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample

@@ -27,8 +27,8 @@ from freehold.catalog.resolve import requester_of
 from freehold.claims.model import CLAIM, ClaimSpec, Holder, new_claim
 from freehold.claims.store import ClaimLister
 from freehold.claims.succession import Requester
-from freehold.kube.client import ResourceGetter, live_getter
 from freehold.kube.conditions import is_current
+from freehold.kube.getter import ResourceGetter, live_getter
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient

@@ -21,8 +21,8 @@ from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import Resolved, Unresolved, resolve_provider
 from freehold.claims.model import CLAIM, ClaimSpec
-from freehold.kube.client import ResourceGetter
 from freehold.kube.conditions import STALLED, get_conditions
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.credentials import SecretValues
 from freehold.snowflake.client.error_codes import ErrorClass

@@ -2,35 +2,18 @@
 
 from __future__ import annotations
 
-from enum import StrEnum
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING
 
 import typer
 
-from freehold.admission.options import with_option_groups
 from freehold.base.identifiers import InvalidName, split
 from freehold.cli import console
-from freehold.cli.login.options import LoginOptions
 from freehold.cli.login.run import run_with_login
+from freehold.cli.options import AccessFormat, LoginOptions, Subject
 
 if TYPE_CHECKING:
     from freehold.cli.access.answer import Answer
     from freehold.cli.login.session import Login
-
-
-class Subject(StrEnum):
-    """The type of object that a question is about."""
-
-    ROLE = "role"
-    USER = "user"
-    TABLE = "table"
-
-
-class AccessFormat(StrEnum):
-    """Output format."""
-
-    TREE = "tree"
-    JSON = "json"
 
 
 _FORMS = {
@@ -40,35 +23,17 @@ _FORMS = {
 }
 
 
-@with_option_groups
-def access(
-    subject: Annotated[
-        Subject,
-        typer.Argument(
-            metavar="role|user|table",
-            case_sensitive=False,
-            help="role and user show what they can reach. table shows who can read a table or view.",
-        ),
-    ],
-    name: Annotated[
-        str, typer.Argument(metavar="NAME", help="Name in Snowflake. Unquoted parts are uppercased, as in SQL.")
-    ],
+def show_access(
     *,
+    subject: Subject,
+    name: str,
     login: LoginOptions,
-    output: Annotated[AccessFormat, typer.Option("--output", "-o", help="Output format.")] = AccessFormat.TREE,
-    expand: Annotated[
-        bool,
-        typer.Option("--all", help="List every object, and for a table also the grants on its database and schema."),
-    ] = False,
-    provider_config: Annotated[
-        str | None, typer.Option(metavar="[NAMESPACE/]NAME", help="Log in with this ProviderConfig.")
-    ] = None,
-    namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the ProviderConfig.")] = None,
+    output: AccessFormat,
+    expand: bool,
+    provider_config: str | None,
+    namespace: str | None,
 ) -> None:
-    """Show what a role or user can reach, or who can read a table, with the resource that gives each grant.
-
-    Exits with 1 if the object is not found or the answer is incomplete.
-    """
+    """Print the answer. Exit with 1 if it is incomplete."""
     parts = _parse_name(subject, name)
 
     async def ask(session: Login) -> Answer:

@@ -12,8 +12,8 @@ from cryptography.exceptions import InvalidSignature
 from freehold.api.resource import ResourceType
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import REAPPLY_REMEDY, WEBHOOK, Installation
-from freehold.kube.client import live_getter
 from freehold.kube.errors import ApiError
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import SECRETS
 from freehold.kube.objects import VALIDATING_WEBHOOK_CONFIGURATIONS as CONFIGURATIONS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict
 from functools import partial
-from typing import Annotated, Any
+from typing import Any
 
 import typer
 from pydantic import ValidationError
@@ -15,10 +15,11 @@ from rich.text import Text
 
 from freehold.api.model import format_validation_error
 from freehold.cli import console
-from freehold.cli.cluster import ContextOption, run_in_cluster
+from freehold.cli.cluster import run_in_cluster
 from freehold.cli.doctor import admission, cnpg, resources, sharding, tenants
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import Installation, check_crds, check_deployments, check_rbac, find_installations
+from freehold.cli.options import OutputFormat
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Forbidden
 
@@ -34,20 +35,10 @@ _STYLES = {
 }
 
 
-def doctor(
-    namespace: Annotated[
-        str | None, typer.Option("--namespace", "-n", help="Namespace of the installation. Detected by default.")
-    ] = None,
-    provider: Annotated[
-        str | None, typer.Option(metavar="NAMESPACE/NAME", help="Log in to Snowflake with only this ProviderConfig.")
-    ] = None,
-    output: console.OutputOption = console.OutputFormat.TABLE,
-    context: ContextOption = None,
+def check_installation(
+    *, namespace: str | None, provider: str | None, output: OutputFormat, context: str | None
 ) -> None:
-    """Check a running installation and suggest fixes.
-
-    Makes no changes. Exits with 1 if a check finds an error, and with 2 if no installation can be reached.
-    """
+    """Run all checks, print the findings and exit."""
     checks: Mapping[str, Check] = {
         "deployments": check_deployments,
         "crds": check_crds,
@@ -72,7 +63,7 @@ def doctor(
 
     installation, report = run_in_cluster(run_checks, context)
     counts = Counter(each.status for findings in report.values() for each in findings)
-    if output is console.OutputFormat.JSON:
+    if output is OutputFormat.JSON:
         console.print_json({"healthy": not counts[FindingStatus.ERROR], **_report_to_json(installation, report)})
     else:
         _print_report(installation, report, counts)

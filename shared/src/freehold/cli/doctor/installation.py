@@ -20,8 +20,9 @@ from freehold.catalog.registry import DECLARED_KINDS, DeclaredKind
 from freehold.claims.model import CLAIM
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.kube import probes
-from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.client import KubeClient
 from freehold.kube.conditions import is_established, serves_version
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, LEASES, SECRETS, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 

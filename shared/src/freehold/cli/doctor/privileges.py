@@ -16,7 +16,7 @@ from freehold.cli.doctor.resources import not_ready_reason
 from freehold.cli.doctor.tenant_roles import check_tenant_roles
 from freehold.cli.doctor.tenants import sharing_of
 from freehold.cli.login.provider import USER_VARIABLE, LoginResolver
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
 from freehold.snowflake.client.client import FULL_VISIBILITY_PRIVILEGES, SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError

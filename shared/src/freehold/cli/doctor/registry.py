@@ -12,7 +12,7 @@ from freehold.cli.doctor.installation import Installation
 from freehold.cli.doctor.resources import not_ready_reason
 from freehold.cli.login.provider import USER_VARIABLE, LoginResolver
 from freehold.cli.plan.registry import open_registry
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, LoginFailed, RoleNotGranted, SnowflakeError
 from freehold.snowflake.provider.config import PROVIDER_CONFIG

@@ -1,4 +1,4 @@
-"""The output of every importer: the shared options, the folder, the summary and the exit code.
+"""The output of every importer: the folder, the summary and the exit code.
 
 A command builds an `Output` before it reads its input, so that a bad option fails early, and ends with `finish`:
 
@@ -16,7 +16,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import KW_ONLY, dataclass
 from itertools import accumulate
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING
 
 import typer
 
@@ -32,22 +32,9 @@ from freehold.snowflake.tenancy.allowlists import Permissions
 if TYPE_CHECKING:  # It needs the optional Snowflake driver.
     from freehold.importing.account.owners import MissingRoles
 
-DEFAULT_OUT = Path("manifests")
-
 _EXAMPLES_WIDTH = 60
 _LABEL = "[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?"
 _PROVIDER_CONFIG = re.compile(rf"(?:{_LABEL}/)?(?=.{{1,253}}$){_LABEL}(?:\.{_LABEL})*")
-
-OutOption = Annotated[Path, typer.Option("--out", metavar="DIR", help="Folder to write the manifests to.")]
-ForceOption = Annotated[
-    bool, typer.Option("--force", help="Replace the files of an earlier import, and others of the same name.")
-]
-ObserveOption = Annotated[bool, typer.Option("--observe", help="Observe the objects instead of adopting them.")]
-NamespaceOption = Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the manifests.")]
-ProviderConfigOption = Annotated[
-    str | None,
-    typer.Option("--provider-config", metavar="[NAMESPACE/]NAME", help="ProviderConfig that the manifests use."),
-]
 
 
 @dataclass(frozen=True)

@@ -3,41 +3,20 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Annotated
 
-import typer
 import yaml
 
 from freehold.cli import console
-from freehold.cli.importing.output import (
-    DEFAULT_OUT,
-    ForceOption,
-    NamespaceOption,
-    ObserveOption,
-    OutOption,
-    Output,
-    ProviderConfigOption,
-)
+from freehold.cli.importing.output import Output
 from freehold.cli.manifest_files import ManifestError, check_aliases
+from freehold.importing.permifrost.convert import convert
+from freehold.importing.permifrost.file import InvalidFile
 
 
-def permifrost(
-    file: Annotated[Path, typer.Argument(metavar="FILE", help="The Permifrost file, such as roles.yml.")],
-    *,
-    out: OutOption = DEFAULT_OUT,
-    force: ForceOption = False,
-    observe: ObserveOption = False,
-    namespace: NamespaceOption = None,
-    provider_config: ProviderConfigOption = None,
+def import_permifrost(
+    *, file: Path, out: Path, force: bool, observe: bool, namespace: str | None, provider_config: str | None
 ) -> None:
-    """Convert a Permifrost file to roles, users, RoleAccess and GrantOwnership.
-
-    It works offline, and never gives more access than Permifrost would. Exits with 1 if a part of the file could not be
-    converted. That part is listed with its reason, and the rest is written.
-    """
-    from freehold.importing.permifrost.convert import convert  # noqa: PLC0415  # Keeps the start of other commands fast.
-    from freehold.importing.permifrost.file import InvalidFile  # noqa: PLC0415
-
+    """Write the manifests of a Permifrost file."""
     output = Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
     try:
         document = _load(file, {})

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -12,36 +11,22 @@ from freehold.base.text import format_names
 from freehold.cli import console
 from freehold.cli.importing import output
 from freehold.importing.manifests import RenderOptions, render_folder
+from freehold.importing.terraform.convert import Conversion, convert_state
+from freehold.importing.terraform.resource_types import PREFIX
+from freehold.importing.terraform.state import StateError, read_state
 
-if TYPE_CHECKING:
-    from freehold.importing.terraform.convert import Conversion
 
-
-def terraform(
-    state: Annotated[
-        Path,
-        typer.Argument(
-            metavar="STATE", help="A state file, or the output of `terraform show -json`. Use - for standard input."
-        ),
-    ],
+def import_terraform(
     *,
-    out: output.OutOption = output.DEFAULT_OUT,
-    force: output.ForceOption = False,
-    observe: output.ObserveOption = False,
-    namespace: output.NamespaceOption = None,
-    provider_config: output.ProviderConfigOption = None,
-    addresses: Annotated[
-        bool,
-        typer.Option(
-            "--addresses",
-            help="Write no files. Print the addresses of the converted resources, for `terraform state rm`.",
-        ),
-    ] = False,
+    state: Path,
+    out: Path,
+    force: bool,
+    observe: bool,
+    namespace: str | None,
+    provider_config: str | None,
+    addresses: bool,
 ) -> None:
-    """Convert a Terraform or OpenTofu state to manifests.
-
-    The command works offline. It exits with 1 if a resource or an attribute cannot be converted, and writes the rest.
-    """
+    """Write the manifests of a state, or print the addresses of its converted resources."""
     if addresses:
         conversion = _convert(state)
         written = render_folder(conversion.result, RenderOptions()).result
@@ -54,11 +39,6 @@ def terraform(
 
 
 def _convert(state: Path) -> Conversion:
-    # Imported late, so that other commands start faster.
-    from freehold.importing.terraform.convert import convert_state  # noqa: PLC0415
-    from freehold.importing.terraform.resource_types import PREFIX  # noqa: PLC0415
-    from freehold.importing.terraform.state import StateError, read_state  # noqa: PLC0415
-
     name = "standard input" if str(state) == "-" else str(state)
     try:
         instances = read_state(sys.stdin.buffer.read() if str(state) == "-" else state.read_bytes())

@@ -13,6 +13,7 @@ from freehold.cli import console
 from freehold.cli.importing.account import open_scope
 from freehold.cli.login.claims import read_claims
 from freehold.cli.login.session import Login
+from freehold.cli.options import OutputFormat
 from freehold.importing.access.held import HeldGrant
 from freehold.importing.inventory import ListedObject
 from freehold.importing.result import ImportedResource
@@ -20,13 +21,13 @@ from freehold.importing.selection import Selection
 from freehold.importing.unmanaged import Unmanaged, find_unmanaged
 
 
-async def report_unmanaged(login: Login, selection: Selection, output: console.OutputFormat) -> None:
+async def report_unmanaged(login: Login, selection: Selection, output: OutputFormat) -> None:
     """Print the report. Exit with 1 if a part of the account could not be read."""
     if login.cluster is None:
         console.warning("no cluster with Freehold was found, so no claim covers any grant; check --context")
     async with open_scope(login, selection, await read_claims(login)) as scope:
         found = await find_unmanaged(scope)
-    if output is console.OutputFormat.JSON:
+    if output is OutputFormat.JSON:
         objects = [{"type": type_, "name": _name(each), "owner": each.owner} for type_, each in found.objects]
         grants = [each.to_json() for each in found.grants]
         attachments = [{"kind": each.kind, "spec": _fields(each)} for each in found.attachments]

@@ -22,6 +22,7 @@ from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.provider import login_policy, result_storage
 from freehold.snowflake.provider.config import ProviderConfigSpec
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 
 _ALIASES = {
     "mfa_passcode": "passcode",
@@ -126,9 +127,9 @@ def _build_settings(name: str, values: Mapping[str, str]) -> ConnectionSettings:
         credential=credential,
         ca_bundle=roots.decode(errors="replace") if roots else None,
         # The only login happens before the cloud of the account is known.
-        domains=(*login_policy.SNOWFLAKE_HOSTS, *result_storage.CLOUD_DOMAINS, *_token_hosts(source, values)),
+        domains=(*SNOWFLAKE_HOSTS, *result_storage.CLOUD_DOMAINS, *_token_hosts(source, values)),
         login_timeout=_INTERACTIVE_TIMEOUT if isinstance(credential, credentials.InteractiveLogin) else None,
-        allowed_hosts=(*login_policy.SNOWFLAKE_HOSTS, host),
+        allowed_hosts=(*SNOWFLAKE_HOSTS, host),
     )
 
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 
 from freehold.api.common import SecretKeyReference
 from freehold.catalog.resolve import Provider
-from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import ApiError
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import SECRETS, Object
 from freehold.snowflake.client.credentials import KeyPair
 from freehold.snowflake.client.errors import ConfigurationError

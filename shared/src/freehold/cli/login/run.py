@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, TypeVar
 
 from freehold.cli import console
-from freehold.cli.login.options import LoginOptions
+from freehold.cli.options import LoginOptions
 
 if TYPE_CHECKING:
     from freehold.cli.login.session import Login

@@ -19,14 +19,15 @@ from freehold.api.model import format_validation_error
 from freehold.api.resource import ResourceType
 from freehold.catalog.resolve import Provider
 from freehold.cli import console
-from freehold.cli.cluster import context_namespace
 from freehold.cli.login.connections import ConnectionNotFound, exact_name, load_connection
-from freehold.cli.login.options import LoginOptions
 from freehold.cli.login.provider import ROLE_VARIABLE, USER_VARIABLE, LoginResolver
+from freehold.cli.options import LoginOptions
 from freehold.importing.reader import AccountReader
-from freehold.kube.client import KubeClient, ResourceGetter, live_getter
+from freehold.kube.client import KubeClient
 from freehold.kube.configuration import ConfigException
+from freehold.kube.environment import context_namespace
 from freehold.kube.errors import ApiError, NotServed
+from freehold.kube.getter import ResourceGetter, live_getter
 from freehold.kube.objects import SECRETS, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SecretNotFound, SnowflakeError

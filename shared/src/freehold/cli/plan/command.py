@@ -2,29 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Generator, Mapping, Sequence
-from enum import StrEnum
-from functools import partial
+from collections.abc import Generator, Mapping, Sequence
 from pathlib import Path
-from typing import Annotated, Any, TypeVar
+from typing import Any, TypeVar
 
 import typer
 from pydantic import ValidationError
-from typer.core import TyperCommand
 
 from freehold.admission.checks import annotation_warnings
-from freehold.admission.options import DEFAULT_ALLOWED_HOSTS
 from freehold.admission.subject import Subject
 from freehold.admission.validate import spec_error
 from freehold.api.common import ResourceRef
-from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
 from freehold.catalog.crd_rules import can_evaluate_cel
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.cli import console
-from freehold.cli.cluster import AllowedHostsOption, ContextOption, NamespaceOption, context_namespace, run_in_cluster
-from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE
+from freehold.cli.console import EXIT_FAILURE
 from freehold.cli.manifest_files import ManifestError, build_kustomization, read_path
 from freehold.cli.manifests import (
     InvalidManifest,
@@ -34,13 +28,17 @@ from freehold.cli.manifests import (
     select_manifests,
     set_namespaces,
 )
-from freehold.cli.plan import postgres
-from freehold.cli.plan.manifests import BUILT_IN_TYPES, RESOURCES_BY_KIND, check_crd, check_secret, plan_unread_kind
+from freehold.cli.options import PlanFormat
+from freehold.cli.plan.manifests import (
+    BUILT_IN_TYPES,
+    RESOURCES_BY_KIND,
+    check_manifest,
+)
 from freehold.cli.plan.markdown import format_markdown
 from freehold.cli.plan.output import PlanAction, PlanEntry, format_statement, print_text
-from freehold.kube.client import KubeClient, live_getter
-from freehold.kube.objects import SECRETS, Key, Object
-from freehold.kube.snapshot import ClusterSnapshot
+from freehold.cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
+from freehold.kube.environment import context_namespace
+from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.grants.access_entries import is_pattern, parse_entry
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
@@ -51,14 +49,13 @@ from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.role_access import offline_statements
 from freehold.snowflake.planner.simulate import plan_create
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold.snowflake.provider.login_policy import LoginPolicy
 
 T = TypeVar("T")
 
 
 def plan_offline(manifests: Sequence[Mapping[str, Any]]) -> list[PlanEntry]:
     """Check the manifests, and plan the creation of all Snowflake objects from scratch."""
-    entries = [entry for each in manifests if (entry := _check(each, None))]
+    entries = [entry for each in manifests if (entry := check_manifest(each, None))]
     rejected = {each.resource for each in entries}
     by_key = {(each["kind"], manifest_namespace(each), each["metadata"]["name"]): each for each in manifests}
     valid = {key: each for key, each in by_key.items() if Key(*key) not in rejected}
@@ -88,13 +85,6 @@ def _print_script(entries: Sequence[PlanEntry]) -> None:
             typer.echo(format_statement(statement, indent=""))
         for note in entry.notes:
             console.warning(f"{entry.resource}: {note}")
-
-
-def _check(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:
-    """Return the denial of a manifest that the API server would reject, or None."""
-    if manifest["kind"] in RESOURCES_BY_KIND:
-        return check_crd(manifest, stored)
-    return check_secret(manifest) if manifest["kind"] == SECRETS.kind else None
 
 
 def _create_statements(
@@ -153,8 +143,6 @@ EXIT_CHANGES = 2
 """Exit code for a plan with changes, as in `terraform plan -detailed-exitcode`."""
 
 
-_POSTGRES_KINDS = tuple(path.kind for path in postgres.PLANNED_TYPES)
-_UNPLANNED_KINDS = CUSTOM_KINDS.keys() - _POSTGRES_KINDS
 _READ_TYPES = (PROVIDER_CONFIG.path, *(each.resource.path for each in CUSTOM_KINDS.values()), *BUILT_IN_TYPES)
 _NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold[cel]'`"
 _PARTIAL_PRUNE = (
@@ -162,81 +150,21 @@ _PARTIAL_PRUNE = (
     "use `--prune` with `--selector` or `--namespace`"
 )
 
-_Planner = Callable[[KubeClient, Sequence[Mapping[str, Any]], set[Key]], Awaitable[Sequence[PlanEntry]]]
-"""Plans the valid manifests, given the keys of the rejected ones."""
 
-
-class PlanFormat(StrEnum):
-    """Output format of a plan."""
-
-    TEXT = "text"
-    JSON = "json"
-    MARKDOWN = "markdown"
-
-
-class PlanCommand(TyperCommand):
-    """A command that exits with 1 on usage errors, because a pipeline would interpret 2 as pending changes."""
-
-    def parse_args(self, *arguments: Any) -> Any:
-        """Parse the arguments, replacing the exit code of usage errors."""
-        try:
-            return super().parse_args(*arguments)
-        except Exception as error:
-            if getattr(error, "exit_code", None) == EXIT_USAGE:
-                setattr(error, "exit_code", EXIT_FAILURE)  # noqa: B010  # The class is private to typer.
-            raise
-
-
-def plan(
-    files: Annotated[
-        list[Path] | None,
-        typer.Option(
-            "--filename",
-            "-f",
-            metavar="<path>",
-            help="File or directory of manifests. Use - for standard input. Can be repeated.",
-        ),
-    ] = None,
-    kustomizations: Annotated[
-        list[Path] | None,
-        typer.Option(
-            "--kustomize", "-k", metavar="<directory>", help="Directory with a kustomization.yaml. Can be repeated."
-        ),
-    ] = None,
-    recursive: Annotated[
-        bool, typer.Option("--recursive", "-R", help="Also read the subdirectories of --filename.")
-    ] = False,
-    namespace: NamespaceOption = None,
-    output: Annotated[PlanFormat, typer.Option("--output", "-o", help="Output format.")] = PlanFormat.TEXT,
-    prune: Annotated[
-        bool,
-        typer.Option(
-            "--prune", help="Also plan the deletion of resources in the manifests' namespaces that have no manifest."
-        ),
-    ] = False,
-    selector: Annotated[
-        str | None,
-        typer.Option(
-            "--selector", "-l", help="Label selector for --prune. Without --namespace, it covers all namespaces."
-        ),
-    ] = None,
-    offline: Annotated[
-        bool,
-        typer.Option(
-            "--offline", help="Print the SQL that creates all objects, without connecting to a cluster or account."
-        ),
-    ] = False,
-    allowed_hosts: AllowedHostsOption = DEFAULT_ALLOWED_HOSTS,
-    context: ContextOption = None,
+def plan_manifests(
+    *,
+    files: list[Path] | None,
+    kustomizations: list[Path] | None,
+    recursive: bool,
+    namespace: str | None,
+    output: PlanFormat,
+    prune: bool,
+    selector: str | None,
+    offline: bool,
+    allowed_hosts: str,
+    context: str | None,
 ) -> None:
-    """Preview the changes that applying manifests would make.
-
-    Only reads from the cluster and, for Snowflake kinds, from the account. A role that can see the objects is
-    sufficient.
-
-    Exits with 0 if there are no changes, 2 if there are changes, and 1 if a resource is denied or cannot be planned.
-    With --offline, it exits with 0 instead of 2.
-    """
+    """Read the manifests, print their plan and exit."""
     if not (files or kustomizations):
         raise console.fail("no manifests given; use --filename or --kustomize")
     if (selector and not prune) or (prune and offline):
@@ -258,9 +186,9 @@ def plan(
     if offline:
         entries = plan_offline(manifests)
     else:
-        needs_account = prune or any(each["kind"] in (*KINDS, PROVIDER_CONFIG.kind) for each in manifests)
-        planner = _snowflake_planner(allowed_hosts, prune, selector, namespace) if needs_account else None
-        entries = run_in_cluster(partial(_plan_in_cluster, manifests, planner), context, exit_code=EXIT_FAILURE)
+        from freehold.cli.plan.online import plan_online  # noqa: PLC0415  # An offline plan needs no Kubernetes client.
+
+        entries = plan_online(manifests, context, allowed_hosts, prune=prune, selector=selector, namespace=namespace)
     if output is PlanFormat.JSON:
         console.print_json([each.to_json() for each in entries])
     elif output is PlanFormat.MARKDOWN:
@@ -285,46 +213,9 @@ def _warn_of_omissions(manifests: Sequence[Mapping[str, Any]], warnings: Sequenc
     for warning in warnings:
         console.warning(warning)
     kinds = {each["kind"] for each in manifests}
-    for each in (each for each in manifests if offline and each["kind"] in _UNPLANNED_KINDS):
+    for each in (each for each in manifests if offline and each["kind"] in UNPLANNED_KINDS):
         console.warning(f"{each['kind']} {each['metadata']['name']} is not in the plan: this kind cannot be planned")
     if kinds.isdisjoint(RESOURCES_BY_KIND):
         console.err.print("nothing to plan: no manifest is of a kind that `freehold kinds` lists")
-    if offline and not kinds.isdisjoint(_POSTGRES_KINDS):
-        console.err.print(f"skipped {', '.join(_POSTGRES_KINDS)}: these kinds cannot be planned offline")
-
-
-async def _plan_in_cluster(
-    manifests: Sequence[Mapping[str, Any]], plan_snowflake: _Planner | None, live: KubeClient
-) -> list[PlanEntry]:
-    kube = ClusterSnapshot(live)
-
-    async def read(key: Key) -> Object | None:
-        resource = RESOURCES_BY_KIND.get(key.kind)
-        return await live_getter(kube)(resource.path, key.namespace, key.name) if resource else None
-
-    keys = [manifest_key(each) for each in manifests]
-    with console.err.status("checking the manifests"):
-        stored = dict(zip(keys, await run_concurrently([partial(read, each) for each in keys]), strict=True))
-        entries = [entry for each in manifests if (entry := _check(each, stored[manifest_key(each)]))]
-    rejected = {each.resource for each in entries}
-    valid = [each for each in manifests if manifest_key(each) not in rejected]
-    if plan_snowflake:
-        entries += await plan_snowflake(kube, valid, rejected)
-    entries += (
-        plan_unread_kind(each, stored[manifest_key(each)]) for each in valid if each["kind"] in _UNPLANNED_KINDS
-    )
-    return [*entries, *await postgres.plan_postgres(kube, [each for each in valid if each["kind"] in _POSTGRES_KINDS])]
-
-
-def _snowflake_planner(allowed_hosts: str, prune: bool, selector: str | None, namespace: str | None) -> _Planner:
-    try:
-        # The Snowflake driver is an optional dependency of the CLI.
-        from freehold.cli.plan import session  # noqa: PLC0415
-    except ImportError as error:
-        raise console.fail(
-            "the Snowflake driver is not installed; run `pip install 'freehold[snowflake]'` or use --offline"
-        ) from error
-    policy = LoginPolicy.from_option(allowed_hosts)
-    return lambda kube, manifests, rejected: session.plan_snowflake(
-        kube, manifests, policy, prune=prune, selector=selector, namespace=namespace, rejected=rejected
-    )
+    if offline and not kinds.isdisjoint(POSTGRES_KINDS):
+        console.err.print(f"skipped {', '.join(POSTGRES_KINDS)}: these kinds cannot be planned offline")

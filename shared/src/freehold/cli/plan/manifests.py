@@ -17,8 +17,8 @@ from freehold.claims.store import ClaimStore
 from freehold.cli.explanation import CheckResult, explain_change
 from freehold.cli.manifests import apply_manifest, error_messages, manifest_key
 from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
-from freehold.kube.client import ResourceGetter
 from freehold.kube.errors import Forbidden
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 
@@ -156,3 +156,10 @@ async def check_admission(
         return None
     action = PlanAction.DENY if denials else PlanAction.NONE
     return PlanEntry(resource.key, "", action, reason="; ".join(reasons), notes=tuple(notes))
+
+
+def check_manifest(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:
+    """Return the denial of a manifest that the API server would reject, or None."""
+    if manifest["kind"] in RESOURCES_BY_KIND:
+        return check_crd(manifest, stored)
+    return check_secret(manifest) if manifest["kind"] == SECRETS.kind else None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from pydantic import ValidationError
 
@@ -16,8 +16,8 @@ from freehold.claims.model import OwnershipProof
 from freehold.cli.manifests import apply_manifest, error_messages, manifest_namespace
 from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
-from freehold.kube.client import KubeClient, live_getter
 from freehold.kube.errors import NotServed
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api import parameters
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner
@@ -34,8 +34,14 @@ from freehold.postgres.cnpg.ownership import Ownership, OwnershipCheck
 from freehold.postgres.cnpg.roles import item_attributes
 from freehold.postgres.sql import statements
 
+if TYPE_CHECKING:  # The offline commands import this module.
+    from freehold.kube.client import KubeClient
+
 PLANNED_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
 """Resource types that are planned, in dependency order."""
+POSTGRES_KINDS = tuple(path.kind for path in PLANNED_TYPES)
+UNPLANNED_KINDS = CUSTOM_KINDS.keys() - POSTGRES_KINDS
+"""Custom kinds that have no planner. Their plan only compares the manifest with the stored resource."""
 
 
 async def plan_postgres(kube: KubeClient, manifests: Sequence[Mapping[str, Any]]) -> Sequence[PlanEntry]:

@@ -28,8 +28,9 @@ from freehold.cli.plan.manifests import (
 )
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.snowflake import SnowflakePlanner
-from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Forbidden, NotServed
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold.kube.snapshot import ClusterSnapshot
 from freehold.postgres.api.common import CLUSTERS, DATABASES

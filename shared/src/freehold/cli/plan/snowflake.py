@@ -42,9 +42,10 @@ from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.registry import PlanRegistries
 from freehold.cli.plan.renames import PlannedRenames, merge_with_rename, plan_rename
 from freehold.cli.plan.role_access import AccessPlans
-from freehold.kube.client import KubeClient, ResourceGetter, live_getter
+from freehold.kube.client import KubeClient
 from freehold.kube.conditions import get_conditions
 from freehold.kube.errors import Forbidden
+from freehold.kube.getter import ResourceGetter, live_getter
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import SecretValues

@@ -22,7 +22,8 @@ from freehold.base.text import pluralize
 from freehold.cli import console
 from freehold.cli.login.provider import LoginResolver
 from freehold.cli.plan.registry import open_registry
-from freehold.kube.client import KubeClient, live_getter
+from freehold.kube.client import KubeClient
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError

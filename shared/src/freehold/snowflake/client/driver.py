@@ -25,13 +25,9 @@ from typing import Any, Self
 from urllib.parse import unquote, urlsplit
 from urllib.request import getproxies, proxy_bypass
 
-# The connector reads this variable at import. Without it, the connector queries cloud metadata services.
-os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
-
-from snowflake.connector import __version__, aio, errors
-
 from freehold.base import redaction, sql
 from freehold.base.identifiers import qualified_as_needed
+from freehold.base.imports import hidden_modules
 from freehold.base.sql import Sql
 from freehold.snowflake.client import oauth
 from freehold.snowflake.client.credentials import (
@@ -64,6 +60,13 @@ from freehold.snowflake.provider.authentication import (
     ROW_LIMIT_PARAMETER,
     TIMEOUT_PARAMETER,
 )
+
+# The connector reads this variable at import. Without it, the connector queries cloud metadata services.
+os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
+
+# The connector imports these libraries if they are installed. Freehold reads results as plain rows.
+with hidden_modules("numpy", "pandas", "pyarrow", "sqlalchemy"):
+    from snowflake.connector import __version__, aio, errors
 
 _BLACKHOLE_PROXY = Proxy("http", "127.0.0.1", 1)
 """A proxy that refuses all connections. Nothing listens on port 1, and only root could."""

@@ -8,22 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from enum import StrEnum
 
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
-
-
-class AbsenceProof(StrEnum):
-    """Method by which the role proves that an object is absent, which is required to finalize a deleted resource."""
-
-    RESOLVE_ALL = "resolve-all"
-    MANAGE_GRANTS = "manage-grants"
-    NONE = "none"
-
+from freehold.snowflake.planner.role_options import AbsenceProof, TenantObject
 
 _TRADE_OFFS = {
     AbsenceProof.RESOLVE_ALL: (
@@ -49,14 +40,6 @@ _TENANT_PRIVILEGES = frozenset({"CREATE ROLE", "EXECUTE TASK", "EXECUTE ALERT"})
 
 A new role has no privileges. A task or alert runs with those of its owner.
 """
-
-
-class TenantObject(StrEnum):
-    """An account-level object that a team's role can be allowed to create. It owns only those that it creates."""
-
-    DATABASE = "database"
-    WAREHOUSE = "warehouse"
-    USER = "user"
 
 
 def tenant_notes(creates: Collection[TenantObject]) -> tuple[str, ...]:

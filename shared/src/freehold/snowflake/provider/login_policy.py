@@ -15,9 +15,6 @@ from freehold.kube.objects import Object
 from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import ProviderConfigSpec
 
-SNOWFLAKE_HOSTS = (".snowflakecomputing.com", ".snowflakecomputing.cn")
-"""Snowflake's domains. They include private connectivity (`<account>.privatelink.snowflakecomputing.com`)."""
-
 _INSTALLATION_DENIAL = "in this installation; ask your Freehold administrator to add it to allowedHosts"
 
 _HOST = re.compile(r"[a-z0-9]([a-z0-9._-]*[a-z0-9])?|\[[0-9a-f:.]+\]")

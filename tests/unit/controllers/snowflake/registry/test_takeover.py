@@ -18,6 +18,7 @@ from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script
+from freehold.snowflake.planner.role_options import AbsenceProof
 from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
@@ -61,7 +62,7 @@ def findings(cluster: Cluster) -> list[FindingStatus]:
 
 
 async def test_cluster_with_every_sample_is_rebuilt_without_a_write() -> None:
-    absence = role_script.AbsenceProof.RESOLVE_ALL
+    absence = AbsenceProof.RESOLVE_ALL
     grants = role_script.required_grants(KINDS.values(), "R", absence, warehouse="READING")
     script = ["CREATE ROLE R", "CREATE WAREHOUSE READING", *(each.statement.text for each in grants)]
     old = Cluster([*script, *create_sample_roles(), *GATEWAY_INTEGRATION], *sample_accounts())

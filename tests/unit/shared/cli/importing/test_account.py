@@ -13,7 +13,7 @@ from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import claim_store
 from freehold.claims.model import Holder, OwnershipProof, new_claim
 from freehold.cli.login import session
-from freehold.cli.login.options import LoginOptions
+from freehold.cli.options import LoginOptions
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS

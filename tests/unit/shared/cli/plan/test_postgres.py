@@ -18,7 +18,7 @@ from freehold.catalog.resolve import account_from_object, resolve_account, resol
 from freehold.claims.acquire import acquire
 from freehold.claims.model import Holder, OwnershipProof, new_claim
 from freehold.claims.store import ClaimStore
-from freehold.kube.client import live_getter
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS, ChildOwner
 from freehold.postgres.api.common import POSTGRES_GROUP

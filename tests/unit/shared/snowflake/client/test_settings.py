@@ -11,7 +11,8 @@ from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.errors import ConfigurationError, HostNotAllowed, NotSupported, SecretNotFound
 from freehold.snowflake.client.settings import ConnectionSettings, Proxy, build_connection_settings
 from freehold.snowflake.provider.config import ProviderConfigSpec
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.login_policy import LoginPolicy
 
 SECRET = {"password": b"pa55\n"}
 

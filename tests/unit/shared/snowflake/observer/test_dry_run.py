@@ -6,7 +6,8 @@ import pytest
 
 from freehold.cli.plan import session
 from freehold.cli.plan.output import PlanAction, PlanEntry
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.login_policy import LoginPolicy
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 SPEC = {"name": "S"}

@@ -8,6 +8,7 @@ import re
 import pytest
 
 from freehold.snowflake.provider import login_policy
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from tests.harness.paths import ROOT
 
 VALUES_SCHEMA = ROOT / "charts/freehold/values.schema.json"
@@ -18,7 +19,7 @@ VALUES_SCHEMA = ROOT / "charts/freehold/values.schema.json"
     ["xy12345.snowflakecomputing.com", "ORG-ACC.privatelink.SnowflakeComputing.com", "org-acc.snowflakecomputing.cn."],
 )
 def test_snowflake_domains_are_allowed_by_default(host: str) -> None:
-    assert login_policy.check_host(host, 443, login_policy.SNOWFLAKE_HOSTS) is None
+    assert login_policy.check_host(host, 443, SNOWFLAKE_HOSTS) is None
 
 
 @pytest.mark.parametrize(
@@ -36,7 +37,7 @@ def test_snowflake_domains_are_allowed_by_default(host: str) -> None:
     ],
 )
 def test_other_hosts_are_denied(host: str) -> None:
-    assert login_policy.check_host(host, 443, login_policy.SNOWFLAKE_HOSTS)
+    assert login_policy.check_host(host, 443, SNOWFLAKE_HOSTS)
 
 
 ENTRIES = [
@@ -92,7 +93,7 @@ def test_whitespace_around_entry_is_ignored() -> None:
 
 
 def test_denial_names_host_and_remedy() -> None:
-    denial = login_policy.check_host("evil.example", 443, login_policy.SNOWFLAKE_HOSTS)
+    denial = login_policy.check_host("evil.example", 443, SNOWFLAKE_HOSTS)
     assert denial is not None
     assert "evil.example:443" in denial
     assert "allowedHosts" in denial

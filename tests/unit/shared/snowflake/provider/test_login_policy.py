@@ -8,7 +8,8 @@ import pytest
 
 from freehold.snowflake.provider import login_policy
 from freehold.snowflake.provider.config import ProviderConfigSpec
-from freehold.snowflake.provider.login_policy import SNOWFLAKE_HOSTS, LoginPolicy
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.login_policy import LoginPolicy
 
 POLICY = LoginPolicy((*SNOWFLAKE_HOSTS, "idp.example.com", "proxy.example.com:3128"), frozenset({"platform"}))
 

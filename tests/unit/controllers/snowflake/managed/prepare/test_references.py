@@ -12,7 +12,7 @@ import pytest
 from freehold.admission.subject import Policy
 from freehold.api.resource import ResourceType
 from freehold.catalog.prepare import PreparedSpec
-from freehold.kube.client import ResourceGetter
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.common.errors import ReconcileError

@@ -21,7 +21,7 @@ from freehold.snowflake.client.session import parse_session_info
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner import role_script
-from freehold.snowflake.planner.role_script import AbsenceProof
+from freehold.snowflake.planner.role_options import AbsenceProof
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from tests.harness.fakes import emulated_account
 from tests.harness.fakes.estate import Estate

@@ -1,0 +1,171 @@
+"""The subcommands of `freehold claims`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from freehold.cli.options import (
+    AccountOption,
+    AllowedHostsOption,
+    ClassOption,
+    ContextOption,
+    LivenessFilter,
+    NamespaceOption,
+    OriginFilter,
+    OutputFormat,
+    OutputOption,
+    PhaseFilter,
+)
+from freehold.snowflake.provider.hosts import DEFAULT_ALLOWED_HOSTS
+
+app = typer.Typer(name="claims", help="Inspect, transfer and release ownership claims.", no_args_is_help=True)
+
+
+ClaimArgument = Annotated[
+    str, typer.Argument(metavar="CLAIM", help="Name of the claim or of its object, such as DB.SCHEMA.TABLE.")
+]
+
+
+@app.command()
+def takeover(
+    source: Annotated[
+        str | None,
+        typer.Option(
+            "--from", metavar="INSTALLATION", help="ID or name of the old installation. Omit it to list them."
+        ),
+    ] = None,
+    provider: Annotated[
+        str | None,
+        typer.Option(metavar="NAMESPACE/NAME", help="ProviderConfig that declares the registry, if there are several."),
+    ] = None,
+    yes: Annotated[bool, typer.Option("--yes", help="Skip the confirmation prompt.")] = False,
+    timeout: Annotated[int, typer.Option(min=0, help="Seconds to wait for the claims to be rebuilt.")] = 1800,
+    allowed_hosts: AllowedHostsOption = DEFAULT_ALLOWED_HOSTS,
+    context: ContextOption = None,
+) -> None:
+    """Take over the objects of another installation, which then sends no more statements. No object is changed.
+
+    Run it against the new cluster. It is safe to run again.
+    """
+    from freehold.cli.takeover.command import take_over
+
+    take_over(source=source, provider=provider, yes=yes, timeout=timeout, allowed_hosts=allowed_hosts, context=context)
+
+
+@app.command("list")
+def list_(
+    kind: Annotated[str | None, typer.Option(help="Filter by the holder's kind or its short name.")] = None,
+    namespace: Annotated[
+        str | None, typer.Option("--namespace", "-n", help="Filter by the holder's namespace.")
+    ] = None,
+    account: AccountOption = None,
+    origin: Annotated[
+        OriginFilter | None, typer.Option(help="Filter by how the holder came to own the object.")
+    ] = None,
+    phase: Annotated[
+        PhaseFilter | None,
+        typer.Option(case_sensitive=False, help="Filter by phase. A Released claim records a retained object."),
+    ] = None,
+    liveness: Annotated[
+        list[LivenessFilter] | None,
+        typer.Option(
+            metavar="<live|free|unknown>",
+            help="Filter by liveness: live, free or unknown. Reads every holder. Can be repeated.",
+        ),
+    ] = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
+) -> None:
+    """List claims, showing which resource owns which object."""
+    from freehold.cli.claims import list_claims
+
+    list_claims(
+        kind=kind,
+        namespace=namespace,
+        account=account,
+        origin=origin,
+        phase=phase,
+        liveness=liveness,
+        output=output,
+        context=context,
+    )
+
+
+@app.command()
+def show(
+    claim: ClaimArgument,
+    account: AccountOption = None,
+    namespace_class: ClassOption = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
+) -> None:
+    """Show the details and the liveness of a claim."""
+    from freehold.cli.claims import show_claim
+
+    show_claim(claim=claim, account=account, namespace_class=namespace_class, output=output, context=context)
+
+
+@app.command()
+def explain(
+    kind: Annotated[str | None, typer.Argument(metavar="KIND", help="Kind of the resource, or its short name.")] = None,
+    name: Annotated[str | None, typer.Argument(metavar="[NAMESPACE/]NAME", help="Name of the resource.")] = None,
+    file: Annotated[
+        Path | None,
+        typer.Option(
+            "--filename", "-f", help="Explain the manifests in this file or directory. Use - for standard input."
+        ),
+    ] = None,
+    namespace: NamespaceOption = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
+) -> None:
+    """Explain why a resource is or would be denied. Runs the admission checks without changing anything."""
+    from freehold.cli.claims import explain_resources
+
+    explain_resources(kind=kind, name=name, file=file, namespace=namespace, output=output, context=context)
+
+
+@app.command()
+def release(
+    claim: ClaimArgument,
+    account: AccountOption = None,
+    namespace_class: ClassOption = None,
+    yes: Annotated[bool, typer.Option("--yes", help="Skip the confirmation prompt.")] = False,
+    force: Annotated[
+        bool, typer.Option("--force", help="Release the claim even if it is live or its liveness is unknown.")
+    ] = False,
+    context: ContextOption = None,
+) -> None:
+    """Release a claim whose holder no longer exists. The object is not changed, and its next owner must adopt it."""
+    from freehold.cli.claims import release_claim
+
+    release_claim(claim=claim, account=account, namespace_class=namespace_class, yes=yes, force=force, context=context)
+
+
+@app.command()
+def transfer(
+    to_namespace: Annotated[str, typer.Option(help="Namespace whose resources may take over the objects.")],
+    claim: Annotated[
+        str | None, typer.Argument(metavar="[CLAIM]", help="Name of a Released claim or of its object.")
+    ] = None,
+    from_namespace: Annotated[
+        str | None, typer.Option(help="Transfer everything that this namespace owns, instead of one claim.")
+    ] = None,
+    account: AccountOption = None,
+    namespace_class: ClassOption = None,
+    context: ContextOption = None,
+) -> None:
+    """Let another namespace take over a retained object, or all objects of a namespace. No SQL is sent."""
+    from freehold.cli.claims import transfer_claims
+
+    transfer_claims(
+        to_namespace=to_namespace,
+        claim=claim,
+        from_namespace=from_namespace,
+        account=account,
+        namespace_class=namespace_class,
+        context=context,
+    )

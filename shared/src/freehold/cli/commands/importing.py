@@ -1,0 +1,152 @@
+"""`freehold import` and its subcommands."""
+
+from __future__ import annotations
+
+from collections.abc import Container
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from freehold.base.option_groups import with_option_groups
+from freehold.cli.options import LoginOptions, OutputFormat, SelectionOptions
+
+app = typer.Typer(name="import", rich_markup_mode=None)
+
+DEFAULT_OUT = Path("manifests")
+
+OutOption = Annotated[Path, typer.Option("--out", metavar="DIR", help="Folder to write the manifests to.")]
+ForceOption = Annotated[
+    bool, typer.Option("--force", help="Replace the files of an earlier import, and others of the same name.")
+]
+ObserveOption = Annotated[bool, typer.Option("--observe", help="Observe the objects instead of adopting them.")]
+NamespaceOption = Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the manifests.")]
+ProviderConfigOption = Annotated[
+    str | None,
+    typer.Option("--provider-config", metavar="[NAMESPACE/]NAME", help="ProviderConfig that the manifests use."),
+]
+
+
+@app.callback(invoke_without_command=True)
+@with_option_groups
+def import_account(
+    *,
+    ctx: typer.Context,
+    selected: SelectionOptions,
+    out: OutOption = DEFAULT_OUT,
+    force: ForceOption = False,
+    observe: ObserveOption = False,
+    unmanaged: Annotated[
+        bool, typer.Option("--unmanaged", help="Only list the objects, attachments and grants that no claim covers.")
+    ] = False,
+    output_format: Annotated[
+        OutputFormat, typer.Option("--output", "-o", help="Output format of --unmanaged.")
+    ] = OutputFormat.TABLE,
+    namespace: NamespaceOption = None,
+    provider_config: ProviderConfigOption = None,
+    login_options: LoginOptions,
+) -> None:
+    """Write manifests that adopt existing objects.
+
+    Without a command, reads a Snowflake account and changes nothing in it. No cluster is needed. The login is
+    --connection, --provider-file or the ProviderConfig in the cluster. Without any, it is the default connection.
+
+    Options that select objects can be repeated. In a pattern, * matches any characters. As in SQL, a name becomes
+    uppercase unless it is in double quotes.
+
+    Exits with 1 if an object could not be converted, and with 2 if nothing was written because of an error.
+    """
+    if ctx.invoked_subcommand:
+        _reject_given(
+            ctx, ctx.params, f"has no effect before the command {ctx.invoked_subcommand}; move it or remove it"
+        )
+        return
+
+    from freehold.cli.importing.command import import_from_account, list_unmanaged
+
+    if unmanaged:
+        _reject_given(
+            ctx, ("out", "force", "observe"), "has no effect with --unmanaged, which writes no files; remove it"
+        )
+        list_unmanaged(selected, login_options, output_format, namespace=namespace, provider_config=provider_config)
+        return
+    _reject_given(ctx, ("output_format",), "is the format of --unmanaged; use --out to choose the folder")
+    import_from_account(
+        selected,
+        login_options,
+        out=out,
+        force=force,
+        observe=observe,
+        namespace=namespace,
+        provider_config=provider_config,
+    )
+
+
+@app.command()
+def permifrost(
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="The Permifrost file, such as roles.yml.")],
+    *,
+    out: OutOption = DEFAULT_OUT,
+    force: ForceOption = False,
+    observe: ObserveOption = False,
+    namespace: NamespaceOption = None,
+    provider_config: ProviderConfigOption = None,
+) -> None:
+    """Convert a Permifrost file to roles, users, RoleAccess and GrantOwnership.
+
+    It works offline, and never gives more access than Permifrost would. Exits with 1 if a part of the file could not be
+    converted. That part is listed with its reason, and the rest is written.
+    """
+    from freehold.cli.importing.permifrost import import_permifrost
+
+    import_permifrost(
+        file=file, out=out, force=force, observe=observe, namespace=namespace, provider_config=provider_config
+    )
+
+
+@app.command()
+def terraform(
+    state: Annotated[
+        Path,
+        typer.Argument(
+            metavar="STATE", help="A state file, or the output of `terraform show -json`. Use - for standard input."
+        ),
+    ],
+    *,
+    out: OutOption = DEFAULT_OUT,
+    force: ForceOption = False,
+    observe: ObserveOption = False,
+    namespace: NamespaceOption = None,
+    provider_config: ProviderConfigOption = None,
+    addresses: Annotated[
+        bool,
+        typer.Option(
+            "--addresses",
+            help="Write no files. Print the addresses of the converted resources, for `terraform state rm`.",
+        ),
+    ] = False,
+) -> None:
+    """Convert a Terraform or OpenTofu state to manifests.
+
+    The command works offline. It exits with 1 if a resource or an attribute cannot be converted, and writes the rest.
+    """
+    from freehold.cli.importing.terraform import import_terraform
+
+    import_terraform(
+        state=state,
+        out=out,
+        force=force,
+        observe=observe,
+        namespace=namespace,
+        provider_config=provider_config,
+        addresses=addresses,
+    )
+
+
+def _reject_given(ctx: typer.Context, names: Container[str], reason: str) -> None:
+    """Exit with 2 if one of the named parameters is on the command line, where it would be ignored."""
+    from freehold.cli import console
+
+    for each in ctx.command.params:
+        if each.name in names and getattr(ctx.get_parameter_source(each.name or ""), "name", "") == "COMMANDLINE":
+            raise console.fail(f"{each.opts[0]} {reason}", console.EXIT_USAGE)

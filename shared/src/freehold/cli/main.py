@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import os
 from typing import Annotated
 
 import typer
 from typer.main import get_command
 
-from freehold.base.imports import rare_collections
+from freehold.base.imports import hidden_modules, rare_collections
 from freehold.cli.commands import claims, importing, top_level
 
 # The rich help format shows a type, <bool>, after every flag.
@@ -36,7 +37,11 @@ def _global_options(
 
 def main() -> None:
     """Run the CLI."""
-    with rare_collections():
+    unused = []
+    if "_FREEHOLD_COMPLETE" in os.environ:
+        # For zsh and fish, typer would import 170 modules to remove markup that these help texts do not have.
+        unused.append("rich")
+    with rare_collections(), hidden_modules(*unused):
         app()
 
 

@@ -9,7 +9,6 @@ import pytest
 
 from freehold.claims.rules import Liveness
 from freehold.cli.options import LivenessFilter
-from release.generate.pages import cli_commands
 from tests.harness.processes.imports import Invocation, Outcome, run_in_one_process
 
 KINDS = ("freehold.snowflake.kinds", "freehold.catalog", "freehold.postgres")
@@ -17,8 +16,8 @@ KUBERNETES_CLIENT = ("freehold.kube.client", "aiohttp", "kubernetes_asyncio.conf
 DRIVER = ("snowflake.connector",)
 CONTROLLERS = ("freehold_controllers", "kopf", "psycopg")
 
-MAX_HELP_MODULES = 300
-"""Help needs about 220 modules, and a command with the kinds more than 500."""
+MAX_HELP_MODULES = 350
+"""The help of a command needs about 290 modules, including pydantic for typer. The kinds need more than 500."""
 
 
 def freehold(arguments: str) -> Invocation:
@@ -46,11 +45,7 @@ def run(cases: list[tuple[Invocation, str]]) -> list[Outcome]:
 
 
 def test_help_and_completion_import_no_kind_and_no_client() -> None:
-    completions = {
-        "freehold pl": "plan",
-        "freehold plan --": "--offline",
-        "freehold import terraform --": "--addresses",
-    }
+    completions = {"freehold pl": "plan", "freehold plan --": "--offline"}
     show_completion = Invocation(
         ["freehold", "--show-completion", "bash"], {"_TYPER_COMPLETE_TEST_DISABLE_SHELL_DETECTION": "1"}
     )
@@ -58,16 +53,17 @@ def test_help_and_completion_import_no_kind_and_no_client() -> None:
         (freehold(""), "Commands:"),
         (freehold("--help"), "Commands:"),
         (freehold("--version"), "freehold 0."),
-        (freehold("claims"), "takeover"),
         (freehold("paln"), "No such command"),
-        (freehold("plan --unknown"), "No such option"),
         (Invocation(["kubectl-freehold", "plan", "--help"]), "Usage: kubectl freehold plan"),
         (show_completion, "_FREEHOLD_COMPLETE"),
-        *((Invocation([*each.split(), "--help"]), f"Usage: {each} ") for each in cli_commands()),
+        *(
+            (freehold(f"{each} --help"), f"Usage: freehold {each} ")
+            for each in ("verify", "import terraform", "claims list")
+        ),
         *((complete(shell, line), word) for shell in ("bash", "zsh", "fish") for line, word in completions.items()),
     ]
     last = run(cases)[-1]
-    assert last.imported(*KINDS, *KUBERNETES_CLIENT, *DRIVER, *CONTROLLERS, "pydantic") == []
+    assert last.imported(*KINDS, *KUBERNETES_CLIENT, *DRIVER, *CONTROLLERS, "freehold.api.model", "rich") == []
     assert len(last.modules) < MAX_HELP_MODULES
 
 

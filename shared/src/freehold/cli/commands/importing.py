@@ -145,8 +145,8 @@ def terraform(
 
 def _reject_given(ctx: typer.Context, names: Container[str], reason: str) -> None:
     """Exit with 2 if one of the named parameters is on the command line, where it would be ignored."""
-    from freehold.cli import console
-
     for each in ctx.command.params:
         if each.name in names and getattr(ctx.get_parameter_source(each.name or ""), "name", "") == "COMMANDLINE":
+            from freehold.cli import console
+
             raise console.fail(f"{each.opts[0]} {reason}", console.EXIT_USAGE)

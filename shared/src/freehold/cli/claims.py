@@ -34,12 +34,7 @@ from freehold.cli.explanation import ExplainRequest, Explanation, explain_resour
 from freehold.cli.kinds import is_named, parse_kind
 from freehold.cli.manifest_files import ManifestError
 from freehold.cli.manifests import load_manifests, manifest_namespace, set_namespaces
-from freehold.cli.options import (
-    LivenessFilter,
-    OriginFilter,
-    OutputFormat,
-    PhaseFilter,
-)
+from freehold.cli.options import LivenessFilter, OriginFilter, OutputFormat, PhaseFilter
 from freehold.kube.client import KubeClient
 from freehold.kube.environment import context_namespace
 from freehold.kube.errors import Conflict, Forbidden, NotFound

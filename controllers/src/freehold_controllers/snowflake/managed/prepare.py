@@ -29,10 +29,7 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.model.references import (
-    find_references,
-    find_secret_references,
-)
+from freehold.snowflake.model.references import find_references, find_secret_references
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.observer.observer import Observer

@@ -29,11 +29,7 @@ from freehold.cli.manifests import (
     set_namespaces,
 )
 from freehold.cli.options import PlanFormat
-from freehold.cli.plan.manifests import (
-    BUILT_IN_TYPES,
-    RESOURCES_BY_KIND,
-    check_manifest,
-)
+from freehold.cli.plan.manifests import BUILT_IN_TYPES, RESOURCES_BY_KIND, check_manifest
 from freehold.cli.plan.markdown import format_markdown
 from freehold.cli.plan.output import PlanAction, PlanEntry, format_statement, print_text
 from freehold.cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS

@@ -10,15 +10,9 @@ from freehold.base.concurrency import run_concurrently
 from freehold.cli import console
 from freehold.cli.cluster import run_in_cluster
 from freehold.cli.console import EXIT_FAILURE
-from freehold.cli.manifests import (
-    manifest_key,
-)
+from freehold.cli.manifests import manifest_key
 from freehold.cli.plan import postgres
-from freehold.cli.plan.manifests import (
-    RESOURCES_BY_KIND,
-    check_manifest,
-    plan_unread_kind,
-)
+from freehold.cli.plan.manifests import RESOURCES_BY_KIND, check_manifest, plan_unread_kind
 from freehold.cli.plan.output import PlanEntry
 from freehold.cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
 from freehold.kube.client import KubeClient

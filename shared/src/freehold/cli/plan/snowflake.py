@@ -57,9 +57,7 @@ from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, RequiredCells, Row
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import (
-    find_references,
-)
+from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.model.steps import FieldDiff

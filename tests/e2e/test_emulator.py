@@ -75,7 +75,7 @@ def database_is_created_and_changed_as_accountadmin(demo: SnowflakeDemo) -> None
         # The webhook's cache may not have the verified account yet.
         return not demo.cluster.kubectl("create", "-f", "-", input=json.dumps(database), check=False).returncode
 
-    demo.wait_for(admitted, TIMEOUT_SECONDS, "the database to be admitted")
+    demo.wait_for(admitted, "the database to be admitted")
     demo.run(f"kubectl wait {DATABASE} --for=condition=Ready {WAIT}")
     _sql(demo, "ALTER DATABASE QUICKSTART SET DATA_RETENTION_TIME_IN_DAYS = 3")
     assert "does not exist" in _sql(demo, "DROP DATABASE ABSENT", exit_code=1)
@@ -107,7 +107,7 @@ def account_survives_upgrade_and_container_restart(demo: SnowflakeDemo) -> None:
         (container,) = _pod(demo)["status"]["containerStatuses"]
         return bool(container["restartCount"] and container["ready"])
 
-    demo.wait_for(restarted, TIMEOUT_SECONDS, "the container to restart")
+    demo.wait_for(restarted, "the container to restart")
     assert _credentials(demo) == before
     demo.run(f"""kubectl patch {DATABASE} --type=merge --patch='{{"spec": {{"comment": "After the restart"}}}}'""")
     demo.run(f"kubectl wait {DATABASE} --for=condition=Ready {WAIT}")

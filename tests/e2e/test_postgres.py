@@ -83,7 +83,7 @@ def test_role_cannot_connect_to_other_database(demo_with_tables: PostgresDemo, r
 def test_pooler_accepts_only_the_roles_own_password(demo_with_tables: PostgresDemo) -> None:
     login = demo_with_tables.login("shop", "app-catalog", "rw", "CLUSTER_POOLER_RW_ENDPOINT")
     demo_with_tables.wait_for(
-        lambda: not demo_with_tables.sql_error(login), 60, "the pooler's Service to accept connections"
+        lambda: not demo_with_tables.sql_error(login), "the pooler's Service to accept connections"
     )
     other_password = demo_with_tables.login("shop", "app-catalog", "admin").password
     assert "authentication failed" in demo_with_tables.sql_error(replace(login, password=other_password))

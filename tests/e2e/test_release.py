@@ -123,7 +123,7 @@ class ReleaseLifecycle:
             each["spec"]["replicas"] for each in api.items(api.path("apps/v1", "Deployment", SYSTEM_NAMESPACE))
         )
         pods = api.path("v1", "Pod", SYSTEM_NAMESPACE)
-        self.demo.wait_for(lambda: len(api.items(pods)) == desired, TIMEOUT_SECONDS, "the replaced pods to be deleted")
+        self.demo.wait_for(lambda: len(api.items(pods)) == desired, "the replaced pods to be deleted")
         return api.items(pods)
 
     def assert_unchanged(self, *, old_release: bool = False) -> None:
@@ -167,13 +167,11 @@ def old_release_creates_objects(lifecycle: ReleaseLifecycle) -> None:
     )
     demo.run(f"kubectl create secret generic snowflake --namespace {SYSTEM_NAMESPACE} --from-file=private_key.pem")
     # The Service's endpoints lag behind its pods.
-    demo.wait_for(
-        lambda: "failed calling" not in lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to be reachable"
-    )
+    demo.wait_for(lambda: "failed calling" not in lifecycle.dry_run_denial("FREE"), "the webhook to be reachable")
     demo.run("kubectl apply -f providerconfig.yaml")
     demo.run(f"kubectl patch -f providerconfig.yaml --type=merge --patch='{json.dumps({'spec': ALLOW_LISTS})}'")
     demo.run(f"kubectl wait -f providerconfig.yaml --for=condition=Ready {WAIT}")
-    demo.wait_for(lambda: not lifecycle.dry_run_denial("FREE"), TIMEOUT_SECONDS, "the webhook to cache the account")
+    demo.wait_for(lambda: not lifecycle.dry_run_denial("FREE"), "the webhook to cache the account")
     for kind, spec in SPECS.items():
         demo.cluster.api.create(manifest(kind, "lasting", spec | {"name": "LASTING"}))
     demo.run(f"kubectl wait {RESOURCES} --for=condition=Ready {WAIT}")
@@ -239,7 +237,6 @@ def each_controller_scales(lifecycle: ReleaseLifecycle) -> None:
     halves = [[SHARD_COUNT // 2] * 2] * len(DOMAINS)
     lifecycle.demo.wait_for(
         lambda: [_shard_counts(lifecycle, each) for each in DOMAINS] == halves,
-        TIMEOUT_SECONDS,
         "the shards to be assigned",
     )
     lifecycle.assert_unchanged()
@@ -248,7 +245,7 @@ def each_controller_scales(lifecycle: ReleaseLifecycle) -> None:
 def uninstall_keeps_resources_claims_and_objects(lifecycle: ReleaseLifecycle) -> None:
     lifecycle.demo.run(UNINSTALL)
     leftovers = f"pods,rolebindings,validatingwebhookconfigurations --namespace={SYSTEM_NAMESPACE} {FREEHOLD_SELECTOR}"
-    lifecycle.demo.wait_for(lambda: not lifecycle.list_items(leftovers), TIMEOUT_SECONDS, "the release to be deleted")
+    lifecycle.demo.wait_for(lambda: not lifecycle.list_items(leftovers), "the release to be deleted")
     assert lifecycle.ownership() == lifecycle.initial_ownership
     assert not lifecycle.changes()
 
@@ -290,7 +287,6 @@ def doctor_reports_healthy(lifecycle: ReleaseLifecycle) -> None:
     # Replicas that lost their RBAC in the uninstall keep their shards until their Leases expire.
     lifecycle.demo.wait_for(
         lambda: _shard_counts(lifecycle, "account") == _shard_counts(lifecycle, "schema") == [SHARD_COUNT],
-        TIMEOUT_SECONDS,
         "all shards to be taken over",
     )
     cluster = lifecycle.demo.cluster
@@ -303,7 +299,7 @@ def doctor_reports_healthy(lifecycle: ReleaseLifecycle) -> None:
 def fields_set_by_old_release_are_still_managed(lifecycle: ReleaseLifecycle) -> None:
     warehouse = f"warehouse/lasting --namespace {TEAM}"
     lifecycle.demo.run(f"""kubectl patch {warehouse} --type=merge --patch='{{"spec": {{"comment": null}}}}'""")
-    lifecycle.demo.wait_for(lambda: bool(lifecycle.changes()), TIMEOUT_SECONDS, "the comment to be reset")
+    lifecycle.demo.wait_for(lambda: bool(lifecycle.changes()), "the comment to be reset")
     lifecycle.demo.run(f"kubectl delete {warehouse} {WAIT}")
     assert lifecycle.changes() == ['ALTER WAREHOUSE "LASTING" UNSET COMMENT', 'DROP WAREHOUSE "LASTING"']
     lifecycle.statements = len(lifecycle.demo.account.statements())

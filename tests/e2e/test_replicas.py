@@ -79,9 +79,7 @@ def installed(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     yield demo
     sequences = demo.cluster.api.path(SEQUENCES.api_version, SEQUENCES.kind, SYSTEM_NAMESPACE)
     demo.cluster.api.delete_each(sequences)
-    demo.wait_for(
-        lambda: not demo.cluster.api.items(sequences, limit="1"), TIMEOUT_SECONDS, "the sequences to be deleted"
-    )
+    demo.wait_for(lambda: not demo.cluster.api.items(sequences, limit="1"), "the sequences to be deleted")
     demo.run(f"kubectl delete providerconfig/default secret/replicas {WAIT}")
 
 

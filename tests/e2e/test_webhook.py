@@ -47,11 +47,11 @@ def strict_demo(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
     demo.cluster.kubectl("create", "namespace", TEAM, check=False)
     api = demo.cluster.api
     dry_run = partial(api.create, database(0), dryRun="All")
-    demo.wait_for(lambda: not denial_message(dry_run), TIMEOUT_SECONDS, "the webhook to cache the account")
+    demo.wait_for(lambda: not denial_message(dry_run), "the webhook to cache the account")
     yield demo
     databases = api.path(API_VERSION, "Database", TEAM)
     api.delete_each(databases)
-    demo.wait_for(lambda: not api.items(databases, limit="1"), TIMEOUT_SECONDS, "the databases to be deleted")
+    demo.wait_for(lambda: not api.items(databases, limit="1"), "the databases to be deleted")
     demo.run(f"kubectl delete -f providerconfig.yaml {WAIT}")
     demo.run(UNINSTALL)
 
@@ -69,9 +69,7 @@ def test_rolling_restart_under_load_fails_no_admission(strict_demo: SnowflakeDem
     with background_requests(create) as denials:
         strict_demo.run(f"kubectl rollout restart deployment/freehold-webhook --namespace {SYSTEM_NAMESPACE}")
         strict_demo.run(f"kubectl rollout status deployment/freehold-webhook --namespace {SYSTEM_NAMESPACE} {WAIT}")
-        strict_demo.wait_for(
-            lambda: len(webhook_pods(strict_demo)) == 2, TIMEOUT_SECONDS, "the replaced pods to be deleted"
-        )
+        strict_demo.wait_for(lambda: len(webhook_pods(strict_demo)) == 2, "the replaced pods to be deleted")
     assert not [each for each in denials if each]
     created = strict_demo.kubectl_json("get", "databases", f"--namespace={TEAM}")["items"]
     assert len(created) == len(denials)

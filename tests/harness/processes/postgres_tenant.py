@@ -9,7 +9,10 @@ from subprocess import CalledProcessError
 from typing import Any
 
 from freehold_devstack.base.processes import wait_until
-from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, PostgresDemo, PsqlLogin
+from freehold_devstack.demo.postgres.environment import PostgresDemo, PsqlLogin
+
+TIMEOUT_SECONDS = 300
+"""Timeout of a kubectl command that waits."""
 
 
 @dataclass(frozen=True)

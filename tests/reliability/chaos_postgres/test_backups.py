@@ -15,7 +15,7 @@ import yaml
 from freehold_devstack.cluster import cnpg_images
 from freehold_devstack.cluster.addons import object_storage
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
-from freehold_devstack.demo.postgres.environment import MANIFESTS, TIMEOUT_SECONDS, WRONG_PASSWORD
+from freehold_devstack.demo.postgres.environment import MANIFESTS, WRONG_PASSWORD
 from tests.harness.processes.postgres_tenant import PostgresTenant
 from tests.harness.processes.promtool import evaluate
 
@@ -58,7 +58,7 @@ def backup_ready_series(team: PostgresTenant, cluster: str) -> dict[str, float]:
 def assert_alert(team: PostgresTenant, cluster: str, folder: Path, *, fires: bool) -> None:
     """Assert the metric, and the result of the chart's alert if the metric keeps that value."""
     team.demo.wait_for(
-        lambda: list(backup_ready_series(team, cluster).values()) == [0 if fires else 1], 60, "the metric to follow"
+        lambda: list(backup_ready_series(team, cluster).values()) == [0 if fires else 1], "the metric to follow"
     )
     series = {name: f"{value}x180" for name, value in backup_ready_series(team, cluster).items()}
     evaluate(folder, (series, {FIRING_ALERTS: 1 if fires else None}))
@@ -87,7 +87,7 @@ def test_unreachable_bucket_shows_in_condition_event_metric_and_alert_and_heals(
         team.wait_for_reason(cluster, "ArchivingFailed", "BackupReady")
         assert "check that the bucket" in team.condition(cluster, "BackupReady")["message"]
         team.demo.wait_for(
-            lambda: "ArchivingFailed" in team.kubectl("events", f"--for={cluster}", "--types=Warning"), 60, "an Event"
+            lambda: "ArchivingFailed" in team.kubectl("events", f"--for={cluster}", "--types=Warning"), "an Event"
         )
         assert_alert(team, "source", tmp_path, fires=True)
     finally:
@@ -193,7 +193,7 @@ def test_snapshot_is_restored_alone_and_with_wal_archive(team: PostgresTenant) -
     first = snapshots()
     write_mark(team, "frozen", "snapshot")
     team.kubectl("annotate", cluster, "freehold.dev/backup=please")
-    demo.wait_for(lambda: snapshots() > first, TIMEOUT_SECONDS, "another snapshot")
+    demo.wait_for(lambda: snapshots() > first, "another snapshot")
     (snapshot,) = snapshots() - first
     write_mark(team, "frozen", "archived")
     target = {"type": "time", "value": demo.current_time(superuser)}

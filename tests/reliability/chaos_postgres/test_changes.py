@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, WRONG_PASSWORD
+from freehold_devstack.demo.postgres.environment import WRONG_PASSWORD
 from tests.harness.processes.postgres_tenant import PostgresTenant
 
 CLUSTER, CNPG_CLUSTER = "postgrescluster/main", "clusters.postgresql.cnpg.io/main"
@@ -105,9 +105,7 @@ def test_reloadable_parameter_is_set_and_reset_without_restart(team: PostgresTen
 def test_annotation_triggers_restart(team: PostgresTenant) -> None:
     started = query_primary(team, START_TIME_QUERY)
     team.kubectl("annotate", CLUSTER, "freehold.dev/restart=please")
-    team.demo.wait_for(
-        lambda: query_primary(team, START_TIME_QUERY) != started, TIMEOUT_SECONDS, "the server to restart"
-    )
+    team.demo.wait_for(lambda: query_primary(team, START_TIME_QUERY) != started, "the server to restart")
     team.wait_ready(CLUSTER)
 
 
@@ -123,9 +121,7 @@ def test_hibernation_stops_servers_and_keeps_data(team: PostgresTenant) -> None:
 def test_rotation_replaces_old_password(team: PostgresTenant) -> None:
     old = team.login("shop", "rw")
     team.kubectl("annotate", "postgresdatabase/shop", "freehold.dev/rotate-passwords=please")
-    team.demo.wait_for(
-        lambda: WRONG_PASSWORD in team.demo.sql_error(old), TIMEOUT_SECONDS, "the old password to be rejected"
-    )
+    team.demo.wait_for(lambda: WRONG_PASSWORD in team.demo.sql_error(old), "the old password to be rejected")
     assert team.has_test_data("shop")
 
 
@@ -134,7 +130,7 @@ def test_rotation_that_terminates_sessions_restores_the_login(team: PostgresTena
     team.wait_ready(database)
     old, path = team.login("leaked", "rw"), ".status.databases[0].passwordVersions.leaked_rw"
     team.kubectl("annotate", database, "freehold.dev/rotate-passwords=now")
-    team.demo.wait_for(lambda: team.login("leaked", "rw") != old, TIMEOUT_SECONDS, "a new password")
+    team.demo.wait_for(lambda: team.login("leaked", "rw") != old, "a new password")
     team.wait_for_field(database, path, team.get("secret/leaked-leaked-password.rw")["metadata"]["resourceVersion"])
     team.wait_ready(database)
     assert team.query(team.login("leaked", "rw"), "SELECT current_user") == "leaked_rw"
@@ -166,6 +162,6 @@ def test_blocked_major_upgrade_does_not_block_other_changes(team: PostgresTenant
     database = team.apply_database("meanwhile", "aging")
     team.wait_ready(database)
     login = team.login("meanwhile", "rw")
-    team.demo.wait_for(lambda: team.query(login, "SHOW work_mem") == "9MB", TIMEOUT_SECONDS, "the parameter to be set")
+    team.demo.wait_for(lambda: team.query(login, "SHOW work_mem") == "9MB", "the parameter to be set")
     assert team.get("clusters.postgresql.cnpg.io/aging")["spec"]["imageName"].endswith(":17")
     team.delete(database, cluster)

@@ -10,8 +10,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from freehold_devstack.demo.base import SYSTEM_NAMESPACE
-from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, WRONG_PASSWORD, PostgresDemo
-from tests.harness.processes.postgres_tenant import PostgresTenant
+from freehold_devstack.demo.postgres.environment import WRONG_PASSWORD, PostgresDemo
+from tests.harness.processes.postgres_tenant import TIMEOUT_SECONDS, PostgresTenant
 from tests.reliability.chaos_postgres import crashing_controller
 
 CONTROLLER = "deployment/freehold-postgres"
@@ -25,7 +25,7 @@ def scaled_to_zero(demo: PostgresDemo, namespace: str, name: str) -> Iterator[No
     replicas = tenant.get(deployment)["spec"]["replicas"]
     tenant.kubectl("scale", deployment, "--replicas=0")
     try:
-        demo.wait_for(lambda: name not in tenant.kubectl("get", "pods"), TIMEOUT_SECONDS, f"{name} to exit")
+        demo.wait_for(lambda: name not in tenant.kubectl("get", "pods"), f"{name} to exit")
         yield
     finally:
         tenant.kubectl("scale", deployment, f"--replicas={replicas}")
@@ -123,7 +123,5 @@ def test_restore_credential_reset_create_and_delete_survive_kill_after_each_writ
         team.delete(database)
         assert demo.sql(superuser, names) == demo.sql(team.superuser("main"), names)
         team.delete(cluster)
-        demo.wait_for(
-            lambda: set(team.kubectl(*objects).split()) <= before, TIMEOUT_SECONDS, "all objects to be deleted"
-        )
+        demo.wait_for(lambda: set(team.kubectl(*objects).split()) <= before, "all objects to be deleted")
     assert {"SQL", "POST Secret", "POST Cluster", "POST Database", "DELETE Database", "DELETE Claim"} <= set(kills)

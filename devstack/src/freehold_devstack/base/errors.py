@@ -31,7 +31,7 @@ class DownloadError(DevstackError):
 
 
 class StartError(DevstackError):
-    """A component exited or did not become ready in time."""
+    """A component exited or did not become ready, or a wait failed."""
 
 
 class NotRunningError(DevstackError):
@@ -67,3 +67,8 @@ def exit_on_error() -> Iterator[None]:
 def tail(log: Path, lines: int = 15) -> str:
     """Return the last lines of a log, or "" if it does not exist."""
     return "\n".join(log.read_text(errors="replace").splitlines()[-lines:]) if log.exists() else ""
+
+
+def log_excerpt(log: Path) -> str:
+    """Return the path and the last lines of a component's log, as the remedy of an error."""
+    return f"its log ({log}) ends with:\n{tail(log)}"

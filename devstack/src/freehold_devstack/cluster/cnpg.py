@@ -14,13 +14,10 @@ from typing import Any
 
 import yaml
 
-from freehold_devstack.base.errors import tail
 from freehold_devstack.base.ports import free_ports
-from freehold_devstack.base.processes import wait_until
 from freehold_devstack.build.gomodule import MODULES_DIR, GoModule
 from freehold_devstack.cluster.instance import Instance
 from freehold_devstack.cluster.state import Component
-from freehold_devstack.cluster.supervisor import START_SECONDS
 from freehold_devstack.pki import LocalCA
 
 MODULE = GoModule(MODULES_DIR / "cnpg", "CloudNativePG", "github.com/cloudnative-pg/cloudnative-pg", ("tool",))
@@ -112,7 +109,7 @@ def run_without_nodes(instance: Instance) -> None:
         probe = ("create", "--dry-run=server", "--validate=false", "--filename=-")
         return instance.kubectl(*probe, input=json.dumps(_PROBE), check=False).returncode == 0
 
-    wait_until(admits, START_SECONDS, "CloudNativePG to admit a Cluster", lambda: tail(instance.state.log(COMPONENT)))
+    instance.wait_for(admits, "CloudNativePG to admit a Cluster", COMPONENT)
 
 
 def _install(instance: Instance, operator: CnpgBuild, url: str, ca: bytes) -> None:

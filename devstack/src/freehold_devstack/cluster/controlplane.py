@@ -7,13 +7,12 @@ from types import TracebackType
 from typing import ClassVar, Self
 
 from freehold_devstack.base import cache, progress
-from freehold_devstack.base.errors import AlreadyRunningError, StartError, tail
+from freehold_devstack.base.errors import AlreadyRunningError, StartError
 from freehold_devstack.base.prerequisites import Tier
-from freehold_devstack.base.processes import wait_until
 from freehold_devstack.build import conda, programs
 from freehold_devstack.cluster.api import ApiError
 from freehold_devstack.cluster.instance import Instance, list_instances
-from freehold_devstack.cluster.supervisor import FAILED, READY, START_SECONDS, InstanceConfig
+from freehold_devstack.cluster.supervisor import FAILED, READY, InstanceConfig
 
 
 def prebuilt_binaries() -> programs.Binaries:
@@ -88,9 +87,7 @@ class ControlPlane(Instance):
                 if not self.running:
                     self._launch(config, on_recorded=lock.close)
                     return True
-            wait_until(
-                lambda: self.ready or not self.running, 5 * START_SECONDS, f"another process to start {self.name}"
-            )
+            self.wait_for(lambda: self.ready or not self.running, f"another process to start {self.name}")
         return False
 
     def stop_apiserver(self) -> None:
@@ -108,7 +105,7 @@ class ControlPlane(Instance):
                 return False
             return True
 
-        wait_until(ready, START_SECONDS, "the API server to be ready", lambda: tail(self.state.log("kube-apiserver")))
+        self.wait_for(ready, "the API server to be ready", "kube-apiserver")
 
     def _install(self) -> programs.Binaries:
         return programs.ensure() if self._from_source else prebuilt_binaries()

@@ -6,17 +6,18 @@ import re
 import secrets
 import signal
 import subprocess
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 
 from freehold_devstack import pki
 from freehold_devstack.base import cache
-from freehold_devstack.base.errors import COMMAND, DevstackError, NotRunningError, tail
+from freehold_devstack.base.errors import COMMAND, DevstackError, NotRunningError, log_excerpt
 from freehold_devstack.base.prerequisites import Tier
-from freehold_devstack.base.processes import DIE_WITH_PARENT, GO_RUNTIME_ENV, wait_until
+from freehold_devstack.base.processes import DIE_WITH_PARENT, GO_RUNTIME_ENV
+from freehold_devstack.base.waiting import wait_with_progress
 from freehold_devstack.build.programs import Binaries
 from freehold_devstack.cluster import state
 from freehold_devstack.cluster.api import ApiClient
@@ -170,11 +171,24 @@ class Instance:
         """API client with administrator rights."""
         return ApiClient.connect(self.server, self.ca.parent)
 
+    def wait_for(self, condition: Callable[[], bool], description: str, component: str | None = None) -> None:
+        """Poll until a condition holds, as long as the instance makes progress.
+
+        Args:
+            description: Completes "waiting for ...".
+            component: The component whose log the error shows.
+
+        Raises:
+            StartError: The instance stopped making progress.
+        """
+        remedy = partial(log_excerpt, self.state.log(component)) if component else None
+        wait_with_progress(self.state.directory, condition, description, remedy)
+
     def wait_for_crds(self) -> None:
         """Wait until all CRDs are established. `kubectl wait` would fail on a CRD that has no conditions yet.
 
         Raises:
-            StartError: The wait timed out.
+            StartError: The instance stopped making progress.
         """
 
         def established() -> bool:
@@ -185,7 +199,7 @@ class Instance:
                 for each in conditions
             )
 
-        wait_until(established, 120, "all CustomResourceDefinitions to be established")
+        self.wait_for(established, "all CustomResourceDefinitions to be established")
 
     def helm(self, *arguments: str, check: bool = True) -> subprocess.CompletedProcess[str]:
         """Run helm as administrator; see `kubectl`."""
@@ -217,11 +231,10 @@ class Instance:
         """
         self.state.save_component(component)
         self.record.supervisor.signal(signal.SIGHUP)
-        wait_until(
+        self.wait_for(
             lambda: (self.state.process(component.name) is not None) is component.wanted,
-            10,
             f"{component.name} to {'start' if component.wanted else 'stop'}",
-            lambda: tail(self.state.log("supervisor")),
+            "supervisor",
         )
 
     def stop_component(self, name: str) -> None:

@@ -18,7 +18,7 @@ import yaml
 
 from freehold_devstack.base import cgroups
 from freehold_devstack.base.prerequisites import SYSTEM_PATH, overlays
-from freehold_devstack.base.processes import wait_until
+from freehold_devstack.base.waiting import wait_with_progress
 
 CLONE_NEWNET = 0x40000000
 """The flag for a network namespace in unshare(2) and setns(2)."""
@@ -164,7 +164,7 @@ def run(node: NodeConfig) -> None:
         path.write_text(text)
     environment = os.environ | {"PATH": SYSTEM_PATH, "TMPDIR": "/run/tmp"}
     containerd = _start("containerd", ("containerd", "--config", f"{NODE_DIR}/containerd.toml"), environment)
-    wait_until(CONTAINERD_SOCKET.exists, 30, "containerd to listen")
+    wait_with_progress(Path(node.directory).parent, CONTAINERD_SOCKET.exists, "containerd to listen")
     kubelet = (
         f"{BINARIES}/bin/kubelet",
         f"--config={NODE_DIR}/kubelet.yaml",

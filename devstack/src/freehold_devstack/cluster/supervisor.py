@@ -27,11 +27,12 @@ from typing import NoReturn
 
 from freehold_devstack import pki
 from freehold_devstack.base import cgroups, tunnel
-from freehold_devstack.base.errors import DevstackError, StartError, tail
+from freehold_devstack.base.errors import DevstackError, StartError, log_excerpt, tail
 from freehold_devstack.base.ports import VARIABLE as PORTS_VARIABLE
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.prerequisites import SYSTEM_PATH, Tier
-from freehold_devstack.base.processes import DIE_WITH_PARENT, GO_RUNTIME_ENV, ProcessId, wait_until
+from freehold_devstack.base.processes import DIE_WITH_PARENT, GO_RUNTIME_ENV, ProcessId
+from freehold_devstack.base.waiting import wait_with_progress
 from freehold_devstack.build.programs import Binaries
 from freehold_devstack.cluster import kubernetes
 from freehold_devstack.cluster.kubernetes import LOOPBACK, ControlPlaneLayout, ControlPlanePorts
@@ -43,9 +44,6 @@ READY = "ready"
 
 FAILED = "failed"
 """The line that a supervisor prints before an error message."""
-
-START_SECONDS = 120.0
-"""Seconds that each component may take to become ready."""
 
 
 @dataclass(frozen=True)
@@ -97,7 +95,7 @@ class Supervisor:
         """Start all components.
 
         Raises:
-            StartError: A component did not become ready in time.
+            StartError: A component did not become ready.
         """
         self._state.create()
         record = InstanceRecord(
@@ -282,7 +280,7 @@ class Supervisor:
                     raise exit_error(component, code, self._state.log(component))
             return condition()
 
-        wait_until(check, START_SECONDS, f"{name} to be ready", lambda: f"its log ({log}) ends with:\n{tail(log)}")
+        wait_with_progress(self._state.directory, check, f"{name} to be ready", partial(log_excerpt, log))
 
     def _kubectl(self, *arguments: str, manifest: object = None) -> None:
         result = self._try_kubectl(*arguments, manifest=manifest)
@@ -307,7 +305,7 @@ def exit_error(component: str, code: int, log: Path) -> StartError:
             f"{component} cannot listen on port {port_conflict[1]}: the port is in use",
             f"run this again to use other ports, or set {PORTS_VARIABLE} to a free range such as 33000-33999",
         )
-    return StartError(f"{component} exited with code {code}", f"its log ({log}) ends with:\n{tail(log)}")
+    return StartError(f"{component} exited with code {code}", log_excerpt(log))
 
 
 def create_hub() -> None:
@@ -328,7 +326,7 @@ def responds_ok(url: str, tls_context: ssl.SSLContext) -> bool:
         urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls_context)
     )
     try:
-        with direct.open(url, timeout=5):
+        with direct.open(url, timeout=60):
             return True
     except (urllib.error.URLError, OSError):
         return False

@@ -11,8 +11,6 @@ from typing import Self
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
-from freehold_devstack.base.errors import tail
-from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.cluster import Cluster
 from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.cluster.state import Component
@@ -30,8 +28,6 @@ USER = "FREEHOLD"
 
 WRITE_KEYWORDS = frozenset({"CREATE", "ALTER", "DROP", "UNDROP", "GRANT", "REVOKE"})
 """Leading keywords of statements that change the account."""
-
-START_SECONDS = 60.0
 
 
 def ready_file(instance: Path) -> Path:
@@ -116,8 +112,7 @@ class DemoAccount:
             f"--ready-file={ready}",
         )
         cluster.supervise(Component(NAME, command))
-        log = cluster.state.log(NAME)
-        wait_until(ready.exists, START_SECONDS, "the Snowflake emulator to be ready", lambda: tail(log))
+        cluster.wait_for(ready.exists, "the Snowflake emulator to be ready", NAME)
         private_key = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
         return cls(cluster, private_key, ControlClient.read(ready))
 

@@ -6,15 +6,16 @@ import shutil
 import subprocess
 import tempfile
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Generic, Self
 
 from typing_extensions import TypeVar
 
-from freehold_devstack.base.errors import DevstackError, StartError
-from freehold_devstack.base.processes import GO_RUNTIME_ENV, wait_until
+from freehold_devstack.base.errors import DevstackError
+from freehold_devstack.base.processes import GO_RUNTIME_ENV
+from freehold_devstack.base.waiting import wait_with_progress
 from freehold_devstack.cluster.cluster import Cluster
 from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.cluster.kubernetes import RELEASE_NAMESPACE
@@ -25,8 +26,8 @@ REPOSITORY = Path(__file__).parents[4]
 SYSTEM_NAMESPACE = RELEASE_NAMESPACE
 """The namespace that Freehold is installed in."""
 
-COMMAND_SECONDS = 360.0
-"""Timeout of each command in a demo."""
+LONG_TIMEOUT = "--timeout=24h"
+"""Replaces the default timeouts of `kubectl wait` and helm. The demo ends a command when there is no progress."""
 
 DIAGNOSTICS: dict[str, tuple[str, ...]] = {
     "resources.yaml": ("get", "freehold", "--all-namespaces", "--output=yaml"),
@@ -89,19 +90,54 @@ class BaseDemo(Generic[Tier_co]):
 
         Raises:
             ExpectationError: The exit code differs.
+            StartError: The cluster stopped making progress.
         """
         self.screen.command(line)
+        return self._report(line, self._execute(line), exit_code, max_lines)
+
+    def apply_denied(self, manifest: str, *, dry_run: bool = False) -> str:
+        """Apply a manifest that the webhook must deny, print the command with the denial, and return the denial.
+
+        Kubernetes admits a resource if the webhook takes too long. Such a resource is deleted and applied again.
+
+        Raises:
+            ExpectationError: kubectl failed with another exit code than 1.
+            StartError: The cluster stopped making progress without a denial.
+        """
+        line = f"kubectl apply -f {manifest}" + (" --dry-run=server" if dry_run else "")
+        self.screen.command(line)
+        results = []
+
+        def denied() -> bool:
+            results.append(self._execute(line))
+            if results[-1].returncode == 0 and not dry_run:
+                self._execute(f"kubectl delete -f {manifest}")
+            return results[-1].returncode != 0
+
+        self.wait_for(denied, f"the webhook to deny {manifest}")
+        return self._report(line, results[-1], 1, None)
+
+    def _execute(self, line: str) -> subprocess.CompletedProcess[str]:
         program, *arguments = shlex.split(line)
-        result = subprocess.run(
-            self.cluster.command(self.cluster.binaries.path(program), *arguments),
-            cwd=self.folder,
-            env=GO_RUNTIME_ENV | self.cluster.process_environment,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-            timeout=COMMAND_SECONDS,
-            check=False,
-        )
+        with tempfile.TemporaryFile("w+") as output:
+            process = subprocess.Popen(
+                self.cluster.command(self.cluster.binaries.path(program), *arguments),
+                cwd=self.folder,
+                env=GO_RUNTIME_ENV | self.cluster.process_environment,
+                stdout=output,
+                stderr=subprocess.STDOUT,
+            )
+            try:
+                self.wait_for(lambda: process.poll() is not None, f"`{line}` to finish")
+            finally:
+                process.kill()
+                process.wait()
+            output.seek(0)
+            return subprocess.CompletedProcess(line, process.returncode, output.read())
+
+    def _report(
+        self, line: str, result: subprocess.CompletedProcess[str], exit_code: int, max_lines: int | None
+    ) -> str:
         self.screen.output(result.stdout, max_lines if result.returncode == 0 else None)
         if exit_code:
             self.screen.explain(f"exit code {result.returncode}")
@@ -117,12 +153,9 @@ class BaseDemo(Generic[Tier_co]):
         if not condition:
             raise ExpectationError(expectation)
 
-    def wait_for(self, condition: Callable[[], bool], seconds: float, expectation: str) -> None:
-        """Wait for a condition, and raise `ExpectationError` on timeout."""
-        try:
-            wait_until(condition, seconds, expectation)
-        except StartError:
-            raise ExpectationError(f"{expectation}, within {seconds:.0f} s") from None
+    def wait_for(self, condition: Callable[[], bool], description: str) -> None:
+        """Poll until a condition holds. Raise `StartError` if the cluster stops making progress."""
+        wait_with_progress(self.cluster.state.directory, condition, description, lambda: "see the output above")
 
     def save_diagnostics(self) -> Path:
         """Save logs, events and resources to a temporary folder that outlives the cluster, and return it."""
@@ -139,17 +172,17 @@ def start_cluster(cluster: ControlPlane, *, keep: bool) -> Iterator[Path]:
     """Start a cluster, and yield the demo's folder. The cluster is stopped on exit.
 
     Args:
-        keep: Leave the cluster running if the body succeeds.
+        keep: Leave the cluster running instead, also if the body fails.
 
     Raises:
         DevstackError: The cluster did not start.
     """
     cluster.start()
-    with ExitStack() as cleanup:
-        cleanup.callback(cluster.stop)
+    try:
         folder = cluster.state.directory / "demo"
         folder.mkdir()
         (folder / "charts").symlink_to(REPOSITORY / "charts")
         yield folder
-        if keep:
-            cleanup.pop_all()
+    finally:
+        if not keep:
+            cluster.stop()

@@ -1,16 +1,19 @@
-"""Command-line runner of the demos. With KEEP=1 it skips the cleanup steps and leaves everything running."""
+"""Command-line runner of the demos. KEEP=1 skips the cleanup and leaves everything running, also after a failure."""
 
 import os
 import shlex
 import signal
+import subprocess
 import sys
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
+from pathlib import Path
 from typing import TypeVar
 
 from freehold_devstack.base import cache
-from freehold_devstack.base.errors import COMMAND, DevstackError
+from freehold_devstack.base.errors import COMMAND, AlreadyRunningError, DevstackError
 from freehold_devstack.cluster.controlplane import ControlPlane
+from freehold_devstack.cluster.instance import Instance
 from freehold_devstack.demo.base import BaseDemo
 from freehold_devstack.demo.screen import Screen
 
@@ -26,7 +29,7 @@ def run_demo(
     cleanup_steps: Sequence[Callable[[S], None]],
     keep_steps: Sequence[Callable[[S], None]] = (),
 ) -> None:
-    """Run the steps of a demo. If one fails, stop everything and exit with code 1.
+    """Run the steps of a demo. If one fails, exit with code 1.
 
     Args:
         start: Starts the demo, given the screen, the instance's name and `keep`.
@@ -43,15 +46,25 @@ def run_demo(
             for step in steps:
                 demo.run_step(step)
             screen.summary()
-    except DevstackError as error:
+    except AlreadyRunningError as error:
+        keep = False  # the running demo belongs to another run
+        screen.failure(error)
+        sys.exit(1)
+    except (DevstackError, subprocess.CalledProcessError, ConnectionError) as error:
         screen.failure(error)
         sys.exit(1)
     except KeyboardInterrupt:
         sys.exit(130)
-    if keep:
-        screen.explain(f"The demo keeps running until `make demo-down`. Its manifests are in {demo.folder}.")
-        screen.explain("Open a shell in which kubectl, helm and freehold use the demo:\n")
-        screen.console.print(_shell_command(), markup=False, style="bold cyan")
+    finally:
+        if keep and (instance := Instance(NAME)).running:
+            _explain_kept_demo(screen, instance.state.directory)
+
+
+def _explain_kept_demo(screen: Screen, folder: Path) -> None:
+    screen.explain("The demo keeps running until `make demo-down`.")
+    screen.explain(f"Its manifests are in {folder / 'demo'}, and its logs in {folder / 'logs'}.")
+    screen.explain("Open a shell in which kubectl, helm and freehold use the demo:\n")
+    screen.console.print(_shell_command(), markup=False, style="bold cyan")
 
 
 def _shell_command() -> str:

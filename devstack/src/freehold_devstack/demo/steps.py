@@ -6,7 +6,7 @@ from typing import Any
 
 from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.demo.account import USER, allowed_host
-from freehold_devstack.demo.base import SYSTEM_NAMESPACE
+from freehold_devstack.demo.base import LONG_TIMEOUT, SYSTEM_NAMESPACE
 from freehold_devstack.demo.environment import SnowflakeDemo
 
 AnyDemo = SnowflakeDemo[ControlPlane]
@@ -26,8 +26,9 @@ RESOURCES = "warehouse/loading database/sales schema/sales-raw"
 def install(demo: AnyDemo) -> None:
     """Install Freehold with Helm"""
     command = (
-        f"helm install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait --hide-notes"
-        f" --set image.registry=registry.example --set 'allowedHosts={{{allowed_host(demo.account.control)}}}'"
+        f"helm install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait {LONG_TIMEOUT}"
+        " --hide-notes --set image.registry=registry.example"
+        f" --set 'allowedHosts={{{allowed_host(demo.account.control)}}}'"
     )
     if demo.cluster.binaries.has_cert_manager:
         demo.screen.explain("cert-manager is already running. Freehold may log in to the emulator only:")
@@ -39,9 +40,7 @@ def install(demo: AnyDemo) -> None:
         )
         demo.run(f"{command} --set certificates.mode=selfManaged")
         demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
-    pods = demo.kubectl_json("get", "pods", f"--namespace={SYSTEM_NAMESPACE}")["items"]
-    demo.expect(len(pods) == 4, "two pods of the webhook, and one of each controller")
-    demo.expect(all(_is_ready(pod) for pod in pods), "all pods ready")
+    demo.wait_for(lambda: _readiness(demo) == [True] * 4, "two ready pods of the webhook, and one of each controller")
     bundle = demo.kubectl_json("get", "validatingwebhookconfiguration", "freehold")["webhooks"][0]["clientConfig"]
     demo.expect("caBundle" in bundle, "a CA bundle in the webhook configuration")
 
@@ -51,12 +50,12 @@ def declare(demo: AnyDemo) -> None:
     demo.screen.explain("The platform team shares the account:")
     demo.run(f"kubectl create secret generic snowflake --namespace {SYSTEM_NAMESPACE} --from-file=private_key.pem")
     demo.run("kubectl apply -f providerconfig.yaml")
-    demo.run(f"kubectl wait providerconfig/default --namespace {SYSTEM_NAMESPACE} --for=condition=Ready --timeout=60s")
+    demo.run(f"kubectl wait providerconfig/default --namespace {SYSTEM_NAMESPACE} --for=condition=Ready {LONG_TIMEOUT}")
     demo.run(f"kubectl get providerconfigs --namespace {SYSTEM_NAMESPACE}")
     demo.screen.explain("Team A declares its resources:")
     demo.run("kubectl create namespace team-a")
     demo.run("kubectl apply -f team-a.yaml")
-    demo.run(f"kubectl wait {RESOURCES} --namespace team-a --for=condition=Ready --timeout=60s")
+    demo.run(f"kubectl wait {RESOURCES} --namespace team-a --for=condition=Ready {LONG_TIMEOUT}")
     demo.run("kubectl get snowflake --namespace team-a")
     demo.run("kubectl get claims")
 
@@ -74,14 +73,14 @@ def reject_second_owner(demo: AnyDemo) -> None:
     """Reject a second owner at kubectl apply"""
     demo.run("kubectl create namespace team-b")
     demo.screen.explain("Team B declares the same database. The denial does not reveal team A's resource:")
-    for dry_run in (" --dry-run=server", ""):
-        denial = demo.run(f"kubectl apply -f second-owner.yaml{dry_run}", exit_code=1)
+    for dry_run in (True, False):
+        denial = demo.apply_denied("second-owner.yaml", dry_run=dry_run)
         demo.expect('"SALES"' in denial and "Database" in denial, "the owner's kind and the object's name")
         demo.expect("is owned by" in denial, "a conflict, and not a denial by an allow-list")
         demo.expect("team-a" not in denial, "nothing about resources of another namespace")
     demo.screen.explain("Within team A, the denial names the owner:")
-    for dry_run in (" --dry-run=server", ""):
-        denial = demo.run(f"kubectl apply -f same-team.yaml{dry_run}", exit_code=1)
+    for dry_run in (True, False):
+        denial = demo.apply_denied("same-team.yaml", dry_run=dry_run)
         demo.expect("team-a/sales" in denial, "the owner's name")
     demo.run("kubectl get databases --all-namespaces")
 
@@ -89,13 +88,15 @@ def reject_second_owner(demo: AnyDemo) -> None:
 def allow_second_team(demo: AnyDemo) -> None:
     """Let the owner decide what another team may do"""
     demo.screen.explain("Team B declares a schema in team A's database:")
-    denial = demo.run("kubectl apply -f forecasts.yaml", exit_code=1)
+    denial = demo.apply_denied("forecasts.yaml")
     demo.expect("spec.access does not allow createIn" in denial, "a denial by the owner")
     demo.screen.explain("Team A allows that, and nothing else:")
     access = json.dumps({"spec": {"access": [{"namespaces": ["team-b"], "verbs": ["createIn"]}]}})
     demo.run(f"kubectl patch database/sales --namespace team-a --type=merge --patch='{access}'")
+    dry_run = ("apply", f"--filename={demo.folder}/forecasts.yaml", "--dry-run=server")
+    demo.wait_for(lambda: demo.cluster.kubectl(*dry_run, check=False).returncode == 0, "the webhook to see the change")
     demo.run("kubectl apply -f forecasts.yaml")
-    demo.run("kubectl wait schema/forecasts --namespace team-b --for=condition=Ready --timeout=60s")
+    demo.run(f"kubectl wait schema/forecasts --namespace team-b --for=condition=Ready {LONG_TIMEOUT}")
 
 
 def keep_unmanaged_database(demo: AnyDemo) -> None:
@@ -103,7 +104,7 @@ def keep_unmanaged_database(demo: AnyDemo) -> None:
     before = len(demo.account.statements())
     demo.run("kubectl apply -f legacy.yaml")
     already_exists = "--for=jsonpath='{.status.conditions[?(@.type==\"Ready\")].reason}'=ResourceAlreadyExists"
-    demo.run(f"kubectl wait database/legacy --namespace team-b {already_exists} --timeout=60s")
+    demo.run(f"kubectl wait database/legacy --namespace team-b {already_exists} {LONG_TIMEOUT}")
     demo.run("kubectl get database/legacy --namespace team-b")
     _show_events(demo, "team-b", "database/legacy", "ResourceAlreadyExists")
     demo.screen.explain("Snowflake rejected the CREATE, and Freehold changed nothing:")
@@ -120,7 +121,6 @@ def correct_drift(demo: AnyDemo) -> None:
     demo.run("kubectl annotate warehouse/loading --namespace team-a freehold.dev/reconcile-now=please")
     demo.wait_for(
         lambda: any(each.user == USER and each.is_write for each in demo.account.statements(before)),
-        30,
         "Freehold to correct the drift",
     )
     changes = _show_changes(demo, before)
@@ -131,10 +131,9 @@ def correct_drift(demo: AnyDemo) -> None:
 def scale(demo: AnyDemo) -> None:
     """Scale a controller"""
     demo.run(f"kubectl scale deployment/freehold-schema --namespace {SYSTEM_NAMESPACE} --replicas=3")
-    demo.run(f"kubectl rollout status deployment/freehold-schema --namespace {SYSTEM_NAMESPACE} --timeout=60s")
+    demo.run(f"kubectl rollout status deployment/freehold-schema --namespace {SYSTEM_NAMESPACE}")
     demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE} --selector {SCHEMA_PODS}")
-    pods = demo.kubectl_json("get", "pods", f"--namespace={SYSTEM_NAMESPACE}", f"--selector={SCHEMA_PODS}")["items"]
-    demo.expect(len(pods) == 3 and all(_is_ready(pod) for pod in pods), "three pods ready")
+    demo.wait_for(lambda: _readiness(demo, SCHEMA_PODS) == [True] * 3, "three ready pods")
     demo.screen.explain(f"All replicas are active. They share {SHARDS} shards:")
     _wait_for_rebalance(demo, 3)
     demo.screen.explain("When one replica stops, the others take over its shards:")
@@ -145,7 +144,7 @@ def scale(demo: AnyDemo) -> None:
 def delete(demo: AnyDemo) -> None:
     """Delete the resources, which drops only the owned objects"""
     before = len(demo.account.statements())
-    demo.run("kubectl delete -f team-a.yaml -f forecasts.yaml -f legacy.yaml --timeout=60s")
+    demo.run("kubectl delete -f team-a.yaml -f forecasts.yaml -f legacy.yaml")
     drops = _show_changes(demo, before)
     created = ('DATABASE "SALES"', 'SCHEMA "SALES"."FORECASTS"', 'SCHEMA "SALES"."RAW"', 'WAREHOUSE "LOADING"')
     demo.expect(sorted(drops) == [f"DROP {each}" for each in created], "a DROP of each created object, and no other")
@@ -159,11 +158,9 @@ def delete(demo: AnyDemo) -> None:
 
 def uninstall(demo: AnyDemo) -> None:
     """Uninstall"""
-    demo.run("kubectl delete -f providerconfig.yaml --timeout=60s")
+    demo.run("kubectl delete -f providerconfig.yaml")
     demo.run(f"helm uninstall freehold --namespace {SYSTEM_NAMESPACE}", max_lines=3)
-    demo.wait_for(
-        lambda: not demo.kubectl_json("get", "pods", f"--namespace={SYSTEM_NAMESPACE}")["items"], 120, "no pod left"
-    )
+    demo.wait_for(lambda: not _readiness(demo), "the pods to be deleted")
     demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
     demo.screen.explain("The CRDs stay, so that uninstalling the chart deletes no resource:")
     demo.run("kubectl get crd/databases.snowflake.freehold.dev crd/claims.freehold.dev")
@@ -173,7 +170,7 @@ def uninstall(demo: AnyDemo) -> None:
 def prepare_quick_start(demo: AnyDemo) -> None:
     """Prepare the namespace data for the quick start"""
     demo.run("kubectl apply -f quickstart.yaml")
-    demo.run("kubectl wait providerconfig/default --namespace data --for=condition=Ready --timeout=60s")
+    demo.run(f"kubectl wait providerconfig/default --namespace data --for=condition=Ready {LONG_TIMEOUT}")
     demo.run("kubectl config set-context --current --namespace data")
     demo.screen.explain("Continue with docs/quickstart.md.")
 
@@ -190,33 +187,36 @@ def _show_changes(demo: AnyDemo, since: int) -> list[str]:
 
 def _show_events(demo: AnyDemo, namespace: str, resource: str, reason: str) -> None:
     """Print the Events of a resource once one has the reason. Events are recorded in the background."""
-    selector = f"--field-selector=reason={reason}"
-    demo.wait_for(
-        lambda: bool(demo.kubectl_json("get", "events", f"--namespace={namespace}", selector)["items"]),
-        30,
-        f"the Event {reason}",
-    )
+    path = f"/api/v1/namespaces/{namespace}/events"
+    demo.wait_for(lambda: bool(demo.cluster.api.items(path, fieldSelector=f"reason={reason}")), f"the Event {reason}")
     demo.run(f"kubectl events --namespace {namespace} --for {resource}")
 
 
 def _wait_for_rebalance(demo: AnyDemo, pods: int) -> None:
     """Wait until the shards are balanced over `pods` schema controller pods, and print their shares."""
+    path = demo.cluster.api.path("coordination.k8s.io/v1", "Lease", SYSTEM_NAMESPACE, "freehold-schema")
     shares: dict[str, int] = {}
 
     def is_balanced() -> bool:
         nonlocal shares
-        lease = demo.kubectl_json("get", "lease/freehold-schema", f"--namespace={SYSTEM_NAMESPACE}")
+        lease = demo.cluster.api.request("GET", path).json()
         replicas = json.loads(lease["metadata"]["annotations"]["freehold.dev/assignment"])["members"]
         shares = {replica.partition("_")[0]: len(shards) for replica, shards in replicas.items()}
         return len(shares) == pods and sum(shares.values()) == SHARDS and min(shares.values()) == SHARDS // pods
 
-    demo.wait_for(is_balanced, 60, f"{pods} pods to divide the shards")
+    demo.wait_for(is_balanced, f"{pods} pods to divide the shards")
     for pod, share in shares.items():
         demo.screen.output(f"{pod} holds {share}")
 
 
+def _readiness(demo: AnyDemo, selector: str = "") -> list[bool]:
+    """Return for each of Freehold's pods with the labels whether it is ready."""
+    pods = demo.cluster.api.items(f"/api/v1/namespaces/{SYSTEM_NAMESPACE}/pods", labelSelector=selector)
+    return [_is_ready(pod) for pod in pods]
+
+
 def _is_ready(pod: dict[str, Any]) -> bool:
-    return any(each["type"] == "Ready" and each["status"] == "True" for each in pod["status"]["conditions"])
+    return any(each["type"] == "Ready" and each["status"] == "True" for each in pod["status"].get("conditions", ()))
 
 
 STEPS: tuple[Step, ...] = (

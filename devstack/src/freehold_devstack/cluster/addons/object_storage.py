@@ -5,13 +5,10 @@ from http import HTTPStatus
 
 import urllib3
 
-from freehold_devstack.base.errors import tail
-from freehold_devstack.base.processes import wait_until
 from freehold_devstack.build import conda
 from freehold_devstack.cluster.cluster import Cluster
 from freehold_devstack.cluster.node import HUB_ADDRESS
 from freehold_devstack.cluster.state import Component
-from freehold_devstack.cluster.supervisor import START_SECONDS
 
 COMPONENT = "seaweedfs"
 """Name of the server among an instance's components."""
@@ -55,7 +52,7 @@ def start(cluster: Cluster) -> None:
         except urllib3.exceptions.HTTPError:
             return False
 
-    wait_until(create_bucket, START_SECONDS, "SeaweedFS to start", lambda: tail(cluster.state.log(COMPONENT)))
+    cluster.wait_for(create_bucket, "SeaweedFS to start", COMPONENT)
 
 
 def list_objects(cluster: Cluster, folder: str) -> dict[str, str]:

@@ -4,8 +4,8 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from freehold_devstack.cluster.addons import object_storage
-from freehold_devstack.demo.base import SYSTEM_NAMESPACE
-from freehold_devstack.demo.postgres.environment import TIMEOUT_SECONDS, WRONG_PASSWORD, PostgresDemo
+from freehold_devstack.demo.base import LONG_TIMEOUT, SYSTEM_NAMESPACE
+from freehold_devstack.demo.postgres.environment import WRONG_PASSWORD, PostgresDemo
 
 Step = Callable[[PostgresDemo], None]
 
@@ -26,13 +26,13 @@ BLOCKED_QUERIES_SQL = (
 def install_cloudnativepg(demo: PostgresDemo) -> None:
     """Install CloudNativePG from its release manifest"""
     demo.run("kubectl apply --server-side -f cnpg.yaml")
-    demo.run(f"kubectl rollout status {OPERATOR} --timeout={TIMEOUT_SECONDS}s")
+    demo.run(f"kubectl rollout status {OPERATOR}")
 
 
 def install_backup_plugin(demo: PostgresDemo) -> None:
     """Install CloudNativePG's Barman Cloud plugin"""
     demo.run("kubectl apply --server-side -f barman-cloud.yaml", max_lines=3)
-    demo.run(f"kubectl rollout status deployment/barman-cloud --namespace cnpg-system --timeout={TIMEOUT_SECONDS}s")
+    demo.run("kubectl rollout status deployment/barman-cloud --namespace cnpg-system")
 
 
 def install(demo: PostgresDemo) -> None:
@@ -41,8 +41,9 @@ def install(demo: PostgresDemo) -> None:
     demo.run("kubectl create namespace data")
     demo.run("kubectl create namespace shop")
     demo.run(
-        f"helm install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait --hide-notes"
-        " --set image.registry=registry.example --set postgres.enabled=true,account.replicas=0,schema.replicas=0"
+        f"helm install freehold charts/freehold --namespace {SYSTEM_NAMESPACE} --create-namespace --wait {LONG_TIMEOUT}"
+        " --hide-notes --set image.registry=registry.example"
+        " --set postgres.enabled=true,account.replicas=0,schema.replicas=0"
         " --set 'postgres.namespaces={data,shop}'"
     )
     demo.run(f"kubectl get pods --namespace {SYSTEM_NAMESPACE}")
@@ -71,7 +72,7 @@ def reject_second_owner(demo: PostgresDemo) -> None:
     """Reject a second owner at kubectl apply"""
     demo.run("kubectl create namespace billing")
     demo.screen.explain("The billing team declares a role that the shop team owns, which would expose the shop's data:")
-    error = demo.run("kubectl apply -f second-owner.yaml", exit_code=1)
+    error = demo.apply_denied("second-owner.yaml")
     demo.expect('"catalog_rw"' in error and "PostgresDatabase" in error, "the role's name and the owner's kind")
     demo.expect("shop" not in error, "nothing about resources of another namespace")
 
@@ -97,12 +98,13 @@ def correct_drift(demo: PostgresDemo) -> None:
     demo.screen.explain("An edit of CloudNativePG's Cluster is reverted immediately:")
     edit = '{"spec": {"primaryUpdateMethod": "switchover"}}'
     demo.run(f"kubectl patch {CNPG_CLUSTER} --namespace data --type merge --patch '{edit}'")
-    demo.run(f"kubectl wait {CNPG_CLUSTER} --namespace data --for=jsonpath={{.spec.primaryUpdateMethod}}=restart")
+    reverted = "--for=jsonpath={.spec.primaryUpdateMethod}=restart"
+    demo.run(f"kubectl wait {CNPG_CLUSTER} --namespace data {reverted} {LONG_TIMEOUT}")
     demo.show_sql(demo.login("shop", "app-catalog", "admin"), "REVOKE SELECT ON items FROM catalog_rw")
     demo.screen.explain("Freehold checks for drift every five minutes. An annotation requests a check now:")
     demo.run("kubectl annotate postgresdatabase/app --namespace shop freehold.dev/reconcile-now=please")
     application = demo.login("shop", "app-catalog", "rw")
-    demo.wait_for(lambda: not demo.sql_error(application, "TABLE items"), 60, "the privilege to be restored")
+    demo.wait_for(lambda: not demo.sql_error(application, "TABLE items"), "the privilege to be restored")
     _run_as_application(demo, "SELECT * FROM items")
 
 
@@ -125,13 +127,11 @@ def kill_node(demo: PostgresDemo) -> None:
     demo.screen.explain("The shop team requests a read-only role. A trigger keeps Freehold's transaction open:")
     patch = '[{"op": "add", "path": "/spec/databases/0/readOnlyRole", "value": true}]'
     demo.run(f"kubectl patch postgresdatabase/app --namespace shop --type json --patch '{patch}'")
-    demo.wait_for(
-        lambda: "catalog_ro" in demo.sql(superuser, BLOCKED_QUERIES_SQL), TIMEOUT_SECONDS, "the GRANT to be running"
-    )
+    demo.wait_for(lambda: "catalog_ro" in demo.sql(superuser, BLOCKED_QUERIES_SQL), "the GRANT to be running")
     demo.show_sql(superuser, BLOCKED_QUERIES_SQL)
     demo.cluster.stop_component(node)
     demo.screen.explain(f"{node} and {primary} are down. CloudNativePG promotes a standby, and Freehold retries there:")
-    demo.wait_for(lambda: _current_primary(demo) != primary, TIMEOUT_SECONDS, "a standby to be promoted")
+    demo.wait_for(lambda: _current_primary(demo) != primary, "a standby to be promoted")
     demo.wait_ready("shop", "postgresdatabase/app")
     demo.run("kubectl get postgres --all-namespaces")
     reader = demo.login("shop", "app-catalog", "ro")
@@ -160,11 +160,10 @@ def restore(demo: PostgresDemo) -> None:
     demo.archive_wal(superuser)
     demo.screen.explain("The shop team releases its databases and keeps its Secrets. Then the cluster is deleted:")
     demo.run("kubectl annotate postgresdatabase/app --namespace shop freehold.dev/abandon-on-delete=true")
-    demo.run(f"kubectl delete -f databases.yaml --timeout={TIMEOUT_SECONDS}s")
-    demo.run(f"kubectl delete -f cluster.yaml --timeout={TIMEOUT_SECONDS}s")
+    demo.run("kubectl delete -f databases.yaml")
+    demo.run("kubectl delete -f cluster.yaml")
     demo.wait_for(
         lambda: not demo.kubectl_json("get", "pods,persistentvolumeclaims", "--namespace=data")["items"],
-        TIMEOUT_SECONDS,
         "the servers and their volumes to be deleted",
     )
     archived = object_storage.list_objects(demo.cluster, f"data/{archive}")
@@ -199,7 +198,7 @@ def delete(demo: PostgresDemo) -> None:
     """Delete the resources, which drops only the owned objects"""
     superuser = demo.superuser("data", "orders")
     demo.show_sql(superuser, "CREATE DATABASE catalog_copy")
-    demo.run(f"kubectl delete -f application.yaml -f databases.yaml --timeout={TIMEOUT_SECONDS}s")
+    demo.run("kubectl delete -f application.yaml -f databases.yaml")
     demo.show_sql(superuser, "SELECT datname FROM pg_database WHERE NOT datistemplate")
     names = demo.sql(superuser, "SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles").split()
     remaining = [name for name in names if name.startswith(("catalog", "analytics"))]
@@ -207,8 +206,8 @@ def delete(demo: PostgresDemo) -> None:
     demo.expect(
         not demo.kubectl_json("get", "secrets", "--namespace=shop")["items"], "no Secret left in the namespace shop"
     )
-    demo.run(f"kubectl delete -f cluster.yaml --timeout={TIMEOUT_SECONDS}s")
-    demo.run(f"kubectl wait {CNPG_CLUSTER} --namespace data --for=delete")
+    demo.run("kubectl delete -f cluster.yaml")
+    demo.run(f"kubectl wait {CNPG_CLUSTER} --namespace data --for=delete {LONG_TIMEOUT}")
     demo.run("kubectl get claims")
     demo.expect(not demo.kubectl_json("get", "claims")["items"], "no claim left")
 
@@ -225,7 +224,7 @@ def _current_primary(demo: PostgresDemo) -> str:
 def _expect_standbys(demo: PostgresDemo) -> None:
     superuser = demo.superuser("data", "orders")
     streaming = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
-    demo.wait_for(lambda: demo.sql(superuser, streaming) == "2", TIMEOUT_SECONDS, "two standbys to follow the primary")
+    demo.wait_for(lambda: demo.sql(superuser, streaming) == "2", "two standbys to follow the primary")
 
 
 STEPS: tuple[Step, ...] = (

@@ -35,7 +35,7 @@ demo-postgres: $(READY) ## Run a tour of PostgreSQL on CloudNativePG, with a fai
 .PHONY: recording
 recording: $(READY) ## Run the demo, and write its output to docs/demo.md and the README's recording; needs termtosvg
 	@FORCE_COLOR=1 NO_COLOR= TERM=xterm KEEP= $(MAKE) demo >.venv/demo.txt || { cat .venv/demo.txt; exit 1; }
-	@$(BIN)/python -m release.recording write .venv/demo.txt
+	@$(BIN)/python -m release.recording .venv/demo.txt
 
 .PHONY: demo-down
 demo-down: $(READY) ## Stop a demo that KEEP=1 left running, and clean up after killed runs
@@ -156,8 +156,8 @@ LOCK := requirements.lock
 UPGRADE := --upgrade
 
 .PHONY: lock-programs
-lock-programs: $(READY) ## Resolve the programs from conda-forge for this platform into devstack/conda.lock
-	$(BIN)/python -m freehold_devstack.build.conda lock
+lock-programs: $(READY) ## Resolve the programs from conda-forge into devstack/conda.lock (PLATFORMS=osx-arm64 for only one)
+	$(BIN)/python -m freehold_devstack.build.conda lock $(PLATFORMS)
 
 .PHONY: lock
 lock: $(READY) ## Resolve the dependencies into requirements.lock

@@ -13,12 +13,12 @@ install_debian() { # PACKAGE...: install with apt if possible, otherwise print i
     if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
         apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"
     else
-        fail "missing: $*. Install it with your package manager (Debian: sudo apt-get install $*), then run this again."
+        fail "missing: $*. Install it with your package manager (Debian: sudo apt-get install $*; macOS: brew install python), then run this again."
     fi
 }
 
 find_python() { # prints the first interpreter that is new enough
-    for candidate in python3 python3.13 python3.12 python3.11; do
+    for candidate in python3 python3.14 python3.13 python3.12 python3.11; do
         if command -v "$candidate" >/dev/null &&
             "$candidate" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then
             command -v "$candidate"
@@ -32,7 +32,11 @@ python=$(find_python) || { install_debian python3 python3-venv; python=$(find_py
     fail "Python 3.11 or newer is needed. Install it, put it on PATH, then run this again."
 
 new_enough() { # UV
-    printf 'uv 0.9\n%s\n' "$("$1" --version 2>/dev/null)" | sort --version-sort --check=quiet
+    case $("$1" --version 2>/dev/null) in
+        "uv 0."[0-8].*) return 1 ;;
+        "uv "*) return 0 ;;
+        *) return 1 ;;
+    esac
 }
 
 [ -n "${FREEHOLD_CACHE:-${XDG_CACHE_HOME:-${HOME:-}}}" ] ||
@@ -71,7 +75,7 @@ output=$("$uv" pip sync --quiet --require-hashes --no-build --compile-bytecode r
     *"usable wheel"* | *"binary distribution"* | *"compatible wheel"*)
         fail "a Python package has no build for $("$python" --version) on $(uname -sm):
 $output
-Use Python 3.11 to 3.13 on Linux x86-64 with glibc 2.28 or later, for example in a Debian container." ;;
+Use Python 3.11 to 3.13 on Linux with glibc 2.28 or later or on a Mac with Apple silicon, or use a Debian container." ;;
     *) fail "Python packages could not be installed:
 $output
 $network" ;;

@@ -1,4 +1,4 @@
-"""Records `make demo` for the documentation, and checks that the recording still matches the demo.
+"""Records `make demo` for the documentation, and compares the recording with another run.
 
 One run provides the transcript in docs/demo.md and the animation in the README. The animation has the real output, but
 its pauses depend on the amount of text and not on the speed of the machine.
@@ -45,12 +45,9 @@ _VARIABLE = re.compile(
 
 _COLUMNS, _ROWS = 110, 26
 
-app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
-
 Output = Annotated[Path, typer.Argument(help="File with the output of `make demo`.")]
 
 
-@app.command()
 def write(output: Output) -> None:
     """Write the transcript and the animation of a run. As root, install termtosvg if it is missing."""
     if not shutil.which("termtosvg"):
@@ -62,14 +59,6 @@ def write(output: Output) -> None:
         subprocess.run(("termtosvg", "render", file.name, ANIMATION, "-t", "window_frame", "-D", "5000"), check=True)
     transcript = _COLOR.sub("", "\n".join(lines)) + "\n"
     PAGE.write_text(_TRANSCRIPT.sub(lambda _: transcript, PAGE.read_text()))
-
-
-@app.command()
-def check(output: Output) -> None:
-    """Fail if the transcript in the documentation differs from the output of a run."""
-    if found := list(differences(recorded_transcript(), output.read_text())):
-        typer.echo("\n".join((*found, f"{PAGE} is out of date; run `make recording`")), err=True)
-        raise typer.Exit(1)
 
 
 def recorded_transcript(page: Path = PAGE) -> str:
@@ -125,4 +114,4 @@ def _asciicast(lines: Sequence[str]) -> Iterator[object]:
 
 if __name__ == "__main__":
     with exit_on_error():
-        app()
+        typer.run(write)

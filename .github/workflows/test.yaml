@@ -21,15 +21,22 @@ jobs:
         with: {persist-credentials: false}
       - run: make lint
       - run: make docs
-      - run: make demo
 
   test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: {persist-credentials: false}
+      - run: make test
+
+  test-slow:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
-      - run: make test
+      - run: make test-slow
 
   test-cluster:
     runs-on: ubuntu-24.04

@@ -113,7 +113,7 @@ def test_chart_is_signed_and_equals_file(published: Published, tmp_path: Path, n
 def test_signed_checksums_cover_all_other_files(published: Published) -> None:
     checksums, bundle = published.files / "SHA256SUMS", published.files / "SHA256SUMS.sigstore.json"
     verify(published.key, "verify-blob", f"--bundle={bundle}", str(checksums))
-    checked = subprocess.check_output(("sha256sum", "--check", checksums), cwd=published.files, text=True)
+    checked = subprocess.check_output(("shasum", "--check", checksums), cwd=published.files, text=True)
     others = set(published.files.iterdir()) - {checksums, bundle}
     assert set(checked.splitlines()) == {f"{each.name}: OK" for each in others}
 

@@ -1,4 +1,4 @@
-"""Tests that programs are installed exactly as pinned in the lock file, or not at all."""
+"""Tests that programs are installed exactly as pinned in the lock file, or else taken from PATH."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ import socket
 import tarfile
 import threading
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -21,8 +22,11 @@ import yaml
 
 from freehold_devstack.base.errors import DevstackError, DownloadError, MissingPrerequisiteError
 from freehold_devstack.build import conda
+from freehold_devstack.cluster.controlplane import ControlPlane
 
-TOOL = conda.CondaEnvironment("tool", "the tool", ("tool",), ("tool",))
+TOOL = conda.CondaEnvironment("tool", "the tool", (conda.Package("tool", "1.0", ("tool",), ">=1,<2"),))
+OTHER = conda.Package("other", "3.4", ("other",), ">=3.4,<4", "other@3")
+BOTH = replace(TOOL, packages=(*TOOL.packages, OTHER))
 PACKAGE = "noarch/tool-1.0-0.tar.bz2"
 
 
@@ -119,10 +123,107 @@ def test_invalid_environment_variable_is_named(monkeypatch: pytest.MonkeyPatch, 
         TOOL.ensure()
 
 
-def test_unsupported_platform_error_lists_supported_platforms(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(conda, "_platform", lambda: "linux-s390x")
-    with pytest.raises(MissingPrerequisiteError, match=r"platform linux-s390x\nrun this on .*linux-64.*lock-programs"):
-        conda.KUBERNETES.ensure()
+@pytest.fixture
+def other(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
+    """Return the path of the program `other` in the only folder on PATH. It does not exist yet."""
+    (tmp_path / "path").mkdir()
+    monkeypatch.setenv("PATH", str(tmp_path / "path"))
+    return tmp_path / "path/other"
+
+
+def write_program(path: Path, output: str) -> None:
+    path.write_text(f"#!/bin/sh\necho '{output}'\n")
+    path.chmod(0o755)
+
+
+@pytest.mark.usefixtures("served")
+def test_only_program_without_pin_is_taken_from_path(other: Path) -> None:
+    write_program(other, "other Version: 3.6.5")
+    write_program(other.with_name("tool"), "1.0")
+    programs = BOTH.ensure() / "bin"
+    assert (programs / "other").samefile(other)
+    assert (programs / "tool").read_text() == "genuine"
+
+
+@pytest.mark.usefixtures("served")
+def test_environment_without_any_pin_is_taken_from_path(other: Path) -> None:
+    write_program(other, "v3.4.0")
+    assert (conda.CondaEnvironment("unpinned", "the other", (OTHER,)).ensure() / "bin/other").samefile(other)
+
+
+@pytest.mark.usefixtures("served")
+@pytest.mark.parametrize(
+    ("output", "reason"),
+    [
+        (None, "it is not on PATH"),
+        ("other 3.3.27", "path/other has version 3.3.27"),
+        ("other 4.0.0", "path/other has version 4.0.0"),
+        ("unknown flag", "path/other does not print its version"),
+    ],
+)
+def test_missing_or_unsuitable_program_is_named_with_remedy(other: Path, output: str | None, reason: str) -> None:
+    if output:
+        write_program(other, output)
+    remedy = "install other >=3.4,<4 and put it on PATH, for example with `brew install other@3`"
+    with pytest.raises(MissingPrerequisiteError, match=f"has no other for the platform .*{reason}\n{remedy}$"):
+        BOTH.ensure()
+
+
+@pytest.mark.usefixtures("served")
+def test_program_from_path_is_not_put_into_image(other: Path, tmp_path: Path) -> None:
+    write_program(other, "3.6.5")
+    with pytest.raises(MissingPrerequisiteError, match="an image needs the tool from conda-forge"):
+        BOTH.install(tmp_path / "image", run_from=Path("/opt"))
+
+
+def test_remedy_for_platform_without_pins_pins_available_packages_and_keeps_others(
+    served: Path, other: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    before = yaml.safe_load(conda.LOCK_FILE.read_text())["tool"]
+    target = "osx-64"
+    monkeypatch.setattr(conda, "_platform", lambda: target)
+    monkeypatch.setattr(conda, "ENVIRONMENTS", (BOTH,))
+    with pytest.raises(MissingPrerequisiteError, match=f"run `make lock-programs PLATFORMS={target}`"):
+        BOTH.ensure()
+
+    checksum = hashlib.sha256(served.read_bytes()).hexdigest()
+    record = {"name": "tool", "version": "1.0", "build": "0", "build_number": 0, "depends": ["__osx >=11"]}
+    index = {"packages": {served.name: record | {"subdir": "noarch", "sha256": checksum}}}
+    (served.parent / "repodata.json").write_text(json.dumps(index))
+    conda.lock([target])
+    assert yaml.safe_load(conda.LOCK_FILE.read_text())["tool"] == before | {target: {PACKAGE: checksum}}
+    write_program(other, "3.6.5")
+    assert (BOTH.ensure() / "bin/tool").read_text() == "genuine"
+
+
+@pytest.mark.slow
+def test_control_plane_runs_with_etcd_from_path(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    installed = conda.KUBERNETES.ensure()
+    pins = {path: checksum for path, checksum in conda.KUBERNETES.pins().items() if "/etcd-" not in path}
+    (tmp_path / "conda.lock").write_text(yaml.safe_dump({"kubernetes": {str(rattler.Subdir.current()): pins}}))
+    (tmp_path / "conda").mkdir()
+    (tmp_path / "conda/packages").symlink_to(installed.parent / "packages")
+    monkeypatch.setattr(conda, "LOCK_FILE", tmp_path / "conda.lock")
+    monkeypatch.setenv("FREEHOLD_CACHE", str(tmp_path))
+    monkeypatch.setenv("PATH", str(tmp_path))
+    with pytest.raises(MissingPrerequisiteError, match="`brew install etcd`"):
+        ControlPlane().start()
+    monkeypatch.setenv("PATH", os.pathsep.join((str(installed / "bin"), os.defpath)))
+    with ControlPlane() as control_plane:
+        assert Path(control_plane.binaries.path("etcd")).readlink() == (installed / "bin/etcd").resolve()
+        assert control_plane.api.items("/api/v1/namespaces")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("environment", conda.WITHOUT_ROOT, ids=lambda each: each.name)
+def test_pinned_programs_would_be_accepted_from_path(
+    environment: conda.CondaEnvironment, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    programs = environment.ensure() / "bin"
+    monkeypatch.setenv("PATH", str(programs))
+    for each in environment.packages:
+        for name in each.programs:
+            assert each.find(name).samefile(programs / name)
 
 
 @pytest.mark.parametrize(
@@ -142,6 +243,6 @@ def test_old_glibc_or_other_libc_is_rejected(
 @pytest.mark.parametrize("environment", conda.ENVIRONMENTS, ids=lambda each: each.name)
 def test_lock_file_pins_every_spec_and_contains_no_host(environment: conda.CondaEnvironment) -> None:
     assert "://" not in conda.LOCK_FILE.read_text()
-    for spec in environment.specs:
-        name, version = spec.removesuffix(".*").split()
-        assert any(f"/{name}-{version}" in path for path in environment.pins()), spec
+    pins = yaml.safe_load(conda.LOCK_FILE.read_text())[environment.name]["linux-64"]
+    for each in environment.packages:
+        assert any(f"/{each.name}-{each.version}" in path for path in pins), each.spec

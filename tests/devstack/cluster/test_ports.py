@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import socket
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -15,6 +16,7 @@ from freehold_devstack.cluster.controlplane import prebuilt_binaries
 from freehold_devstack.cluster.supervisor import exit_error
 
 
+@pytest.mark.skipif(sys.platform != "linux", reason="only on Linux do the ports stay bound")
 def test_allocated_port_is_reserved_but_can_be_listened_on() -> None:
     (port,) = free_ports(1)
     with socket.socket() as other, pytest.raises(OSError, match="in use"):
@@ -33,6 +35,16 @@ def test_used_ports_are_skipped_and_full_range_suggests_remedy(monkeypatch: pyte
             StartError, match=f"in {port}-{port}, but only 0 are free\nstop the programs .* DEVSTACK_PORTS"
         ):
             free_ports(1)
+
+
+@pytest.mark.parametrize(
+    ("value", "message"),
+    [("many", "is not a range of ports\nuse the format"), ("20000-20001", "has too few ports\nchoose a range")],
+)
+def test_invalid_range_is_rejected(monkeypatch: pytest.MonkeyPatch, value: str, message: str) -> None:
+    monkeypatch.setenv("DEVSTACK_PORTS", value)
+    with pytest.raises(StartError, match=f"DEVSTACK_PORTS={value} {message}"):
+        free_ports(1)
 
 
 def test_port_conflict_at_startup_names_port(tmp_path: Path) -> None:

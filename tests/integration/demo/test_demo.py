@@ -2,35 +2,49 @@
 
 from __future__ import annotations
 
+import io
 import json
 import os
 import re
+import shlex
 import shutil
+import signal
 import subprocess
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+import sys
+import tempfile
+from collections.abc import Callable, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
 from pathlib import Path
 from urllib.parse import urlsplit
 
 import psutil
 import pytest
 import yaml
+from rich.console import Console
 
-from freehold_devstack.base import cache
-from freehold_devstack.base.processes import wait_until
+from freehold_devstack.base import cache, waiting
+from freehold_devstack.base.errors import StartError
 from freehold_devstack.build import conda
 from freehold_devstack.cluster.controlplane import ControlPlane
+from freehold_devstack.cluster.instance import list_instances, stop_instances
 from freehold_devstack.demo.account import DemoAccount, ready_file
-from freehold_devstack.demo.base import REPOSITORY
+from freehold_devstack.demo.base import REPOSITORY, BaseDemo, start_cluster
 from freehold_devstack.demo.environment import SnowflakeDemo
-from freehold_devstack.demo.runner import NAME
+from freehold_devstack.demo.runner import NAME, run_demo
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.demo.steps import CLEANUP_STEPS
+from freehold_devstack.demo.steps import CLEANUP_STEPS, STEPS
 from freehold_devstack.snowflake.server.control_client import ControlClient
+from release import recording
 from tests.harness.doc_examples import fenced_blocks
 from tests.harness.paths import DOCS
+from tests.harness.processes.apiserver import count_requests
 
-DEADLINE = 600
+pytestmark = pytest.mark.slow
+
+DEADLINE = 3600
+"""Seconds for a command. The demo ends by itself if it makes no progress."""
 
 CONFLICTING_ENV = {
     "KUBECONFIG": "/absent",
@@ -39,10 +53,12 @@ CONFLICTING_ENV = {
 }
 """Environment of a user with a different cluster and a proxy. The demo must ignore it."""
 
+USER_ENV = {"PATH": os.defpath, "HOME": os.environ.get("HOME", "/"), **CONFLICTING_ENV}
+"""Without the test environment's programs on PATH."""
 
-def run(command: str, variables: Mapping[str, str], script: str = "") -> subprocess.CompletedProcess[str]:
-    """Run a command in the repository, without the test environment's programs on PATH."""
-    environment = {"PATH": os.defpath, "HOME": os.environ.get("HOME", "/"), **CONFLICTING_ENV, **variables}
+
+def run(command: str, environment: Mapping[str, str], script: str = "") -> subprocess.CompletedProcess[str]:
+    """Run a command in the repository."""
     return subprocess.run(
         ("/bin/sh", "-c", command),
         cwd=REPOSITORY,
@@ -58,21 +74,27 @@ def run(command: str, variables: Mapping[str, str], script: str = "") -> subproc
 
 def make(target: str, **variables: str) -> subprocess.CompletedProcess[str]:
     # Do not rebuild the virtual environment that runs this test.
-    return run(
-        f"{shutil.which('make')} --old-file=.venv/.ready {target}", {"FREEHOLD_CACHE": str(cache.folder())} | variables
-    )
+    command = f"{shutil.which('make')} --old-file=.venv/.ready {target}"
+    return run(command, USER_ENV | {"FREEHOLD_CACHE": str(cache.folder())} | variables)
+
+
+def shell_environment(command: str) -> dict[str, str]:
+    """Return the environment of the shell that a command opens. Reusing it saves a start of `devstack` per script."""
+    script = shlex.join((sys.executable, "-c", "import json, os; print(json.dumps(dict(os.environ)))"))
+    return dict(json.loads(run(command, USER_ENV, script).stdout))
 
 
 @dataclass(frozen=True)
 class RunningDemo:
-    """A running demo and its last output line, which is the command that opens its shell."""
+    """A running demo, its output, and the environment of the shell that the last line of the output opens."""
 
     stage: SnowflakeDemo[ControlPlane]
-    last_line: str
+    output: str
+    environment: Mapping[str, str]
 
     def attempt(self, script: str) -> subprocess.CompletedProcess[str]:
         """Run a script in the demo's shell."""
-        return run(self.last_line, {}, f"set -e\n{script}")
+        return run("sh -e", self.environment, script)
 
     def shell(self, script: str) -> str:
         """Return the output of a script that must succeed."""
@@ -104,9 +126,8 @@ def demo(isolated_cache: Path) -> Iterator[RunningDemo]:
         folder = isolated_cache / "instances" / NAME
         key = (folder / "demo/private_key.pem").read_text()
         account = DemoAccount(control_plane, key, ControlClient.read(ready_file(folder)))
-        yield RunningDemo(
-            SnowflakeDemo(control_plane, folder / "demo", Screen(), account), result.stdout.splitlines()[-1]
-        )
+        stage = SnowflakeDemo(control_plane, folder / "demo", Screen(), account)
+        yield RunningDemo(stage, result.stdout, shell_environment(result.stdout.splitlines()[-1]))
     finally:
         control_plane.stop()
 
@@ -124,7 +145,7 @@ def test_quick_start_runs_as_written(demo: RunningDemo) -> None:
             demo.shell(block)
     sent = "\n".join(each.text for each in demo.stage.account.statements(since) if each.outcome == "ok")
     assert re.search(r"ADD COLUMN.*'Changed by hand'.*'Managed by Freehold'.*DROP DATABASE", sent, re.DOTALL), sent
-    wait_until(lambda: "DriftCorrected" in demo.shell("kubectl -n data events"), 30, "the event of the drift")
+    demo.stage.wait_for(lambda: "DriftCorrected" in demo.shell("kubectl -n data events"), "the event of the drift")
 
 
 def test_helm_and_freehold_work_in_demo_shell(demo: RunningDemo) -> None:
@@ -172,7 +193,7 @@ def test_killed_process_is_restarted(demo: RunningDemo) -> None:
             each["restartCount"] and each["ready"] for pod in pods for each in pod["status"]["containerStatuses"]
         )
 
-    wait_until(restarted, 120, "the webhook to be restarted and ready")
+    demo.stage.wait_for(restarted, "the webhook to be restarted and ready")
 
 
 def test_pod_that_cannot_start_reports_reason_and_affects_no_other(demo: RunningDemo) -> None:
@@ -181,9 +202,9 @@ def test_pod_that_cannot_start_reports_reason_and_affects_no_other(demo: Running
     metadata = {"name": "odd", "namespace": "freehold-system"}
     api.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [container]}})
     path = api.path("v1", "Pod", "freehold-system", "odd")
-    wait_until(lambda: "embedded null byte" in str(api.get(path)), 60, "the reason in the pod's status")
+    demo.stage.wait_for(lambda: "embedded null byte" in str(api.get(path)), "the reason in the pod's status")
     api.delete(path)
-    wait_until(lambda: api.get(path) is None, 60, "the pod to be deleted")
+    demo.stage.wait_for(lambda: api.get(path) is None, "the pod to be deleted")
     assert before <= set(demo.processes())
 
 
@@ -191,31 +212,119 @@ def test_second_kept_demo_is_rejected_and_first_keeps_running(demo: RunningDemo)
     result = make("demo", KEEP="1")
     assert result.returncode != 0
     assert "is already running\nstop it with" in result.stdout
+    assert "keeps running" not in result.stdout
     assert demo.stage.cluster.ready
 
 
-def test_remaining_steps_succeed_and_demo_down_cleans_up(demo: RunningDemo, isolated_cache: Path) -> None:
+def test_command_that_hangs_is_ended_while_controllers_renew_leases(
+    demo: RunningDemo, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(waiting, "STALL_SECONDS", 8)  # longer than the interval of the renewals
+    with pytest.raises(StartError, match=r"no progress for 8 s while waiting for `kubectl wait .*` to finish"):
+        demo.stage.run("kubectl wait namespace/default --for=delete --timeout=10m")
+
+
+def test_resource_that_is_admitted_without_webhook_is_deleted_and_applied_again(demo: RunningDemo) -> None:
+    api = demo.stage.cluster.api
+    webhooks = [each for each in demo.processes() if each.cmdline()[1].endswith("freehold-webhook")]
+    path = api.path("snowflake.freehold.dev/v1alpha1", "Database", "team-b")
+
+    def deletions() -> int:
+        return count_requests(demo.stage.cluster, ["databases"])["DELETE"]
+
+    before, deleted = len(api.items(path)), deletions()
+    with ThreadPoolExecutor() as pool:
+        try:
+            for each in webhooks:
+                each.suspend()
+            denial = pool.submit(demo.stage.apply_denied, "second-owner.yaml")
+            demo.stage.wait_for(lambda: deletions() > deleted, "the admitted resource to be deleted")
+        finally:
+            for each in webhooks:
+                each.resume()
+        assert "is owned by" in denial.result()
+    assert len(api.items(path)) == before
+
+
+def test_remaining_steps_succeed_and_whole_output_matches_documentation(demo: RunningDemo) -> None:
+    api = demo.stage.cluster.api
+    claims = api.path("freehold.dev/v1alpha1", "Claim")
+    for each in api.items(claims):
+        if "released" in each["spec"]:  # left by the quick start
+            api.delete(f"{claims}/{each['metadata']['name']}")
+    cleanup = io.StringIO()
+    stage = replace(demo.stage, screen=Screen(Console(file=cleanup, soft_wrap=True)))
     for step in CLEANUP_STEPS:
-        demo.stage.run_step(step)
+        stage.run_step(step)
+
+    # Without KEEP=1, the cleanup takes the place of the last step.
+    shared_steps = 1 + len(STEPS) - len(CLEANUP_STEPS)
+    output, _ = demo.output.split(f"\n{shared_steps + 1}. ")
+    output += re.sub(r"(?m)^\d+(?=\. )", lambda number: str(shared_steps + int(number[0])), cleanup.getvalue())
+    recorded = recording.recorded_transcript(REPOSITORY / recording.PAGE)
+    assert list(recording.differences(recorded, output)) == [], f"if this is intended, run `make recording`\n{output}"
+
+
+def test_demo_down_cleans_up(demo: RunningDemo, isolated_cache: Path) -> None:
     processes = demo.processes()
     assert make("demo-down").returncode == 0
     assert not psutil.wait_procs(processes, timeout=30)[1]
     assert list((isolated_cache / "instances").iterdir()) == []
 
 
-@pytest.mark.parametrize(
-    ("variables", "message"),
-    [
-        ({"DEVSTACK_PORTS": "many"}, "DEVSTACK_PORTS=many is not a range of ports\nuse the format"),
-        ({"DEVSTACK_PORTS": "20000-20001"}, "DEVSTACK_PORTS=20000-20001 has too few ports\nchoose a range"),
-    ],
-)
-def test_failed_start_prints_one_message_and_cleans_up(
-    isolated_cache: Path, variables: dict[str, str], message: str
-) -> None:
+def test_failed_start_prints_one_message_and_cleans_up(isolated_cache: Path) -> None:
     before = set(isolated_cache.glob("instances/*"))
-    result = make("demo", **variables)
+    result = make("demo", DEVSTACK_PORTS="many")
     assert result.returncode != 0
-    assert result.stdout.count(message) == 1
+    assert result.stdout.count("DEVSTACK_PORTS=many is not a range of ports\nuse the format") == 1
     assert "Traceback" not in result.stdout
     assert set(isolated_cache.glob("instances/*")) == before
+
+
+@contextmanager
+def start_empty_demo(screen: Screen, name: str | None, *, keep: bool) -> Iterator[BaseDemo[ControlPlane]]:
+    control_plane = ControlPlane(name, detached=keep)
+    with start_cluster(control_plane, keep=keep) as folder:
+        yield BaseDemo(control_plane, folder, screen)
+
+
+def fail(demo: BaseDemo[ControlPlane]) -> None:
+    demo.run("kubectl get namespace absent")
+
+
+@pytest.fixture
+def run_failing_demo(
+    isolated_cache: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> Iterator[Callable[[str], str]]:
+    """Return a function that runs a demo whose step fails, given the value of KEEP, and returns the output."""
+    (tmp_path / "conda").symlink_to(isolated_cache / "conda")
+    monkeypatch.setenv("FREEHOLD_CACHE", str(tmp_path))
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    monkeypatch.setattr(signal, "signal", lambda *_: None)  # keep the handlers of the test process
+
+    def run_with(keep: str) -> str:
+        monkeypatch.setenv("KEEP", keep)
+        with pytest.raises(SystemExit, match="1"):
+            run_demo(start_empty_demo, [fail], [])
+        output = capsys.readouterr().out
+        assert "expected: exit code 0 of `kubectl get namespace absent`" in output
+        return output
+
+    yield run_with
+    stop_instances()
+
+
+def test_failure_with_keep_leaves_demo_running_and_says_how_to_inspect_and_stop_it(
+    run_failing_demo: Callable[[str], str],
+) -> None:
+    output = run_failing_demo("1")
+    assert "keeps running until `make demo-down`" in output
+    assert (
+        run(output.splitlines()[-1], USER_ENV, "kubectl get namespace default -o name").stdout == "namespace/default\n"
+    )
+
+
+def test_failure_without_keep_stops_demo_and_saves_logs(run_failing_demo: Callable[[str], str]) -> None:
+    (folder,) = re.findall(r"logs, events and resources: (.*)", run_failing_demo(""))
+    assert Path(folder, "processes/kube-apiserver.log").exists()
+    assert list_instances() == []

@@ -28,6 +28,16 @@ BY_KIND = {each.kind: each for each in RESOURCES}
 COMMANDS = cli_commands()
 VALUES = json.loads((ROOT / "charts/freehold/values.schema.json").read_text())
 
+GNU_ONLY = re.compile(
+    r"""
+    \b(?: sed\ (?:-\w+\ )*(?:-\w*i\b|--\w) | date\ (?:-u\ )?(?:-d|--\w) | base64\ (?:-w|--wrap) | timeout\ \d
+    | (?:sha\d+|md5)sum | sort\ (?:-V|--version-sort) | grep\ -\w*P | xargs\ (?:-d|--\w) | stat\ (?:-c|--\w)
+    | pgrep\ -\w*a | head\ -n\ ?-\d | (?:cp|mv|rm|ln|mkdir|mktemp|readlink)\ --\w | (?:tac|shuf|nproc|flock)\b )
+    """,
+    re.VERBOSE,
+)
+"""Commands and options that macOS lacks, or that mean something else there."""
+
 pages = pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 
 
@@ -119,6 +129,24 @@ def _check_values(values: Any, schema: dict[str, Any]) -> None:
 def test_every_make_target_exists(page: Path) -> None:
     targets = re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE)
     assert set(re.findall(r"(?:`|\$[( ])make (?:-s )?([a-z][a-z-]*)", page.read_text())) <= set(targets)
+
+
+def _gnu_only_commands(text: str) -> list[str]:
+    """Return the GNU-only commands at the start of a line, of inline code, of a pipeline stage or of a substitution."""
+    commands = re.split(r"[\n`|;&(]|\$ |\b(?:sudo|do|then) ", text)
+    return [each.strip() for each in commands if GNU_ONLY.match(each.strip())]
+
+
+@pages
+def test_no_command_needs_gnu_tools(page: Path) -> None:
+    assert _gnu_only_commands(page.read_text()) == []
+
+
+@pytest.mark.parametrize(
+    "line", ["until=$(date --utc +%F)", "cat key | base64 -w0", "Run `sed -i s/a/b/ file`.", "$ timeout 5 make demo"]
+)
+def test_gnu_only_command_is_recognized(line: str) -> None:
+    assert _gnu_only_commands(line)
 
 
 def test_every_line_of_threat_model_names_tests_that_exist() -> None:

@@ -16,6 +16,7 @@ import struct
 from collections.abc import AsyncIterator
 from contextlib import ExitStack, asynccontextmanager, suppress
 
+from freehold.kube.transport import create_keepalive_socket
 from freehold.postgres.sql.sqlstates import (
     MAX_RESPONSE_BYTES,
     MAX_RESPONSE_MESSAGES,
@@ -25,14 +26,6 @@ from freehold.postgres.sql.sqlstates import (
 )
 
 LOOPBACK = "127.0.0.1"
-
-_SOCKET_OPTIONS = (
-    (socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1),
-    (socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, 5),
-    (socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, 1),
-    (socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, 10_000),
-)
-"""A connection counts as dead after 10 seconds without TCP acknowledgments."""
 
 _HEADER = struct.Struct("!cI")
 """Type of a message, and its length, which includes the four bytes of the length."""
@@ -113,13 +106,11 @@ _Stream = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 async def _open_socket(host: str, port: int) -> socket.socket:
     loop = asyncio.get_running_loop()
-    for family, type_, protocol, _, address in await loop.getaddrinfo(host, port, type=socket.SOCK_STREAM):
+    for info in await loop.getaddrinfo(host, port, type=socket.SOCK_STREAM):
         with suppress(OSError), ExitStack() as on_failure:
-            connection = on_failure.enter_context(socket.socket(family, type_, protocol))
+            connection = on_failure.enter_context(create_keepalive_socket(info))
             connection.settimeout(0)
-            for option in _SOCKET_OPTIONS:
-                connection.setsockopt(*option)
-            await loop.sock_connect(connection, address)
+            await loop.sock_connect(connection, info[4])
             on_failure.pop_all()
             return connection
     raise ConnectionError(host)

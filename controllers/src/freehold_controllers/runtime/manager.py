@@ -321,8 +321,10 @@ def tune_interpreter() -> None:
     SSLProtocol.max_size = 32 * 1024
     # Each Secret in use also needs a connection. Container runtimes may set a soft limit of 1,024 files.
     _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
-    with suppress(ValueError, OSError):  # macOS reports an unlimited hard limit but refuses to set it
-        resource.setrlimit(resource.RLIMIT_NOFILE, (hard_limit, hard_limit))
+    # macOS starts with 256 files, and reports an unlimited hard limit but accepts only OPEN_MAX.
+    soft_limit = 10240 if hard_limit == resource.RLIM_INFINITY else hard_limit
+    with suppress(ValueError, OSError):
+        resource.setrlimit(resource.RLIMIT_NOFILE, (soft_limit, hard_limit))
 
 
 async def _release_free_memory() -> None:

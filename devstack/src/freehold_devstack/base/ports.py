@@ -4,6 +4,7 @@ import atexit
 import os
 import re
 import socket
+import sys
 from collections.abc import Iterable
 from secrets import randbelow
 
@@ -26,6 +27,7 @@ def free_ports(count: int) -> list[int]:
     """Reserve distinct free ports until this process exits or releases them.
 
     The ports stay bound, so other callers skip them. A server that sets SO_REUSEADDR can still listen on them.
+    Only Linux allows that. Elsewhere, only this process skips them.
 
     Raises:
         StartError: The range is malformed, or too many of its ports are in use.
@@ -35,15 +37,20 @@ def free_ports(count: int) -> list[int]:
     for index in range(len(ports)):
         if len(reserved) == count:
             break
+        port = ports[(offset + index) % len(ports)]
+        if port in _RESERVED:
+            continue
         candidate = socket.socket()
         try:
-            candidate.bind(("", ports[(offset + index) % len(ports)]))
+            candidate.bind(("", port))
         except OSError:
             candidate.close()
             continue
         candidate.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        reserved.append(candidate.getsockname()[1])
-        _RESERVED[reserved[-1]] = candidate
+        if sys.platform != "linux":
+            candidate.close()
+        reserved.append(port)
+        _RESERVED[port] = candidate
     if len(reserved) < count:
         release(reserved)
         raise StartError(

@@ -1,6 +1,7 @@
 """Prebuilt programs from conda-forge, pinned by version and checksum in `devstack/conda.lock`.
 
 py-rattler installs them, so the user needs no conda. Run this module to install them or to update the lock file.
+If the lock file lacks a package for this platform, its programs are taken from PATH.
 """
 
 import asyncio
@@ -8,10 +9,12 @@ import os
 import platform
 import re
 import shutil
+import subprocess
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Annotated
 
 import rattler
 import typer
@@ -31,11 +34,75 @@ CHANNEL_VARIABLE = "FREEHOLD_CONDA_CHANNEL"
 OLDEST_GLIBC = "2.28"
 """Packages for Linux are resolved for this version of the C library, not for the machine that updates the lock file."""
 
+OLDEST_MACOS = "13.0"
+
+PLATFORMS = ("linux-64", "linux-aarch64", "osx-64", "osx-arm64")
+"""The platforms that `lock` resolves by default."""
+
 STALL_SECONDS = 60.0
 """An installation fails after this long without progress."""
 
 Pins = dict[str, str]
 """SHA-256 in hexadecimal, by a package's path in the channel, such as `linux-64/etcd-3.4.16-ha8f183a_0.tar.bz2`."""
+
+
+@dataclass(frozen=True)
+class Package:
+    """A package of conda-forge, and the programs on PATH that can replace it.
+
+    Attributes:
+        version: The leading parts of the version to pin, such as `4.2`.
+        programs: Files in `bin` that are used.
+        accepted: Conda version specification that a program on PATH must match.
+        formula: The Homebrew formula with these programs, if there is one.
+        version_arguments: Arguments that make each program print its version.
+    """
+
+    name: str
+    version: str
+    programs: tuple[str, ...]
+    accepted: str
+    formula: str | None = None
+    version_arguments: tuple[str, ...] = ("--version",)
+
+    @property
+    def spec(self) -> str:
+        """The conda match specification."""
+        return f"{self.name} {self.version}.*"
+
+    def is_pinned(self, pins: Pins) -> bool:
+        """Return whether the package is among the pins."""
+        return any(_parse_path(path)[1] == self.name for path in pins)
+
+    def find(self, program: str) -> Path:
+        """Return the real path of one of the programs on PATH.
+
+        Raises:
+            MissingPrerequisiteError: The program is missing, or its version is not accepted.
+        """
+        path = shutil.which(program)
+        if path is None:
+            raise self._missing(program, "it is not on PATH")
+        output = subprocess.run((path, *self.version_arguments), capture_output=True, text=True, check=False)
+        version = re.search(r"\d+(\.\d+)+", output.stdout)
+        if version is None:
+            raise self._missing(program, f"{path} does not print its version")
+        if not rattler.VersionSpec(self.accepted).matches(rattler.Version(version[0])):
+            raise self._missing(program, f"{path} has version {version[0]}")
+        return Path(path).resolve()
+
+    def _missing(self, program: str, reason: str) -> MissingPrerequisiteError:
+        current = _platform()
+        remedy = f"install {program} {self.accepted} and put it on PATH"
+        if self.formula:
+            remedy += f", for example with `brew install {self.formula}`"
+        if current in PLATFORMS and not any(current in each for each in _read_lock().values()):
+            remedy = (
+                f"run `make lock-programs PLATFORMS={current}` to pin the packages that conda-forge has; or {remedy}"
+            )
+        return MissingPrerequisiteError(
+            f"{program} is needed: {LOCK_FILE.name} has no {self.name} for the platform {current}, and {reason}", remedy
+        )
 
 
 @dataclass(frozen=True)
@@ -45,28 +112,26 @@ class CondaEnvironment:
     Attributes:
         name: Key in the lock file, and name of the folder in the cache.
         title: Name in messages.
-        specs: Conda match specifications of the packages.
-        programs: Files in `bin` that are used. If one is missing, the environment is reinstalled.
+        packages: If one of their programs is missing in the folder, the environment is reinstalled.
         unused: Declared dependencies that are not installed, because nothing runs them.
     """
 
     name: str
     title: str
-    specs: tuple[str, ...]
-    programs: tuple[str, ...]
+    packages: tuple[Package, ...]
     unused: tuple[str, ...] = ()
 
     def ensure(self) -> Path:
         """Return the environment's folder in the cache, and install it there first if necessary.
 
         Raises:
-            MissingPrerequisiteError: the platform is not supported.
-            DownloadError: a package could not be downloaded, or its checksum is wrong.
+            MissingPrerequisiteError: A program is neither pinned nor on PATH, or the C library is not supported.
+            DownloadError: A package could not be downloaded, or its checksum is wrong.
         """
         prefix = cache.folder() / "conda" / f"{self.name}-{cache.key(*self.pins().values())}"
         # Packages embed their folder's path, so it cannot be filled elsewhere and then renamed.
         marker = prefix / ".complete"
-        expected = (marker, *(prefix / "bin" / each for each in self.programs))
+        expected = (marker, *(prefix / "bin" / name for each in self.packages for name in each.programs))
         if not all(map(Path.exists, expected)):
             with progress.task(f"Download {self.title} from conda-forge") as show, cache.locked(f"conda-{self.name}"):
                 if not all(map(Path.exists, expected)):
@@ -79,63 +144,73 @@ class CondaEnvironment:
     ) -> None:
         """Replace the folder `prefix` with the environment. Cached packages are not downloaded again.
 
+        The programs of a package that is not pinned are symbolic links to those on PATH.
+
         Args:
             prefix: Removed if the installation fails.
             show: Called with a progress line.
             run_from: The folder's path when its programs run, if that differs, as in an image.
 
         Raises:
-            MissingPrerequisiteError: The platform is not supported.
+            MissingPrerequisiteError: A program is neither pinned nor on PATH, or the C library is not supported.
             DownloadError: A package could not be downloaded, or its checksum is wrong.
         """
-        records = [_record(path, checksum) for path, checksum in self.pins().items()]
+        pins = self.pins()
+        links = {name: each.find(name) for each in self.packages if not each.is_pinned(pins) for name in each.programs}
+        if links and run_from:
+            raise MissingPrerequisiteError(
+                f"an image needs {self.title} from conda-forge, but {LOCK_FILE.name} has none for {_platform()}",
+                "build the image on linux-64",
+            )
+        records = [_record(path, checksum) for path, checksum in pins.items()]
         shutil.rmtree(prefix, ignore_errors=True)
         try:
             asyncio.run(_install(records, prefix, run_from, show))
         except (InstallerError, TimeoutError) as error:
             shutil.rmtree(prefix, ignore_errors=True)
             raise _download_error(f"{self.title} could not be installed", error) from error
+        (prefix / "bin").mkdir(parents=True, exist_ok=True)
+        for name, path in links.items():
+            (prefix / "bin" / name).symlink_to(path)
 
     def pins(self) -> Pins:
-        """Return the locked packages for this machine.
+        """Return the locked packages for this machine. Some or all may be missing.
 
         Raises:
-            MissingPrerequisiteError: the platform is not supported.
+            MissingPrerequisiteError: The packages do not run with this machine's C library.
         """
-        locked = _read_lock().get(self.name, {})
-        remedy = f"run this on {' or '.join(locked)}, for example in a virtual machine or a Debian container"
         current = _platform()
-        if current not in locked:
-            raise MissingPrerequisiteError(
-                f"{LOCK_FILE.name} has no {self.title} for the platform {current}",
-                f"{remedy}; or run `make lock-programs` to add the packages for {current}, which are untested",
-            )
+        pins = _read_lock().get(self.name, {}).get(current, {})
+        if not pins or not current.startswith("linux"):
+            return pins
         library, version = platform.libc_ver()
-        if current.startswith("linux") and (
-            library != "glibc" or rattler.Version(version) < rattler.Version(OLDEST_GLIBC)
-        ):
+        if library != "glibc" or rattler.Version(version) < rattler.Version(OLDEST_GLIBC):
             installed_libc = f"{library} {version}".strip() or "another C library"
             raise MissingPrerequisiteError(
-                f"{self.title} needs glibc {OLDEST_GLIBC} or later, and this machine has {installed_libc}", remedy
+                f"{self.title} needs glibc {OLDEST_GLIBC} or later, and this machine has {installed_libc}",
+                "run this in a virtual machine or a Debian container",
             )
-        return locked[current]
+        return pins
 
-    async def resolve(self) -> Pins:
-        """Return the newest packages that match the specifications on this platform.
+    async def resolve(self, target: str) -> Pins:
+        """Return the newest matching packages for a platform, without those that the channel does not have for it.
 
         Raises:
-            DownloadError: the channel could not be read, or has no such packages.
+            DownloadError: The channel could not be read, or its packages cannot be installed together.
         """
-        oldest = rattler.VirtualPackageOverrides(libc=rattler.Override.string(OLDEST_GLIBC))
+        channels, platforms = [_channel()], [rattler.Subdir(target), rattler.Subdir("noarch")]
+        gateway = rattler.Gateway(cache.folder() / "conda/index")
         try:
+            specs = [
+                each.spec
+                for each in self.packages
+                if any(await gateway.query(channels, platforms, [each.spec], recursive=False))
+            ]
             records = await rattler.solve(
-                [_channel()],
-                self.specs,
-                gateway=rattler.Gateway(cache.folder() / "conda/index"),
-                virtual_packages=rattler.VirtualPackage.detect(oldest),
+                channels, specs, gateway=gateway, platforms=platforms, virtual_packages=_virtual_packages(target)
             )
         except (GatewayError, SolverError) as error:
-            raise _download_error(f"{self.title} could not be resolved for {_platform()}", error) from error
+            raise _download_error(f"{self.title} could not be resolved for {target}", error) from error
         return {
             f"{record.subdir}/{record.file_name}": record.sha256.hex()
             for record in records
@@ -146,15 +221,23 @@ class CondaEnvironment:
 KUBERNETES = CondaEnvironment(
     "kubernetes",
     "Kubernetes, etcd and Helm",
-    ("kubernetes-server 1.34.3.*", "kubernetes-client 1.34.3.*", "etcd 3.4.16.*", "kubernetes-helm 4.2.*"),
-    programs=("etcd", "helm", "kube-apiserver", "kube-controller-manager", "kubectl"),
+    (
+        Package("kubernetes-server", "1.34.3", ("kube-apiserver", "kube-controller-manager"), ">=1.34,<2"),
+        Package("kubernetes-client", "1.34.3", ("kubectl",), ">=1.34,<2", "kubernetes-cli", ("version", "--client")),
+        Package("etcd", "3.4.16", ("etcd",), ">=3.4.16,<4", "etcd"),
+        Package("kubernetes-helm", "4.2", ("helm",), ">=4,<5", "helm", ("version",)),
+    ),
     unused=("kubernetes-node",),
 )
 
 
 def _postgresql(major: int) -> CondaEnvironment:
-    programs = ("initdb", "pg_ctl", "postgres", "psql", "openssl")
-    return CondaEnvironment(f"postgresql-{major}", f"PostgreSQL {major}", (f"postgresql {major}.*",), programs)
+    programs = ("initdb", "pg_ctl", "postgres", "psql")
+    packages = (
+        Package("postgresql", str(major), programs, f"{major}.*", f"postgresql@{major}"),
+        Package("openssl", "3", ("openssl",), ">=3", "openssl", ("version",)),
+    )
+    return CondaEnvironment(f"postgresql-{major}", f"PostgreSQL {major}", packages)
 
 
 POSTGRESQL = {major: _postgresql(major) for major in (14, 18)}
@@ -163,15 +246,29 @@ POSTGRESQL = {major: _postgresql(major) for major in (14, 18)}
 UPGRADE_POSTGRESQL = {major: _postgresql(major) for major in (17, 18)}
 """The source and the target of the major upgrade on the cluster tier."""
 
-FLUX = CondaEnvironment("flux", "Flux", ("flux 2.8.*",), ("flux",))
+FLUX = CondaEnvironment("flux", "Flux", (Package("flux", "2.8", ("flux",), ">=2.8,<3", "fluxcd/tap/flux"),))
 
-SEAWEEDFS = CondaEnvironment("seaweedfs", "SeaweedFS", ("seaweedfs 4.18.*",), ("weed",))
-
-ACTIONLINT = CondaEnvironment(
-    "actionlint", "actionlint and ShellCheck", ("actionlint 1.7.*", "shellcheck 0.11.*"), ("actionlint", "shellcheck")
+SEAWEEDFS = CondaEnvironment(
+    "seaweedfs", "SeaweedFS", (Package("seaweedfs", "4.18", ("weed",), ">=4.18,<5", "seaweedfs", ("version",)),)
 )
 
-PUBLISHING = CondaEnvironment("publishing", "cosign and crane", ("cosign 3.0.*", "crane 0.21.*"), ("cosign", "crane"))
+ACTIONLINT = CondaEnvironment(
+    "actionlint",
+    "actionlint and ShellCheck",
+    (
+        Package("actionlint", "1.7", ("actionlint",), ">=1.7,<2", "actionlint"),
+        Package("shellcheck", "0.11", ("shellcheck",), ">=0.11", "shellcheck"),
+    ),
+)
+
+PUBLISHING = CondaEnvironment(
+    "publishing",
+    "cosign and crane",
+    (
+        Package("cosign", "3.0", ("cosign",), ">=3,<4", "cosign", ("version",)),
+        Package("crane", "0.21", ("crane",), ">=0.21", "crane", ("version",)),
+    ),
+)
 
 WITHOUT_ROOT = (KUBERNETES, *POSTGRESQL.values(), FLUX, ACTIONLINT, PUBLISHING)
 """The environments of the tests that need no root."""
@@ -242,14 +339,29 @@ def _read_lock() -> dict[str, dict[str, Pins]]:
     return dict(yaml.safe_load(LOCK_FILE.read_text()) or {})
 
 
-def _record(path: str, checksum: str) -> rattler.RepoDataRecord:
+def _parse_path(path: str) -> tuple[str, str, str, str]:
+    """Return the platform, name, version and build of a package's path in the channel."""
     subdir, file_name = path.split("/")
     name, version, build = file_name.removesuffix(".conda").removesuffix(".tar.bz2").rsplit("-", 2)
+    return subdir, name, version, build
+
+
+def _virtual_packages(target: str) -> list[rattler.GenericVirtualPackage]:
+    """Return the properties of the oldest supported machine of a platform."""
+    versions = {"__osx": OLDEST_MACOS} if target.startswith("osx") else {"__glibc": OLDEST_GLIBC, "__linux": "4.18"}
+    return [
+        rattler.GenericVirtualPackage(rattler.PackageName(name), rattler.Version(version), rattler.BuildString("0"))
+        for name, version in (versions | {"__unix": "0"}).items()
+    ]
+
+
+def _record(path: str, checksum: str) -> rattler.RepoDataRecord:
+    subdir, name, version, build = _parse_path(path)
     package = rattler.PackageRecord(
         name, version, rattler.BuildString(build), 0, subdir, sha256=bytes.fromhex(checksum)
     )
     base = _channel().base_url
-    return rattler.RepoDataRecord(package, file_name, f"{base}{path}", base)
+    return rattler.RepoDataRecord(package, Path(path).name, f"{base}{path}", base)
 
 
 def _download_error(cause: str, error: Exception) -> DownloadError:
@@ -266,18 +378,28 @@ app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
 
 
 @app.command()
-def install() -> None:
-    """Install the environments that `make test` needs into the cache."""
-    for environment in WITHOUT_ROOT:
-        environment.ensure()
+def install(names: Annotated[list[str] | None, typer.Argument()] = None) -> None:
+    """Install the named environments into the cache; by default those of the tests that need no root."""
+    by_name = {each.name: each for each in ENVIRONMENTS}
+    for name in names or [each.name for each in WITHOUT_ROOT]:
+        if name not in by_name:
+            raise typer.BadParameter(f"there is no environment {name!r}; choose from {', '.join(by_name)}")
+        by_name[name].ensure()
 
 
 @app.command()
-def lock() -> None:
-    """Resolve all environments for this platform, and keep the packages of other platforms."""
+def lock(platforms: Annotated[list[str] | None, typer.Argument()] = None) -> None:
+    """Resolve all environments for the platforms. Existing pins stay if the channel has nothing for a platform."""
     locked = _read_lock()
-    for environment in ENVIRONMENTS:
-        locked.setdefault(environment.name, {})[_platform()] = asyncio.run(environment.resolve())
+    for target in platforms or PLATFORMS:
+        if target not in PLATFORMS:
+            raise typer.BadParameter(f"the platform {target!r} is not supported; choose from {', '.join(PLATFORMS)}")
+        for environment in ENVIRONMENTS:
+            pins = asyncio.run(environment.resolve(target))
+            if pins:
+                locked.setdefault(environment.name, {})[target] = pins
+            if missing := [each.spec for each in environment.packages if not each.is_pinned(pins)]:
+                progress.console.print(f"{target}: the channel has no {', '.join(missing)}")
     LOCK_FILE.write_text(LOCK_HEADER + yaml.safe_dump(locked))
 
 

@@ -16,11 +16,11 @@ from freehold_devstack.cluster.supervisor import FAILED, READY, InstanceConfig
 
 
 def prebuilt_binaries() -> programs.Binaries:
-    """Return kube-apiserver, kube-controller-manager, etcd, kubectl and helm from conda-forge.
+    """Return kube-apiserver, kube-controller-manager, etcd, kubectl and helm from conda-forge, or else from PATH.
 
     Raises:
-        MissingPrerequisiteError: the platform is not supported.
-        DownloadError: they are not in the cache, and could not be downloaded.
+        MissingPrerequisiteError: A program is neither pinned for this platform nor on PATH.
+        DownloadError: They are not in the cache, and could not be downloaded.
     """
     return programs.Binaries(conda.KUBERNETES.ensure())
 

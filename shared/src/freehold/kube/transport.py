@@ -84,7 +84,7 @@ class KeepAliveConnector(aiohttp.TCPConnector):
                 each.shutdown(socket.SHUT_RDWR)
 
     def _open(self, address: aiohttp.AddrInfoType) -> socket.socket:
-        self._opened.add(sock := _create_keepalive_socket(address))
+        self._opened.add(sock := create_keepalive_socket(address))
         return sock
 
 
@@ -97,11 +97,11 @@ def _build_tls_context(configuration: Configuration) -> ssl.SSLContext:
     return context
 
 
-def _create_keepalive_socket(address: aiohttp.AddrInfoType) -> socket.socket:
+def create_keepalive_socket(address: aiohttp.AddrInfoType) -> socket.socket:
     """Create a socket with TCP keep-alive. See Linux tcp(7).
 
     A watch sends nothing that would reveal a partition, and after a long one the server is slow to retransmit. Other
-    systems, which run only the CLI, lack some of the options.
+    systems lack some of the options.
     """
     sock = socket.socket(*address[:3])
     sock.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)

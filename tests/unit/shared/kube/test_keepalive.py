@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import socket
+import sys
 
 import pytest
 
@@ -16,6 +17,7 @@ IP_MINTTL = 21
 """Linux socket option that drops packets with a lower time to live."""
 
 
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux has IP_MINTTL and TCP_USER_TIMEOUT")
 async def test_disconnected_watch_fails_while_idle_watch_stays_open(
     kube: KubeClient, script: Script, monkeypatch: pytest.MonkeyPatch
 ) -> None:

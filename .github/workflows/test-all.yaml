@@ -1,0 +1,22 @@
+# All tests with all their cases, which take too long for a pull request. See release/README.md.
+name: Test all
+
+on:
+  schedule:
+    - cron: "43 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency: test-all
+
+jobs:
+  test-all:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: {persist-credentials: false}
+      # The runner's Go downloads the toolchain that go.mod requires.
+      - run: sudo env "PATH=$PATH" GOTOOLCHAIN=auto make test-all

@@ -219,11 +219,10 @@ def test_control_plane_runs_with_etcd_from_path(monkeypatch: pytest.MonkeyPatch,
 def test_pinned_programs_would_be_accepted_from_path(
     environment: conda.CondaEnvironment, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    programs = environment.ensure() / "bin"
-    monkeypatch.setenv("PATH", str(programs))
+    monkeypatch.setenv("PATH", str(environment.ensure() / "bin"))
     for each in environment.packages:
         for name in each.programs:
-            assert each.find(name).samefile(programs / name)
+            assert each.rejection(name) is None
 
 
 @pytest.mark.parametrize(

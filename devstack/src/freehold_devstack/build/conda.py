@@ -74,35 +74,18 @@ class Package:
         """Return whether the package is among the pins."""
         return any(_parse_path(path)[1] == self.name for path in pins)
 
-    def find(self, program: str) -> Path:
-        """Return the real path of one of the programs on PATH.
-
-        Raises:
-            MissingPrerequisiteError: The program is missing, or its version is not accepted.
-        """
+    def rejection(self, program: str) -> str | None:
+        """Return the reason why a program on PATH cannot be used, or None if it can."""
         path = shutil.which(program)
         if path is None:
-            raise self._missing(program, "it is not on PATH")
+            return "it is not on PATH"
         output = subprocess.run((path, *self.version_arguments), capture_output=True, text=True, check=False)
         version = re.search(r"\d+(\.\d+)+", output.stdout)
         if version is None:
-            raise self._missing(program, f"{path} does not print its version")
+            return f"{path} does not print its version"
         if not rattler.VersionSpec(self.accepted).matches(rattler.Version(version[0])):
-            raise self._missing(program, f"{path} has version {version[0]}")
-        return Path(path).resolve()
-
-    def _missing(self, program: str, reason: str) -> MissingPrerequisiteError:
-        current = _platform()
-        remedy = f"install {program} {self.accepted} and put it on PATH"
-        if self.formula:
-            remedy += f", for example with `brew install {self.formula}`"
-        if current in PLATFORMS and not any(current in each for each in _read_lock().values()):
-            remedy = (
-                f"run `make lock-programs PLATFORMS={current}` to pin the packages that conda-forge has; or {remedy}"
-            )
-        return MissingPrerequisiteError(
-            f"{program} is needed: {LOCK_FILE.name} has no {self.name} for the platform {current}, and {reason}", remedy
-        )
+            return f"{path} has version {version[0]}"
+        return None
 
 
 @dataclass(frozen=True)
@@ -156,7 +139,8 @@ class CondaEnvironment:
             DownloadError: A package could not be downloaded, or its checksum is wrong.
         """
         pins = self.pins()
-        links = {name: each.find(name) for each in self.packages if not each.is_pinned(pins) for name in each.programs}
+        unpinned = [each for each in self.packages if not each.is_pinned(pins)]
+        links = {name: self._find_on_path(each, name) for each in unpinned for name in each.programs}
         if links and run_from:
             raise MissingPrerequisiteError(
                 f"an image needs {self.title} from conda-forge, but {LOCK_FILE.name} has none for {_platform()}",
@@ -172,6 +156,20 @@ class CondaEnvironment:
         (prefix / "bin").mkdir(parents=True, exist_ok=True)
         for name, path in links.items():
             (prefix / "bin" / name).symlink_to(path)
+
+    def _find_on_path(self, package: Package, program: str) -> Path:
+        """Return the real path, so that an upgrade that removes it leads to a new check of the version."""
+        reason = package.rejection(program)
+        if reason is None:
+            return Path(shutil.which(program) or program).resolve()
+        current = _platform()
+        remedy = f"install {program} {package.accepted} and put it on PATH"
+        if package.formula:
+            remedy += f", for example with `brew install {package.formula}`"
+        if current in PLATFORMS and not self.pins():
+            remedy = f"run `make lock-programs PLATFORMS={current}` to pin conda-forge's packages; or {remedy}"
+        cause = f"{program} is needed: {LOCK_FILE.name} has no {package.name} for the platform {current}, and {reason}"
+        raise MissingPrerequisiteError(cause, remedy)
 
     def pins(self) -> Pins:
         """Return the locked packages for this machine. Some or all may be missing.

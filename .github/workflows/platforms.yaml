@@ -20,7 +20,6 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
-      - run: grep -q osx-arm64/kubernetes-server devstack/conda.lock || make lock-programs PLATFORMS=osx-arm64
       - run: brew install etcd
       - run: make demo
       - run: make test

@@ -20,3 +20,11 @@ jobs:
         with: {persist-credentials: false}
       # The runner's Go downloads the toolchain that go.mod requires.
       - run: sudo env "PATH=$PATH" GOTOOLCHAIN=auto make test-all
+
+  chaos-postgres:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: {persist-credentials: false}
+      - run: sudo env "PATH=$PATH" GOTOOLCHAIN=auto make chaos-postgres

@@ -145,8 +145,8 @@ def test_only_program_without_pin_is_taken_from_path(other: Path) -> None:
     assert (programs / "tool").read_text() == "genuine"
 
 
-@pytest.mark.usefixtures("served")
-def test_environment_without_any_pin_is_taken_from_path(other: Path) -> None:
+def test_environment_without_any_package_is_taken_from_path(served: Path, other: Path) -> None:
+    (served.parent / "repodata.json").write_text("{}")
     write_program(other, "v3.4.0")
     assert (conda.CondaEnvironment("unpinned", "the other", (OTHER,)).ensure() / "bin/other").samefile(other)
 
@@ -165,7 +165,7 @@ def test_missing_or_unsuitable_program_is_named_with_remedy(other: Path, output:
     if output:
         write_program(other, output)
     remedy = "install other >=3.4,<4 and put it on PATH, for example with `brew install other@3`"
-    with pytest.raises(MissingPrerequisiteError, match=f"has no other for the platform .*{reason}\n{remedy}$"):
+    with pytest.raises(MissingPrerequisiteError, match=f"has no other 3.4.* for the platform .*{reason}\n{remedy}$"):
         BOTH.ensure()
 
 
@@ -176,24 +176,36 @@ def test_program_from_path_is_not_put_into_image(other: Path, tmp_path: Path) ->
         BOTH.install(tmp_path / "image", run_from=Path("/opt"))
 
 
-def test_remedy_for_platform_without_pins_pins_available_packages_and_keeps_others(
-    served: Path, other: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    before = yaml.safe_load(conda.LOCK_FILE.read_text())["tool"]
-    target = "osx-64"
-    monkeypatch.setattr(conda, "_platform", lambda: target)
-    monkeypatch.setattr(conda, "ENVIRONMENTS", (BOTH,))
-    with pytest.raises(MissingPrerequisiteError, match=f"run `make lock-programs PLATFORMS={target}`"):
-        BOTH.ensure()
-
+@pytest.fixture
+def indexed(served: Path) -> dict[str, str]:
+    """List the served package in the mirror's index as one for macOS, and return its pin."""
     checksum = hashlib.sha256(served.read_bytes()).hexdigest()
     record = {"name": "tool", "version": "1.0", "build": "0", "build_number": 0, "depends": ["__osx >=11"]}
     index = {"packages": {served.name: record | {"subdir": "noarch", "sha256": checksum}}}
     (served.parent / "repodata.json").write_text(json.dumps(index))
-    conda.lock([target])
-    assert yaml.safe_load(conda.LOCK_FILE.read_text())["tool"] == before | {target: {PACKAGE: checksum}}
+    return {PACKAGE: checksum}
+
+
+@pytest.mark.usefixtures("indexed")
+def test_platform_without_pins_is_resolved_once_and_lacks_only_unavailable_programs(
+    other: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(conda, "_platform", lambda: "osx-64")
+    with pytest.raises(MissingPrerequisiteError, match="`brew install other@3`"):
+        BOTH.ensure()
     write_program(other, "3.6.5")
     assert (BOTH.ensure() / "bin/tool").read_text() == "genuine"
+    monkeypatch.setenv(conda.CHANNEL_VARIABLE, "http://[bad")
+    assert (BOTH.ensure() / "bin/other").samefile(other)
+
+
+def test_lock_pins_available_packages_and_keeps_other_platforms(
+    indexed: dict[str, str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    before = yaml.safe_load(conda.LOCK_FILE.read_text())["tool"]
+    monkeypatch.setattr(conda, "ENVIRONMENTS", (BOTH,))
+    conda.lock(["osx-64"])
+    assert yaml.safe_load(conda.LOCK_FILE.read_text())["tool"] == before | {"osx-64": indexed}
 
 
 @pytest.mark.slow

@@ -1,7 +1,8 @@
 """Prebuilt programs from conda-forge, pinned by version and checksum in `devstack/conda.lock`.
 
 py-rattler installs them, so the user needs no conda. Run this module to install them or to update the lock file.
-If the lock file lacks a package for this platform, its programs are taken from PATH.
+A platform that the lock file lacks is resolved on first use. The programs of a package that conda-forge does not have
+for the platform are taken from PATH.
 """
 
 import asyncio
@@ -162,23 +163,21 @@ class CondaEnvironment:
         reason = package.rejection(program)
         if reason is None:
             return Path(shutil.which(program) or program).resolve()
-        current = _platform()
         remedy = f"install {program} {package.accepted} and put it on PATH"
         if package.formula:
             remedy += f", for example with `brew install {package.formula}`"
-        if current in PLATFORMS and not self.pins():
-            remedy = f"run `make lock-programs PLATFORMS={current}` to pin conda-forge's packages; or {remedy}"
-        cause = f"{program} is needed: {LOCK_FILE.name} has no {package.name} for the platform {current}, and {reason}"
+        cause = f"{program} is needed: conda-forge has no {package.spec} for the platform {_platform()}, and {reason}"
         raise MissingPrerequisiteError(cause, remedy)
 
     def pins(self) -> Pins:
-        """Return the locked packages for this machine. Some or all may be missing.
+        """Return the packages for this machine. Some or all may be missing.
 
         Raises:
             MissingPrerequisiteError: The packages do not run with this machine's C library.
+            DownloadError: The lock file lacks the platform, and the channel could not be read.
         """
         current = _platform()
-        pins = _read_lock().get(self.name, {}).get(current, {})
+        pins = _read_lock().get(self.name, {}).get(current) or self._resolve_once(current)
         if not pins or not current.startswith("linux"):
             return pins
         library, version = platform.libc_ver()
@@ -189,6 +188,15 @@ class CondaEnvironment:
                 "run this in a virtual machine or a Debian container",
             )
         return pins
+
+    def _resolve_once(self, target: str) -> Pins:
+        """Return the pins for a platform from the cache, and resolve them first if necessary."""
+        name = f"{self.name}-{cache.key(target, *(each.spec for each in self.packages))}"
+        file = cache.folder() / f"{name}.yaml"
+        with cache.locked(name):
+            if not file.exists():
+                file.write_text(yaml.safe_dump(asyncio.run(self.resolve(target))))
+            return dict(yaml.safe_load(file.read_text()))
 
     async def resolve(self, target: str) -> Pins:
         """Return the newest matching packages for a platform, without those that the channel does not have for it.

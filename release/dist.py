@@ -50,7 +50,7 @@ def build(output: Path, registry: str) -> None:
         run(sys.executable, "-m", "hatchling", "build", "--target=wheel", f"--directory={output}", directory=package)
     run(helm, "package", "charts/freehold", f"--destination={output}")
     (chart,) = output.glob("*.tgz")
-    run(helm, "package", "charts/freehold/charts/freehold-crds", f"--destination={output}")
+    run(helm, "package", "charts/freehold-crds", f"--destination={output}")
     objects = run(
         *(helm, "template", "freehold", str(chart), f"--namespace={NAMESPACE}", "--skip-tests"),
         f"--set=image.registry={registry},certificates.mode=selfManaged",

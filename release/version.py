@@ -16,8 +16,8 @@ _IN_PROJECT = r'(^version = "|"freehold(?:\[\w+\])?==)[^"]+'
 
 COPIES = {
     "charts/freehold/Chart.yaml": _IN_CHART,
-    "charts/freehold/charts/freehold-crds/Chart.yaml": _IN_CHART,
-    "charts/freehold/charts/freehold-crds/charts/definitions/Chart.yaml": _IN_CHART,
+    "charts/freehold-crds/Chart.yaml": _IN_CHART,
+    "charts/freehold/charts/definitions/Chart.yaml": _IN_CHART,
     "controllers/pyproject.toml": _IN_PROJECT,
     "devstack/pyproject.toml": _IN_PROJECT,
     "webhook/pyproject.toml": _IN_PROJECT,

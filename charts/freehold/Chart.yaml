@@ -8,4 +8,4 @@ kubeVersion: ">=1.30.0-0"
 keywords: [snowflake, postgresql, cloudnative-pg, database, operator, admission]
 dependencies:
   # In charts/, so `helm dependency` is not needed.
-  - {name: freehold-crds, alias: crds, condition: crds.enabled, version: ">=0.0.0-0"}
+  - {name: definitions, version: ">=0.0.0-0"}

@@ -1,5 +1,16 @@
 # Generated from release/generate/chart_values.py by `make generate`. Do not edit.
 
+# Families of Snowflake kinds to enable, such as `[databases, compute, principals, grants]`. If this and `enabledKinds`
+# are empty, all are enabled. Only the CRDs of enabled kinds are installed.
+enabledFamilies: []
+
+# Snowflake kinds to enable in addition to `enabledFamilies`, such as `[Table, View]`.
+enabledKinds: []
+
+# Snowflake kinds to disable even if the two lists above enable them, such as `[Share, User]`. A disabled kind is
+# neither watched nor admitted. Its CRD, resources and claims are never deleted.
+disabledKinds: []
+
 # Namespaces to watch. If empty, all are watched. Two releases cannot watch the same namespace: the controllers of the
 # later release stay unready and report the overlap.
 watchNamespaces: []
@@ -29,9 +40,6 @@ allowedHosts:
 # None are allowed by default, regardless of a ProviderConfig's `allowedRoles`, which tenants can edit.
 allowedPrivilegedRoles: []
 
-# Snowflake kinds that are neither watched nor admitted, such as `[Share, User]`. Delete their resources first.
-disabledKinds: []
-
 # In ReadOnly mode, the controllers report planned statements in `status.plan` and a metric. They run no statements that
 # write and change no claims or finalizers. One of `ReadWrite`, `ReadOnly`.
 mode: ReadWrite
@@ -56,7 +64,7 @@ strictAdmission: false
 
 # Other releases in the cluster, which also write claims, as `NAMESPACE/NAME`. NAME is the prefix of their object names.
 # Each release needs separate `watchNamespaces`. Set `crds.enabled=false` on all but one, which installs the CRDs and
-# the ClusterRole `freehold-secrets`.
+# the ClusterRole `freehold-secrets`, and must enable every kind that the others use.
 otherReleases: []
 
 # Users that can create but not change claims, such as `system:serviceaccount:velero:velero`. Restoring a backup that
@@ -100,12 +108,10 @@ image:
   # Image pull Secrets, as `[{name: ...}]`.
   pullSecrets: []
 
-# The CustomResourceDefinitions, provided by the freehold-crds subchart.
+# The CustomResourceDefinitions of the enabled kinds. They are kept when a kind is disabled, and on uninstall.
 crds:
   # Install and upgrade the CRDs with the freehold chart. Set to false if you install freehold-crds separately.
   enabled: true
-  # Keep the CRDs on uninstall, and with them all resources and claims.
-  keep: true
 
 # The webhook's serving certificate.
 certificates:
@@ -166,13 +172,13 @@ workloadIdentity:
 
 # FieldExports, which copy status values to ConfigMaps and Secrets.
 fieldExports:
-  # Allow the schema controller to write ConfigMaps and Secrets in any namespace where a RoleBinding `freehold-exports`
-  # grants it the ClusterRole of the same name.
+  # Enable the kind. The schema controller can then write ConfigMaps and Secrets in any namespace where a RoleBinding
+  # `freehold-exports` grants it the ClusterRole of the same name.
   enabled: false
 
 # SQLStatements, which run user-written SQL with all privileges of a ProviderConfig's role.
 sqlStatements:
-  # Run SQLStatements. Users need the ClusterRole `<release>-sqlstatements-edit` to create them.
+  # Enable the kind. Users need the ClusterRole `<release>-sqlstatements-edit` to create SQLStatements.
   enabled: false
   # Keywords that a statement can start with. If empty, all are allowed.
   allowedWords: []

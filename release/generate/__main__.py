@@ -14,7 +14,7 @@ from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from release.generate import chart, dashboards, decision_table, kind_index, kind_reference, kustomize, metrics, pages
-from release.generate.chart_values import Crds, Values
+from release.generate.chart_values import CrdValues, Values
 
 HEADER = "# Generated from the kind declarations by `make generate`. Do not edit.\n"
 _VALUES_HEADER = "# Generated from release/generate/chart_values.py by `make generate`. Do not edit.\n"
@@ -22,7 +22,7 @@ _SAMPLES_HEADER = "# Generated from docs/samples by `make generate`. Do not edit
 
 _VERIFY_SAMPLES = Path("controllers/src/freehold_controllers/verify/samples.yaml")
 
-_CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold/charts/freehold-crds"): Crds}
+_CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold-crds"): CrdValues}
 
 _GENERATED_DIRS = (Path("crds"), Path("docs/reference/kinds"))
 
@@ -39,7 +39,7 @@ def outputs(samples: Path) -> dict[Path, str]:
     files: dict[Path, str] = {}
     for resource in RESOURCES:
         text = yaml.dump(crd.build_crd(resource), Dumper=_NoAliasDumper, sort_keys=False, width=120, allow_unicode=True)
-        files[Path(f"crds/{resource.path.group}_{resource.path.plural}.yaml")] = HEADER + text
+        files[Path("crds", chart.crd_file(resource))] = HEADER + text
         sample = samples / f"{resource.kind.lower()}.yaml"
         files[Path(f"docs/reference/kinds/{resource.kind.lower()}.md")] = kind_reference.page(
             resource, sample.read_text() if sample.exists() else None
@@ -55,6 +55,7 @@ def outputs(samples: Path) -> dict[Path, str]:
     files |= {path: HEADER + text for path, text in kustomize.component().items()}
     permissions = rbac.render_permissions(DECLARED_KINDS.values(), PROVIDER_CONFIG)
     files[Path("charts/freehold/files/permissions.yaml")] = HEADER + permissions
+    files[Path("charts/freehold/charts/definitions/kinds.yaml")] = HEADER + chart.kinds()
     for folder, values in _CHARTS.items():
         files[folder / "values.yaml"] = _VALUES_HEADER + chart.defaults(values())
         files[folder / "values.schema.json"] = chart.schema(values)

@@ -1,4 +1,4 @@
-"""Render values.yaml, values.schema.json and the values reference from the chart value models."""
+"""Render values.yaml, values.schema.json and the values reference from the value models, and the table of kinds."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue
 from pydantic_core import core_schema, to_jsonable_python
 
 from freehold.api.model import Model, field_description
+from freehold.api.resource import Resource
+from freehold.catalog.registry import DECLARED_KINDS, chart_component
 from release.generate.chart_values import Values
+from release.generate.kind_index import FAMILY_BY_KIND
 
 _LINE_WIDTH = 120
 _PREFACE = """# Chart values
@@ -86,6 +89,20 @@ def schema(values: type[Model]) -> str:
     document = values.model_json_schema(ref_template="#/definitions/{model}", schema_generator=_HelmSchemaGenerator)
     document["definitions"] = document.pop("$defs", {})
     return json.dumps({"$schema": "http://json-schema.org/draft-07/schema#", **document}, indent=2) + "\n"
+
+
+def crd_file(resource: Resource) -> str:
+    """Return the name of the file with a resource's CRD."""
+    return f"{resource.path.group}_{resource.path.plural}.yaml"
+
+
+def kinds() -> str:
+    """Return the table from which the charts select kinds. Claim and ProviderConfig are always enabled and absent."""
+    table = {
+        name: {"component": chart_component(name), "family": FAMILY_BY_KIND.get(name), "file": crd_file(kind.resource)}
+        for name, kind in DECLARED_KINDS.items()
+    }
+    return yaml.safe_dump(table)
 
 
 def page() -> str:

@@ -8,10 +8,11 @@ from pydantic import ConfigDict, Field, NonNegativeInt, PositiveInt
 
 from freehold.api.model import Model
 from freehold.catalog.conflicts import OwnerDetail
-from freehold.catalog.registry import OPTIONAL_KINDS
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, RateLimit
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.telemetry.logs import Format
+from release.generate.kind_index import FAMILY_BY_KIND
 
 StringMap = dict[str, str]
 KubernetesStruct = dict[str, Any]
@@ -145,7 +146,9 @@ Digest = Annotated[str, Field(pattern="^(sha256:[0-9a-f]{64})?$")]
 Duration = Annotated[str, Field(pattern="^([0-9]+[hms])+$")]
 Host = Annotated[str, Field(pattern=f"^{_HOST}(:{_PORT})?$")]
 Port = Annotated[int, Field(ge=1, le=65535)]
-KindName = Annotated[str, Field(json_schema_extra={"enum": [*sorted(OPTIONAL_KINDS)]})]
+KindName = Annotated[str, Field(json_schema_extra={"enum": [*sorted(KINDS)]})]
+DisabledKindName = Annotated[str, Field(json_schema_extra={"enum": [*sorted(KINDS), "FieldExport", "SQLStatement"]})]
+FamilyName = Annotated[str, Field(json_schema_extra={"enum": [*sorted(set(FAMILY_BY_KIND.values()))]})]
 
 
 class PostgresController(Controller):
@@ -210,14 +213,14 @@ class WorkloadIdentity(Model):
 
 class FieldExports(Model):
     enabled: bool = False
-    """Allow the schema controller to write ConfigMaps and Secrets in any namespace where a RoleBinding
+    """Enable the kind. The schema controller can then write ConfigMaps and Secrets in any namespace where a RoleBinding
     `freehold-exports` grants it the ClusterRole of the same name.
     """
 
 
 class SqlStatements(Model):
     enabled: bool = False
-    """Run SQLStatements. Users need the ClusterRole `<release>-sqlstatements-edit` to create them."""
+    """Enable the kind. Users need the ClusterRole `<release>-sqlstatements-edit` to create SQLStatements."""
     allowed_words: tuple[Annotated[str, Field(pattern="^[A-Za-z]+$")], ...] = ()
     """Keywords that a statement can start with. If empty, all are allowed."""
     denied: tuple[Annotated[str, Field(pattern="^[A-Za-z_ ]+$")], ...] = ()
@@ -340,15 +343,8 @@ class NetworkPolicy(Model):
 
 
 class Crds(Model):
-    """Values of the freehold-crds subchart."""
-
-    # Helm adds these two keys to the subchart's values before it validates them.
-    model_config = ConfigDict(json_schema_extra={"patternProperties": {"^(global|definitions)$": {"type": "object"}}})
-
     enabled: bool = True
     """Install and upgrade the CRDs with the freehold chart. Set to false if you install freehold-crds separately."""
-    keep: bool = True
-    """Keep the CRDs on uninstall, and with them all resources and claims."""
 
 
 class EmulatorProviderConfig(Model):
@@ -373,8 +369,24 @@ class Emulator(Model):
     """
 
 
-class Values(Model):
+class KindSelection(Model):
+    enabled_families: frozenset[FamilyName] = frozenset()
+    """Families of Snowflake kinds to enable, such as `[databases, compute, principals, grants]`. If this and
+    `enabledKinds` are empty, all are enabled. Only the CRDs of enabled kinds are installed.
+    """
+    enabled_kinds: frozenset[KindName] = frozenset()
+    """Snowflake kinds to enable in addition to `enabledFamilies`, such as `[Table, View]`."""
+    disabled_kinds: frozenset[DisabledKindName] = frozenset()
+    """Snowflake kinds to disable even if the two lists above enable them, such as `[Share, User]`. A disabled kind is
+    neither watched nor admitted. Its CRD, resources and claims are never deleted.
+    """
+
+
+class Values(KindSelection):
     """Values of the Freehold chart."""
+
+    # Helm adds this key for the library chart before it validates the values.
+    model_config = ConfigDict(json_schema_extra={"patternProperties": {"^definitions$": {"type": "object"}}})
 
     watch_namespaces: Namespaces = frozenset()
     """Namespaces to watch. If empty, all are watched. Two releases cannot watch the same namespace: the controllers of
@@ -404,8 +416,6 @@ class Values(Model):
     """Privileged roles, such as ACCOUNTADMIN, that resources can use in `useRole`, grants, role assignments and
     ownership. None are allowed by default, regardless of a ProviderConfig's `allowedRoles`, which tenants can edit.
     """
-    disabled_kinds: frozenset[KindName] = frozenset()
-    """Snowflake kinds that are neither watched nor admitted, such as `[Share, User]`. Delete their resources first."""
     mode: Literal["ReadWrite", "ReadOnly"] = "ReadWrite"
     """In ReadOnly mode, the controllers report planned statements in `status.plan` and a metric. They run no statements
     that write and change no claims or finalizers.
@@ -431,7 +441,7 @@ class Values(Model):
     other_releases: tuple[Annotated[str, Field(pattern=f"^{_LABEL}/{_NAME}$")], ...] = ()
     """Other releases in the cluster, which also write claims, as `NAMESPACE/NAME`. NAME is the prefix of their object
     names. Each release needs separate `watchNamespaces`. Set `crds.enabled=false` on all but one, which installs the
-    CRDs and the ClusterRole `freehold-secrets`.
+    CRDs and the ClusterRole `freehold-secrets`, and must enable every kind that the others use.
     """
     claim_restorers: tuple[Annotated[str, Field(pattern=r"""^[^'"\\\s]+$""")], ...] = ()
     """Users that can create but not change claims, such as `system:serviceaccount:velero:velero`. Restoring a backup
@@ -452,7 +462,7 @@ class Values(Model):
     image: Image = Image()
     """The `webhook`, `controllers` and optional `emulator` images, each under `<registry>/<repository>`."""
     crds: Crds = Crds()
-    """The CustomResourceDefinitions, provided by the freehold-crds subchart."""
+    """The CustomResourceDefinitions of the enabled kinds. They are kept when a kind is disabled, and on uninstall."""
     certificates: Certificates = Certificates()
     """The webhook's serving certificate."""
     rate_limit: DefaultRateLimits = DefaultRateLimits()
@@ -486,3 +496,31 @@ class Values(Model):
     """
     emulator: Emulator = Emulator()
     """An in-cluster Snowflake emulator for trying Freehold without an account. Not for production."""
+
+
+class ComponentCrds(Model):
+    model_config = ConfigDict(extra="allow")
+
+    enabled: bool
+    """Install the CRDs of these kinds."""
+
+
+_DEFAULTS = Values()
+_KEYS = "|".join(each.alias or name for name, each in Values.model_fields.items())
+
+
+class CrdValues(KindSelection):
+    """Values of the freehold-crds chart. It ignores the other values of the freehold chart, so one file serves both."""
+
+    model_config = ConfigDict(json_schema_extra={"patternProperties": {f"^(definitions|{_KEYS})$": {}}})
+
+    account: ComponentCrds = ComponentCrds(enabled=_DEFAULTS.account.enabled)
+    """The kinds of account-level objects."""
+    schema_: ComponentCrds = Field(default=ComponentCrds(enabled=_DEFAULTS.schema_.enabled), alias="schema")
+    """The kinds of schemas and schema-level objects."""
+    postgres: ComponentCrds = ComponentCrds(enabled=_DEFAULTS.postgres.enabled)
+    """The PostgreSQL kinds."""
+    field_exports: ComponentCrds = ComponentCrds(enabled=_DEFAULTS.field_exports.enabled)
+    """The kind FieldExport."""
+    sql_statements: ComponentCrds = ComponentCrds(enabled=_DEFAULTS.sql_statements.enabled)
+    """The kind SQLStatement."""

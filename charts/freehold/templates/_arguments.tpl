@@ -38,7 +38,7 @@
 - --allowed-hosts={{ include "freehold.allowedHosts" .root }}
 - --platform-namespaces={{ join "," (prepend ($values.platformNamespaces | default list) $release.Namespace | uniq) }}
 - --workload-identity-namespaces={{ join "," ($values.workloadIdentity.namespaces | default (list $release.Namespace)) }}
-  {{- with $values.disabledKinds }}
+  {{- with include "freehold.disabledKinds" .root | fromJson | keys | sortAlpha }}
 - --disabled-kinds={{ join "," . }}
   {{- end }}
   {{- with $values.allowedPrivilegedRoles }}

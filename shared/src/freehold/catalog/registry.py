@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from difflib import get_close_matches
 from types import MappingProxyType
 
-from freehold.api.resource import Domain, Resource
+from freehold.api.resource import Resource
 from freehold.claims.model import CLAIM
 from freehold.custom_kind import CustomKind
 from freehold.postgres.api.cluster import CLUSTER
@@ -40,22 +40,29 @@ RESOURCES: tuple[Resource, ...] = (
 """All custom resources, including Claim and ProviderConfig."""
 
 
-OPTIONAL_KINDS = tuple(name for name, each in DECLARED_KINDS.items() if each.domain is not Domain.POSTGRES)
-"""Kinds that can be disabled individually. The PostgreSQL kinds are disabled together, with their controller."""
+_CHART_COMPONENTS = {FIELD_EXPORT.name: "fieldExports", SQL_STATEMENT.name: "sqlStatements"}
+
+
+def chart_component(kind: str) -> str:
+    """Return the group of chart values whose `enabled` a declared kind requires, such as `postgres`."""
+    return _CHART_COMPONENTS.get(kind, DECLARED_KINDS[kind].domain.value)
 
 
 def parse_disabled_kinds(text: str) -> frozenset[str]:
     """Parse a comma-separated list of kinds. Raise ValueError if one is unknown or cannot be disabled."""
     kinds = frozenset(filter(None, map(str.strip, text.split(","))))
-    if unknown := min(kinds.difference(OPTIONAL_KINDS), default=None):
-        suggestions = get_close_matches(unknown, OPTIONAL_KINDS) or OPTIONAL_KINDS
+    if unknown := min(kinds.difference(DECLARED_KINDS), default=None):
+        suggestions = get_close_matches(unknown, DECLARED_KINDS) or DECLARED_KINDS
         raise ValueError(f"kind {unknown!r} is unknown or cannot be disabled; use one of {', '.join(suggestions)}")
     return kinds
 
 
 def disabled_kind_message(kind: str) -> str:
     """Return the error message for a resource of a disabled kind."""
-    return f"kind {kind} is disabled in this installation; remove it from the chart value disabledKinds"
+    values = f"{chart_component(kind)}.enabled"
+    if kind in KINDS:
+        values = f"enabledFamilies, enabledKinds, disabledKinds and {values}"
+    return f"kind {kind} is disabled in this installation; enable it in the chart values (see {values})"
 
 
 def disabled_reference_message(kind: str, namespace: str, name: str) -> str:

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: freehold-crds
-description: Freehold's CustomResourceDefinitions. Included in the freehold chart, and can be installed separately
+description: Freehold's CustomResourceDefinitions, as a release of their own. Accepts the values of the freehold chart
 type: application
 version: 0.1.0
 appVersion: 0.1.0

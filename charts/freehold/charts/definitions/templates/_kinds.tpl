@@ -1,0 +1,51 @@
+{{/* The kinds that the values do not enable, as a JSON map from each kind to the file of its CRD. */}}
+{{- define "freehold.disabledKinds" -}}
+{{- $families := .Values.enabledFamilies | default list -}}
+{{- $kinds := .Values.enabledKinds | default list -}}
+{{- $disabled := dict -}}
+{{- range $kind, $each := .Subcharts.definitions.Files.Get "kinds.yaml" | fromYaml -}}
+{{- $enabled := (get $.Values $each.component).enabled -}}
+{{- if and $each.family (or $families $kinds) (not (has $each.family $families)) (not (has $kind $kinds)) -}}
+{{- $enabled = false -}}
+{{- end -}}
+{{- if or (not $enabled) (has $kind ($.Values.disabledKinds | default list)) -}}
+{{- $_ := set $disabled $kind $each.file -}}
+{{- end -}}
+{{- end -}}
+{{ toJson $disabled }}
+{{- end -}}
+
+{{/* The CRDs of the enabled kinds, as YAML documents. */}}
+{{- define "freehold.crds" -}}
+{{- $disabled := include "freehold.disabledKinds" . | fromJson | values -}}
+{{- /* Metadata is inserted as text: parsing and printing every CRD would take most of the time of a rendering. */ -}}
+{{- $metadata := include "freehold.crdMetadata" . -}}
+{{- range $file, $text := .Subcharts.definitions.Files.Glob "files/*.yaml" }}
+{{- if not (has (base $file) $disabled) }}
+---
+{{ toString $text | replace "\nmetadata:\n  labels:\n" "\nmetadata:\n" | replace "\nmetadata:\n" $metadata }}
+{{- end }}
+{{- end }}
+{{- end -}}
+
+{{/*
+A CRD's `metadata:` key with the release's annotations and labels. Starts and ends with a newline. The labels come
+last, so that the CRD's own labels can follow.
+
+Deleting a CRD deletes its resources, so the annotations always keep it: from Helm and Flux's HelmRelease, from Argo CD,
+and from a Flux Kustomization. IgnoreExtraneous keeps an Argo CD application synced while it has such a CRD.
+*/}}
+{{- define "freehold.crdMetadata" }}
+metadata:
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/name: freehold
+    app.kubernetes.io/instance: {{ .Release.Name | quote }}
+    app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+    app.kubernetes.io/managed-by: {{ .Release.Service }}
+    helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
+{{ end }}

@@ -1,0 +1,3 @@
+{{- if .Values.crds.enabled }}
+{{- include "freehold.crds" . }}
+{{- end }}

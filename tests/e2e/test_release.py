@@ -23,6 +23,7 @@ import yaml
 
 from freehold.kube.objects import Object
 from freehold.kube.sharding import SHARD_COUNT, ShardAssignment
+from freehold.snowflake.kinds.registry import KINDS
 from freehold_devstack.build import conda
 from freehold_devstack.cluster import images
 from freehold_devstack.cluster.api import Manifest
@@ -47,6 +48,9 @@ TIMEOUT_SECONDS = 300
 HELM = f"--namespace {SYSTEM_NAMESPACE} --wait --timeout {TIMEOUT_SECONDS}s"
 WAIT = f"--timeout={TIMEOUT_SECONDS}s"
 FREEHOLD_SELECTOR = "--selector=app.kubernetes.io/name=freehold"
+
+DEFAULT_CRD_COUNT = len(KINDS) + 2
+"""The Snowflake kinds, Claim and ProviderConfig."""
 
 REGISTRY = f"{HUB_ADDRESS}:{REGISTRY_PORT}/published"
 """The cluster's registry. Under this path, it has only the images and charts that were pushed."""
@@ -160,7 +164,7 @@ def old_release_creates_objects(lifecycle: ReleaseLifecycle) -> None:
     demo.run(f"kubectl create namespace {TEAM}")
     demo.run(f"kubectl label namespace {SYSTEM_NAMESPACE} pod-security.kubernetes.io/enforce=restricted")
     demo.run(f"helm install freehold early-chart {HELM} {lifecycle.values} --set disabledKinds={{Share}}")
-    assert _crd_count(lifecycle) == len(list((REPOSITORY / "crds").iterdir())) - 1
+    assert _crd_count(lifecycle) == DEFAULT_CRD_COUNT - 1
     assert "progress" not in _claim_fields(lifecycle.demo.kubectl_json("get", "crd/claims.freehold.dev"))
     assert "violates PodSecurity" in demo.run(
         f"kubectl run lax --image=lax --namespace {SYSTEM_NAMESPACE}", exit_code=1
@@ -182,7 +186,7 @@ def old_release_creates_objects(lifecycle: ReleaseLifecycle) -> None:
 def upgrade_updates_crds_and_only_reads(lifecycle: ReleaseLifecycle) -> None:
     lifecycle.demo.run(f"helm upgrade freehold charts/freehold {HELM} {lifecycle.values}")
     lifecycle.assert_unchanged()
-    assert _crd_count(lifecycle) == len(list((REPOSITORY / "crds").iterdir()))
+    assert _crd_count(lifecycle) == DEFAULT_CRD_COUNT
     assert "progress" in _claim_fields(lifecycle.demo.kubectl_json("get", "crd/claims.freehold.dev"))
 
 

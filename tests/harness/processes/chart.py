@@ -8,14 +8,18 @@ from typing import Any
 
 import yaml
 
-from freehold.catalog.registry import OPTIONAL_KINDS, RESOURCES
+from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.paths import ROOT
 
 CHART = ROOT / "charts/freehold"
+CRD_CHART = ROOT / "charts/freehold-crds"
 NAMESPACE = "freehold"
 REGISTRY = "image.registry=registry.example"
 """The only chart value without a default."""
+
+ALL_KINDS = "fieldExports.enabled=true,sqlStatements.enabled=true,postgres.enabled=true,postgres.allNamespaces=true"
+"""Chart values that enable the kinds that are disabled by default. PostgreSQL is enabled in every namespace."""
 
 
 def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | None = None) -> None:
@@ -34,8 +38,8 @@ def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | N
 
 
 def select_kinds(*kinds: str) -> tuple[set[str], str]:
-    """Return the kinds to install if tests use only these Snowflake kinds, and the option that disables the others."""
-    unused = set(OPTIONAL_KINDS) - set(kinds)
+    """Return the kinds to install if tests use only these kinds, and the option that disables the others."""
+    unused = set(DECLARED_KINDS) - set(kinds)
     return {each.kind for each in RESOURCES} - unused, f"--disabled-kinds={','.join(sorted(unused))}"
 
 
@@ -63,8 +67,7 @@ def parse_manifests(text: str) -> list[dict[str, Any]]:
 def _render(control_plane: ControlPlane, *templates: str) -> list[dict[str, Any]]:
     rendered = control_plane.helm(
         *("template", "freehold", str(CHART), f"--namespace={NAMESPACE}"),
-        *("--set", f"{REGISTRY},certificates.mode=selfManaged,fieldExports.enabled=true,postgres.enabled=true"),
-        *("--set", "postgres.allNamespaces=true"),  # each test creates its own namespace
-        *(f"--show-only={'charts/crds/' if name == 'crds' else ''}templates/{name}.yaml" for name in templates),
+        *("--set", f"{REGISTRY},certificates.mode=selfManaged,{ALL_KINDS}"),
+        *(f"--show-only=templates/{name}.yaml" for name in templates),
     )
     return parse_manifests(rendered.stdout)

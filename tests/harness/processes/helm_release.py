@@ -47,10 +47,10 @@ class Release:
     namespace: str = NAMESPACE
     values: tuple[str, ...] = ()
 
-    def install(self, *values: str, force_conflicts: bool = False) -> None:
+    def install(self, *values: str, force_conflicts: bool = False, chart: Path = CHART) -> None:
         """Install or upgrade with `key=value` pairs. `force_conflicts` takes over fields of other managers."""
         self.control_plane.helm(
-            *("upgrade", "--install", self.name, str(CHART), "--namespace", self.namespace, "--create-namespace"),
+            *("upgrade", "--install", self.name, str(chart), "--namespace", self.namespace, "--create-namespace"),
             f"--force-conflicts={str(force_conflicts).lower()}",
             # Helm would parse an OpenAPI document for every object. `dry_run` validates fields on the server.
             *("--disable-openapi-validation", "--history-max=2", *_set_flags((*self.values, *values))),

@@ -6,6 +6,8 @@ from collections.abc import Iterator
 
 import pytest
 
+from freehold.catalog.crd import build_crd
+from freehold.catalog.registry import CUSTOM_KINDS
 from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.helm_release import FIRST_REVISION, USER_CA, WITH_CRDS, WITHOUT_CRDS, Release
@@ -17,11 +19,16 @@ PROVIDED_CERTIFICATE_VALUES = (
 
 
 def install(control_plane: ControlPlane, *values: str) -> Release:
-    """Install the chart with its CRDs in a namespace that only admits restricted pods. Upgrades skip the CRDs."""
+    """Install the chart with its CRDs in a namespace that only admits restricted pods.
+
+    Upgrades skip the CRDs, so those of the kinds that are disabled by default are created too.
+    """
     metadata = {"name": NAMESPACE, "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}
     control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})
     installed = Release(control_plane, values=(WITHOUT_CRDS, *values))
     installed.install(WITH_CRDS)
+    for kind in CUSTOM_KINDS.values():
+        control_plane.api.create(build_crd(kind.resource))
     control_plane.wait_for_crds()
     return installed
 

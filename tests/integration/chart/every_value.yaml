@@ -5,6 +5,8 @@ secretNames: [credentials]
 protectSecrets: false
 allowedHosts: [.example.com, "10.1.2.3:8443"]
 allowedPrivilegedRoles: [ORGADMIN]
+enabledFamilies: [databases, principals]
+enabledKinds: [Table]
 disabledKinds: [Share, User]
 installationID: west
 platformNamespaces: [default]
@@ -27,7 +29,7 @@ image:
     emulator: sha256:3333333333333333333333333333333333333333333333333333333333333333
   pullPolicy: Always
   pullSecrets: [{name: pull}]
-crds: {enabled: false, keep: false}
+crds: {enabled: false}
 certificates:
   issuerRef: {name: company, kind: AWSPCAClusterIssuer, group: awspca.cert-manager.io}
   duration: 48h

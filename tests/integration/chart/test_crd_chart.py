@@ -1,4 +1,4 @@
-"""Tests that the freehold-crds subchart installs alone and that 150 CRDs fit in Helm's release Secret."""
+"""Tests that the freehold-crds chart installs alone and that 150 CRDs fit in Helm's release Secret."""
 
 from __future__ import annotations
 
@@ -13,29 +13,28 @@ from pathlib import Path
 import pytest
 
 from tests.harness.paths import ROOT
-from tests.harness.processes.chart import CHART, REGISTRY
+from tests.harness.processes.chart import ALL_KINDS, CHART, CRD_CHART, REGISTRY
 from tests.harness.processes.helm_release import FIRST_REVISION, Release
 
-SUBCHART = "charts/freehold-crds"
 CRD_COUNT = 150
 MAX_SECRET_BYTES = 1024 * 1024
 """Maximum size of a Secret's data."""
 
 
 @pytest.fixture(scope="module")
-def large_chart(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Copy the chart and pad it to `CRD_COUNT` CRDs with duplicates in other API groups.
+def large_charts(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Copy the folder of the charts, and pad them to `CRD_COUNT` CRDs with duplicates in other API groups.
 
     Each group repeats the whole set in order, so copies of a CRD are a megabyte apart. The gzip window is 32 KiB, so
     the copies compress no better than the originals.
     """
-    chart = shutil.copytree(CHART, tmp_path_factory.mktemp("large") / "freehold")
-    originals = sorted((chart / SUBCHART / "charts/definitions/files").iterdir())
+    charts = shutil.copytree(CHART.parent, tmp_path_factory.mktemp("large") / "charts", symlinks=True)
+    originals = sorted((charts / "freehold/charts/definitions/files").iterdir())
     copies = ((f"x{number}", each) for number in itertools.count() for each in originals)
     for prefix, file in itertools.islice(copies, max(0, CRD_COUNT - len(originals))):
         text = re.sub(r"(?m)^(  name: \w+\.|  group: )", rf"\1{prefix}.", file.read_text())
         file.with_name(f"{prefix}.{file.name}").write_text(text)
-    return chart
+    return charts
 
 
 def release_record(release: Release, chart: Path, *options: str) -> bytes:
@@ -49,11 +48,9 @@ def secret_bytes(record: bytes) -> int:
     return len(base64.b64encode(gzip.compress(record)))
 
 
-@pytest.mark.parametrize(("folder", "options"), [(".", ("--set", REGISTRY)), (SUBCHART, ())], ids=["parent", "alone"])
-def test_150_crds_leave_quarter_of_release_secret_free(
-    release: Release, large_chart: Path, folder: str, options: tuple[str, ...]
-) -> None:
-    record = release_record(release, large_chart / folder, *options)
+@pytest.mark.parametrize("chart", [CHART.name, CRD_CHART.name])
+def test_150_crds_leave_quarter_of_release_secret_free(release: Release, large_charts: Path, chart: str) -> None:
+    record = release_record(release, large_charts / chart, "--set", f"{REGISTRY},{ALL_KINDS}")
     assert json.loads(record)["manifest"].count("\nkind: CustomResourceDefinition\n") >= CRD_COUNT
     assert secret_bytes(record) < MAX_SECRET_BYTES * 3 / 4
 
@@ -66,14 +63,16 @@ def test_computed_size_matches_stored_release_secret(release: Release, tmp_path:
     assert secret_bytes(release_record(release, CHART, f"--values={values}")) == pytest.approx(len(stored), rel=0.05)
 
 
-def test_subchart_renders_same_crds_as_parent_chart(release: Release) -> None:
-    standalone = release.control_plane.helm("template", release.name, str(CHART / SUBCHART)).stdout
-    embedded = release.render("crds.enabled=true").stdout.replace("freehold/charts/crds/", "freehold-crds/")
-    assert standalone.count("\nkind: CustomResourceDefinition\n") == len(list((ROOT / "crds").iterdir()))
-    assert standalone.strip() in embedded
+def test_crd_chart_renders_same_crds_as_main_chart(release: Release) -> None:
+    def crds(chart: Path) -> list[str]:
+        text = release.render(ALL_KINDS, chart=chart).stdout.replace("freehold-crds", "freehold")
+        return sorted(each.strip() for each in text.split("---\n# ") if "\nkind: CustomResourceDefinition\n" in each)
+
+    standalone = crds(CRD_CHART)
+    assert len(standalone) == len(list((ROOT / "crds").iterdir()))
+    assert standalone == crds(CHART)
 
 
 def test_crds_have_release_labels(release: Release) -> None:
     crd = release.get("crd", "claims.freehold.dev")["metadata"]["labels"]
-    role = release.get("clusterrole", "freehold-secrets")["metadata"]["labels"]
-    assert crd == role | {"helm.sh/chart": role["helm.sh/chart"].replace("freehold", "freehold-crds")}
+    assert crd == release.get("clusterrole", "freehold-secrets")["metadata"]["labels"]

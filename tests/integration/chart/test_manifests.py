@@ -13,7 +13,7 @@ from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.helm_release import WITH_CRDS, Release, builtin_manifests
 from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, of_kind, standalone_manifests
 
-STRICT = ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=pull")
+STRICT = ("strictAdmission=true", "image.pullSecrets[0].name=pull")
 
 
 @pytest.mark.parametrize("values", [(), STRICT])

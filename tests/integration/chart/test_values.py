@@ -222,6 +222,9 @@ def test_run_as_user_and_group_can_be_unset(release: Release) -> None:
             ["ReadOnly", "kind: ProviderConfig", ":freehold-schema"],
             ["Postgres", "webhook is not running"],
         ),
+        (("enabledFamilies={compute}",), ["kind: ProviderConfig"], ["kind: Database"]),
+        (("enabledFamilies={compute}", "emulator.enabled=true"), ["ACCOUNTADMIN"], ["kind: Database"]),
+        (("enabledFamilies={databases}",), ["kind: Database"], []),
         (("schema.enabled=false", "watchNamespaces={a}"), ["{name: default, namespace: a}"], [":freehold-schema"]),
     ],
 )
@@ -240,6 +243,8 @@ def test_notes_describe_only_enabled_components(
         ("schema.autoscaling.cpu=1", "additional properties 'cpu' not allowed"),
         ("schema.resources.limit.cpu=1", "'limit'"),
         ("disabledKinds={Tables}", "/disabledKinds/0"),
+        ("enabledKinds={Table,Veiw}", "'/enabledKinds/1': value must be one of"),
+        ("enabledFamilies={table}", "'/enabledFamilies/0': value must be one of 'apps', 'compute'"),
         ("rateLimit.perAccount.rate=0", "/rateLimit/perAccount/rate"),
         ("protectSecrets=null", "missing property 'protectSecrets'"),
         ("account.enabled=false", "schema.enabled requires account.enabled"),

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
+from freehold.catalog.registry import CUSTOM_KINDS
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
@@ -24,6 +25,7 @@ from tests.harness.tenants.seed import PASSWORD, SEED
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 
 CONFIGURATION = "validatingwebhookconfiguration/freehold"
+DISABLED_BY_DEFAULT = f"--disabled-kinds={','.join(CUSTOM_KINDS)}"
 TOO_OPEN = {"allowedNamespaces": ["sales"], "allowedWarehouses": ["*"], "allowedOperations": ["RunSQL"]}
 
 
@@ -77,7 +79,7 @@ def doctor_runs(tenant: Tenant, tmp_path_factory: pytest.TempPathFactory) -> Doc
     release.kubectl("patch", CONFIGURATION, "--type=json", "--patch", json.dumps([url_patch]))
     hosts = f"--allowed-hosts={tenant.emulator.host}"
     secret_option = f"--self-managed-secret={NAMESPACE}/freehold-webhook-authority"
-    controller = ControllerProcess(tenant.control_plane, "account", folder, hosts)
+    controller = ControllerProcess(tenant.control_plane, "account", folder, hosts, DISABLED_BY_DEFAULT)
     with webhook_process(release, folder, hosts, secret_option, f"--port={port}") as ready:
         controller.start()
         wait_until(ready, DEADLINE, "the webhook to be ready")

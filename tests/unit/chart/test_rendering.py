@@ -12,8 +12,8 @@ from freehold.claims.acquire import ROLLBACK_TIMEOUT_SECONDS
 from freehold.cli.doctor.admission import POLICIES
 from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS
 from tests.harness.paths import ROOT
-from tests.harness.processes.chart import CHART, NAMESPACE, parse_manifests
-from tests.harness.processes.helm_release import WITH_CRDS, WITHOUT_CRDS
+from tests.harness.processes.chart import ALL_KINDS, CHART, NAMESPACE, parse_manifests
+from tests.harness.processes.helm_release import WITHOUT_CRDS
 from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind, standalone_manifests
 from tests.unit.chart.rendering import helm, render, render_manifests
 
@@ -71,7 +71,7 @@ def test_rendering_is_deterministic() -> None:
 
 @pytest.mark.slow
 def test_crds_match_generated_files_and_are_kept_on_uninstall() -> None:
-    definitions = of_kind(parse_manifests(render().stdout), "CustomResourceDefinition")
+    definitions = of_kind(parse_manifests(render(ALL_KINDS).stdout), "CustomResourceDefinition")
     rendered = {manifest["metadata"]["name"]: manifest for manifest in definitions}
     generated = [yaml.load(path.read_text(), yaml.CSafeLoader) for path in sorted((ROOT / "crds").glob("*.yaml"))]
     assert sorted(rendered) == sorted(definition["metadata"]["name"] for definition in generated)
@@ -81,11 +81,8 @@ def test_crds_match_generated_files_and_are_kept_on_uninstall() -> None:
         assert manifest["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
 
 
-@pytest.mark.slow
-def test_crds_keep_false_removes_resource_policy() -> None:
-    definitions = of_kind(render_manifests(WITH_CRDS, "crds.keep=false"), "CustomResourceDefinition")
-    assert definitions
-    assert all("helm.sh/resource-policy" not in each["metadata"].get("annotations", {}) for each in definitions)
+def test_keeping_crds_cannot_be_turned_off() -> None:
+    assert "additional properties 'keep' not allowed" in render("crds.keep=false", check=False).stderr
 
 
 def test_crds_can_be_disabled() -> None:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
 from freehold.admission.result import Outcome
 from freehold.api.annotations import FORCE_DESTROY
+from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key
 from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, sales
 from tests.unit.tenancy.test_attacks import ADOPT, GRANT, OBSERVE, TABLE, grant, on_table
@@ -258,3 +260,17 @@ async def test_force_destroy_that_is_added_later_blocks_the_deletion(account: Sh
     assert await account.reconcile(account.delete(account.put(key, spec, {FORCE_DESTROY: "true"}))) == []
     assert "add ForceDestroy" in account.sync_error(key)
     assert await account.reconcile(account.put(key, spec)) == ['DROP DATABASE "D"']
+
+
+async def test_claim_refuses_if_kind_of_its_holder_is_disabled_and_has_no_crd(
+    account: SharedAccount, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def hide_tables(_verb: str, plural: str, _name: str) -> None:
+        if plural == "tables":
+            raise NotServed(404, "", "404 page not found")
+
+    await create_table(account, {}, {}, {})
+    adjust = account.adjust
+    monkeypatch.setattr(account, "adjust", lambda deps: replace(adjust(deps), disabled=frozenset({"Table"})))
+    account.kube.before_request = hide_tables
+    assert (await account.denial(sales(GRANT), SELECT)).startswith("NotAllowedByOwner")

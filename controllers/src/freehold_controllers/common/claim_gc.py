@@ -63,7 +63,7 @@ class ClaimCollector:
 
     Attributes:
         claims: Informer cache of the claims, which feeds `claim_index`.
-        holders: Informer caches of the enabled kinds that hold claims.
+        holders: Informer caches of the enabled kinds that hold claims. The claims of other kinds are ignored.
         interval: Time over which the checks of one round are spread.
         covers: Returns True for namespaces that this installation manages. All others are ignored.
         min_check_interval: Minimum time between two checks. With many claims, a round takes longer than `interval`.
@@ -112,7 +112,11 @@ class ClaimCollector:
         """Return the statistics for the given kinds. `resources` must list all resources of each."""
         unclaimed = {path.kind: 0 for path in resources}
         orphaned = unclaimed.copy()
-        holders = {holder: claims for holder, claims in self.claim_index.holders.items() if self.covers(holder[2])}
+
+        def is_checked(holder: tuple[str, str, str, str]) -> bool:
+            return holder[1] in unclaimed and self.covers(holder[2])
+
+        holders = {holder: claims for holder, claims in self.claim_index.holders.items() if is_checked(holder)}
         existing = set()
         for path, kind_resources in resources.items():
             for resource in filter(lambda resource: self.covers(resource.namespace), kind_resources):
@@ -120,12 +124,12 @@ class ClaimCollector:
                 existing.add(key)
                 unclaimed[path.kind] += key not in holders and _needs_claim(resource)
         for holder, claims in holders.items():
-            if holder[1] in orphaned and holder not in existing:
+            if holder not in existing:
                 orphaned[holder[1]] += sum(claims.values())
         candidates = [name for claims in holders.values() for name, may_own in claims.items() if not may_own]
         # A resource that exists releases its own reservations.
         for holder, names in self.claim_index.reservations.items():
-            if self.covers(holder[2]) and holder not in existing:
+            if is_checked(holder) and holder not in existing:
                 candidates += names
         return ClaimStats(unclaimed, orphaned, candidates)
 

@@ -87,8 +87,9 @@ class ReleasedClaimCollector:
                 configs[account["key"], config.namespace].append(config)
         due = [key for key, each in configs.items() if self._start_round(key, each)]
         released = await self.deps.store.list_by_phase("Released") if due else ()
+        enabled = KINDS.keys() - self.deps.disabled
         claims = [
-            each for each in released if each.spec.holder.kind in KINDS and self.covers(each.spec.holder.namespace)
+            each for each in released if each.spec.holder.kind in enabled and self.covers(each.spec.holder.namespace)
         ]
         for account, namespace in due:
             in_account = (each for each in claims if each.spec.identity.account.key == account)

@@ -26,6 +26,7 @@ from freehold.claims.acquire import ClaimConflict, acquire
 from freehold.claims.model import Claim, new_claim
 from freehold.claims.renames import NameChange, is_renamed_by, with_containers
 from freehold.claims.store import ClaimStore
+from freehold.kube.getter import get_if_served
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.decide_rename import check_rename_lockout
 from freehold.snowflake.planner.validation import recreate_errors
@@ -130,7 +131,7 @@ async def _is_declared(old: Identity, name: str, store: ClaimStore) -> bool:
     """Return True if the resource that manages an object asks to rename it to `name`."""
     if (claim := await store.read(old.hash)) is None or (kind := KINDS.get(claim.spec.holder.kind)) is None:
         return False
-    resource = await store.get(kind.resource.path, claim.spec.holder.namespace, claim.spec.holder.name)
+    resource = await get_if_served(store.get, kind.resource.path, claim.spec.holder.namespace, claim.spec.holder.name)
     spec = resource.spec if resource else {}
     return spec.get("name") == name and is_renamed_by(claim.spec, old.with_name(name), spec.get("previousName"))
 
@@ -215,5 +216,5 @@ async def _has_own_resource(new: Identity, old: Identity, store: ClaimStore) -> 
     holder, previous = claim.spec.holder, claims[old.hash]
     if previous and previous.spec.holder.is_same(holder):
         return False
-    resource = await store.get(kind.resource.path, holder.namespace, holder.name)
+    resource = await get_if_served(store.get, kind.resource.path, holder.namespace, holder.name)
     return resource is not None and not resource.deleting and "previousName" not in resource.spec

@@ -15,10 +15,11 @@ from freehold.api.resource import ResourceType
 from freehold.api.text import Verb
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Identity
+from freehold.catalog.registry import KindDisabled
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.claims.rules import transfer_target
 from freehold.claims.succession import namespace_target
-from freehold.kube.errors import Forbidden
+from freehold.kube.errors import Forbidden, NotServed
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -150,8 +151,8 @@ class OwnerLookup:
             return Owner(is_requester=True, access=claim.access)
         holder, kind = claim.holder, KINDS.get(claim.holder.kind)
         resource = namespace = None
-        # Another release may reconcile that namespace.
-        with suppress(Forbidden):
+        # Another release may reconcile that namespace or kind. The claim then decides.
+        with suppress(Forbidden, NotServed, KindDisabled):
             namespace = await self._once(NAMESPACES, "", holder.namespace)
             if kind and not claim.released:
                 resource = await self._once(kind.resource.path, holder.namespace, holder.name)

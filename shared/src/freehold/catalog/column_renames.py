@@ -11,6 +11,7 @@ from dataclasses import replace
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import Holder
 from freehold.claims.store import ClaimStore
+from freehold.kube.getter import get_if_served
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.sql import bindings
 
@@ -46,6 +47,6 @@ async def declared_rename(store: ClaimStore, identity: Identity) -> str | None:
     holder = await table_holder(store, identity)
     if holder is None or holder.kind not in KINDS:
         return None
-    table = await store.get(KINDS[holder.kind].resource.path, holder.namespace, holder.name)
+    table = await get_if_served(store.get, KINDS[holder.kind].resource.path, holder.namespace, holder.name)
     columns = table.spec.get("columns") or () if table else ()
     return next((each["name"] for each in columns if each.get("previousName") == column_name(identity)), None)

@@ -43,6 +43,10 @@ RESOURCES: tuple[Resource, ...] = (
 _CHART_COMPONENTS = {FIELD_EXPORT.name: "fieldExports", SQL_STATEMENT.name: "sqlStatements"}
 
 
+class KindDisabled(Exception):
+    """A resource was not read, because the installation has disabled its kind."""
+
+
 def chart_component(kind: str) -> str:
     """Return the group of chart values whose `enabled` a declared kind requires, such as `postgres`."""
     return _CHART_COMPONENTS.get(kind, DECLARED_KINDS[kind].domain.value)

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
 from freehold.api.resource import ResourceType
-from freehold.kube.errors import NotFound
+from freehold.kube.errors import NotFound, NotServed
 from freehold.kube.objects import Object
 
 if TYPE_CHECKING:
@@ -26,3 +26,11 @@ def live_getter(kube: KubeClient) -> ResourceGetter:
             return None
 
     return get
+
+
+async def get_if_served(get: ResourceGetter, path: ResourceType, namespace: str, name: str) -> Object | None:
+    """Return an object, or None if it or its CRD is missing. None does not prove that the object was deleted."""
+    try:
+        return await get(path, namespace, name)
+    except NotServed:
+        return None

@@ -34,7 +34,15 @@ from freehold.base.backoff import Backoff
 from freehold.base.text import serialize_body
 from freehold.kube.configuration import ConfigException, Configuration, load_incluster_config, load_kube_config
 from freehold.kube.environment import in_cluster
-from freehold.kube.errors import ApiError, NotFound, TooManyRequests, Unavailable, connection_error, error_from_response
+from freehold.kube.errors import (
+    ApiError,
+    NotFound,
+    NotServed,
+    TooManyRequests,
+    Unavailable,
+    connection_error,
+    error_from_response,
+)
 from freehold.kube.objects import LEASES
 from freehold.telemetry.metrics import REGISTRY
 
@@ -323,7 +331,11 @@ class Transport:
                 status = response.status
                 self._process_headers(path, response)
                 if status >= 400:
-                    raise error_from_response(status, await response.read(), response.headers.get("Retry-After"))
+                    failure = error_from_response(status, await response.read(), response.headers.get("Retry-After"))
+                    if isinstance(failure, NotServed):
+                        # The API server says only "404 page not found".
+                        raise NotServed(status, "NotFound", f"the cluster does not serve kind {path.kind}")
+                    raise failure
                 yield response
         except orjson.JSONDecodeError as error:
             raise Unavailable(0, "", f"invalid JSON response, possibly truncated or from a proxy: {error}") from error

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -185,6 +186,17 @@ async def test_claims_of_unsynced_kind_are_not_counted_as_orphaned() -> None:
     env = await env_with_claim(ownership=PROOF)
     collector = env.new_collector()
     assert collector.compute_stats({DATABASES: []}) == ClaimStats({"Database": 0}, {"Database": 0}, [])
+
+
+async def test_claim_of_disabled_kind_is_not_deleted() -> None:
+    env = await env_with_claim()
+    env.kube.remove(env.path, "x", "n")
+    env.kube.advance(GRACE_PERIOD)
+    collector = env.new_collector()
+    await replace(collector, holders=[each for each in collector.holders if each.path != env.path]).collect_once()
+    assert env.claims
+    await collector.collect_once()
+    assert not env.claims
 
 
 async def test_metrics_are_exported_only_while_collector_runs() -> None:

@@ -182,6 +182,10 @@ def record_read(key: Key, found: Object | None) -> None:
     _reads.get({}).setdefault(key, found)
 
 
+class _DisabledReference(ReconcileError, registry.KindDisabled):
+    """Blocks the reconcile, unless the reader can do without the resource."""
+
+
 @dataclass(frozen=True, slots=True)
 class Dependencies(CommonDependencies):
     """Clients, caches and settings shared by all reconcilers of a controller.
@@ -271,7 +275,7 @@ class Dependencies(CommonDependencies):
         async def read(path: ResourceType, namespace: str, name: str) -> Object | None:
             if path.kind in self.disabled:
                 message = registry.disabled_reference_message(path.kind, namespace, name)
-                raise ReconcileError(Reason.NOT_SUPPORTED, message, condition=REFERENCES_RESOLVED)
+                raise _DisabledReference(Reason.NOT_SUPPORTED, message, condition=REFERENCES_RESOLVED)
             self.tracker.track(dependent, Key(path.kind, namespace, name))
             cached = self.reflectors[path.kind].store.get((namespace, name))
             return cached or await fallback(path, namespace, name)

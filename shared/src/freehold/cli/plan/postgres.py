@@ -16,8 +16,7 @@ from freehold.claims.model import OwnershipProof
 from freehold.cli.manifests import apply_manifest, error_messages, manifest_namespace
 from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
-from freehold.kube.errors import NotServed
-from freehold.kube.getter import live_getter
+from freehold.kube.getter import get_if_served, live_getter
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api import parameters
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner
@@ -166,11 +165,8 @@ class _PostgresPlanner:
                 yield _plan_removal(resource.key, f"database {entry.name}", entry.deletion_policy)
 
     async def _get_child(self, path: ResourceType, namespace: str, name: str) -> Object | None:
-        try:
-            return await self._live(path, namespace, name)
-        except NotServed:
-            # The operator for this type may be installed later.
-            return None
+        # The operator for this type may be installed later.
+        return await get_if_served(self._live, path, namespace, name)
 
 
 def _plan_child(

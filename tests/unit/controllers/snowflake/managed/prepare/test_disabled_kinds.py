@@ -36,10 +36,22 @@ async def reconcile_without(kind: str, env: ReconcilerEnv) -> None:
 
 
 def test_kind_list_is_comma_separated() -> None:
-    assert registry.parse_disabled_kinds("Table, SQLStatement,") == {"Table", "SQLStatement"}
+    assert registry.parse_disabled_kinds("Table, PostgresDatabase,") == {"Table", "PostgresDatabase"}
 
 
-@pytest.mark.parametrize("kind", ["Tabel", "Claim", "ProviderConfig", "PostgresDatabase"])
+@pytest.mark.parametrize(
+    ("kind", "values"),
+    [
+        ("Table", "enabledFamilies, enabledKinds, disabledKinds and schema.enabled"),
+        ("SQLStatement", "sqlStatements.enabled"),
+        ("PostgresCluster", "postgres.enabled"),
+    ],
+)
+def test_message_names_values_that_enable_kind(kind: str, values: str) -> None:
+    assert f"(see {values})" in registry.disabled_kind_message(kind)
+
+
+@pytest.mark.parametrize("kind", ["Tabel", "Claim", "ProviderConfig"])
 def test_unknown_and_required_kinds_cannot_be_disabled(kind: str) -> None:
     with pytest.raises(ValueError, match=f"'{kind}' is unknown or cannot be disabled"):
         registry.parse_disabled_kinds(f"View,{kind}")

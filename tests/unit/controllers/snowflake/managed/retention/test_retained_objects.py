@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -329,11 +330,12 @@ async def test_force_destroy_does_not_cover_objects_of_another_namespace(rig: Ri
 # --- Garbage collection ---
 
 
-async def collect(rig: Rig, seconds: float = MAX_FIRST_DELAY.total_seconds()) -> None:
+async def collect(rig: Rig, seconds: float = MAX_FIRST_DELAY.total_seconds(), disabled: Sequence[str] = ()) -> None:
     """Start a collector, and run it again after some time."""
     now = 0.0
     async with rig.client() as client:
-        collector = ReleasedClaimCollector(build_dependencies(rig.kube, client, lambda: 0.0, []), clock=lambda: now)
+        deps = replace(build_dependencies(rig.kube, client, lambda: 0.0, []), disabled=frozenset(disabled))
+        collector = ReleasedClaimCollector(deps, clock=lambda: now)
         await collector.collect_due()
         now = seconds
         await collector.collect_due()
@@ -355,6 +357,13 @@ async def test_released_claim_is_collected_once_its_object_is_gone(rig: Rig, sta
     assert rig.claims
     await collect(rig)
     assert bool(rig.claims) != collected
+
+
+async def test_released_claim_of_a_disabled_kind_stays(rig: Rig) -> None:
+    await rig.remove(await rig.create("Table", TABLE))
+    rig.sql("DROP TABLE D.S.T", role="R")
+    await collect(rig, disabled=["Table"])
+    assert rig.claims
 
 
 async def test_released_claim_of_an_invisible_object_stays(rig: Rig) -> None:

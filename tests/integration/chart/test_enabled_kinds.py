@@ -1,0 +1,244 @@
+"""Tests that the charts install only the CRDs of enabled kinds, and that disabling a kind deletes nothing."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import subprocess
+from collections.abc import Iterator
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from freehold.catalog.crd import build_crd
+from freehold.catalog.registry import DECLARED_KINDS
+from freehold.snowflake.kinds.registry import KINDS
+from freehold_devstack.base.ports import free_ports
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.controlplane import ControlPlane, prebuilt_binaries
+from tests.harness.processes.apiserver import denial_message
+from tests.harness.processes.chart import CHART, CRD_CHART, NAMESPACE, REGISTRY, parse_manifests
+from tests.harness.processes.controllers import BIN, ControllerProcess
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.helm_release import Release, webhook_process
+from tests.harness.tenants.tenant import DEADLINE, Tenant
+from tests.integration.chart.helpers.account import PASSWORD, SEED
+from tests.integration.chart.helpers.manifests import containers, of_kind
+
+pytestmark = pytest.mark.slow
+
+ALWAYS = {"Claim", "ProviderConfig"}
+POSTGRES = {"PostgresCluster", "PostgresClusterClass", "PostgresDatabase"}
+COMPUTE = {"ResourceMonitor", "Warehouse"}
+CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+DATABASE_CRD = f"{CRDS}/databases.snowflake.freehold.dev"
+WITH_DATABASES = "enabledKinds={Database,SharedDatabase,Schema}"
+WITHOUT_DATABASES = "enabledKinds={SharedDatabase,Schema}"
+
+
+def render(chart: Path, values: str) -> list[dict[str, Any]]:
+    """Render a chart without a cluster, as Argo CD does."""
+    command = (prebuilt_binaries().path("helm"), "template", "freehold", chart, f"--set={REGISTRY},{values}")
+    return parse_manifests(subprocess.check_output(command, text=True))
+
+
+def crd_kinds(manifests: list[dict[str, Any]]) -> set[str]:
+    return {each["spec"]["names"]["kind"] for each in manifests}
+
+
+@pytest.mark.parametrize(
+    ("values", "enabled"),
+    [
+        ("crds.enabled=true", set(KINDS)),
+        ("enabledFamilies={compute}", COMPUTE),
+        ("enabledKinds={Tag}", {"Tag"}),
+        ("enabledFamilies={compute},enabledKinds={Tag},disabledKinds={Warehouse}", {"ResourceMonitor", "Tag"}),
+        ("enabledKinds={Database,Table},schema.enabled=false", {"Database"}),
+        ("enabledKinds={Tag},fieldExports.enabled=true", {"Tag", "FieldExport"}),
+        ("enabledKinds={Tag},sqlStatements.enabled=true", {"Tag", "SQLStatement"}),
+        ("account.enabled=false,schema.enabled=false,postgres.enabled=true,postgres.allNamespaces=true", POSTGRES),
+    ],
+)
+def test_values_select_same_kinds_for_both_charts_and_processes(values: str, enabled: set[str]) -> None:
+    manifests = render(CHART, values)
+    assert crd_kinds(of_kind(manifests, "CustomResourceDefinition")) == ALWAYS | enabled
+    assert crd_kinds(render(CRD_CHART, values)) == ALWAYS | enabled
+    option = f"--disabled-kinds={','.join(sorted(DECLARED_KINDS.keys() - enabled))}"
+    for component, container in containers(manifests).items():
+        assert component == "postgres" or option in container["args"]
+
+
+@pytest.mark.parametrize("value", ["enabledFamilies={table}", "enabledFamily={tables}", "disabledKinds={Tables}"])
+def test_crd_chart_rejects_misspelt_value(value: str) -> None:
+    with pytest.raises(subprocess.CalledProcessError):
+        render(CRD_CHART, value)
+
+
+@pytest.mark.parametrize("chart", [CHART, CRD_CHART], ids=lambda chart: chart.name)
+def test_gitops_tools_are_told_to_keep_every_crd(chart: Path) -> None:
+    crds = of_kind(render(chart, "enabledKinds={Tag}"), "CustomResourceDefinition")
+    assert [each["metadata"]["annotations"] for each in crds] == 3 * [
+        {
+            "helm.sh/resource-policy": "keep",
+            "argocd.argoproj.io/sync-options": "Prune=false,Delete=false",
+            "argocd.argoproj.io/compare-options": "IgnoreExtraneous",
+            "kustomize.toolkit.fluxcd.io/prune": "disabled",
+        }
+    ]
+
+
+@pytest.fixture(scope="module")
+def team(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
+    """The release namespace of a control plane that has only the CRDs that these tests enable."""
+    with ControlPlane() as control_plane:
+        emulator = EmulatorProcess(tmp_path_factory.mktemp("endpoint"), SEED)
+        yield Tenant(control_plane, emulator, NAMESPACE)
+        emulator.stop()
+
+
+@pytest.fixture(scope="module")
+def small_release(team: Tenant) -> Release:
+    values = ("certificates.mode=selfManaged", f"allowedHosts={{{team.emulator.host}}}", "secretNames={default}")
+    release = Release(team.control_plane, values=values)
+    release.install(WITH_DATABASES)
+    team.control_plane.wait_for_crds()
+    return release
+
+
+def test_crd_and_resource_survive_disabling_and_rollbacks(small_release: Release, team: Tenant) -> None:
+    def stored() -> tuple[object, ...]:
+        paths = (DATABASE_CRD, team.path("database", "kept"))
+        found = (small_release.api().request("GET", each).json()["metadata"] for each in paths)
+        return tuple((each["uid"], each.get("deletionTimestamp")) for each in found)
+
+    small_release.install(WITH_DATABASES)
+    team.apply("Database", "kept", spec={"name": "KEPT"})
+    before = stored()
+    small_release.install(WITHOUT_DATABASES)
+    assert stored() == before
+    for enabled in True, False:
+        team.control_plane.helm("rollback", "freehold", f"--namespace={NAMESPACE}")
+        manifest = team.control_plane.helm("get", "manifest", "freehold", f"--namespace={NAMESPACE}").stdout
+        assert ("\n  name: databases.snowflake.freehold.dev\n" in manifest) == enabled
+        assert stored() == before
+    team.delete("database", "kept")
+
+
+def test_crd_is_upgraded_when_its_kind_is_enabled_again(small_release: Release, tmp_path: Path) -> None:
+    def versions() -> object:
+        return small_release.api().request("GET", DATABASE_CRD).json()["spec"]["versions"]
+
+    old_chart = shutil.copytree(CHART, tmp_path / "freehold")
+    (file,) = old_chart.rglob("*_databases.yaml")
+    file.write_text(file.read_text().replace("name: SYNCED", "name: OLD"))
+    small_release.install(WITH_DATABASES, chart=old_chart)
+    small_release.install(WITHOUT_DATABASES)
+    assert "'OLD'" in str(versions())
+    small_release.install(WITH_DATABASES)
+    assert versions() == build_crd(KINDS["Database"].resource)["spec"]["versions"]
+
+
+def run_processes(release: Release, team: Tenant, folder: Path, stack: ExitStack) -> None:
+    """Run the webhook and the Snowflake controllers with the kinds of the installed release, until `stack` closes."""
+    (port,) = free_ports(1)
+    url = {"op": "replace", "path": "/webhooks/0/clientConfig", "value": {"url": f"https://127.0.0.1:{port}/validate"}}
+    release.kubectl("patch", "validatingwebhookconfiguration/freehold", "--type=json", f"--patch={json.dumps([url])}")
+    deployments = release.api().items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
+    arguments = deployments[0]["spec"]["template"]["spec"]["containers"][0]["args"]
+    options = [each for each in arguments if each.startswith(("--allowed-hosts", "--disabled-kinds"))]
+    controllers = [ControllerProcess(team.control_plane, each, folder, *options) for each in ("account", "schema")]
+    for each in controllers:
+        each.launch()
+        stack.callback(each.stop)
+    secret = f"--self-managed-secret={NAMESPACE}/freehold-webhook-authority"
+    ready = stack.enter_context(webhook_process(release, folder, *options, secret, f"--port={port}"))
+    wait_until(ready, DEADLINE, "the webhook to be ready")
+    for each in controllers:
+        each.wait_ready()
+
+
+@pytest.fixture(scope="module")
+def running(small_release: Release, team: Tenant, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
+    """Create the Database `sales`, disable its kind, and run Freehold. Most other kinds never had a CRD.
+
+    An upgrade would undo the webhook's address, so the tests that upgrade the release come first.
+    """
+    small_release.install(WITH_DATABASES)
+    with ExitStack() as stack:
+        options = (
+            f"--allowed-hosts={team.emulator.host}",
+            f"--disabled-kinds={','.join(DECLARED_KINDS.keys() - {'Database'})}",
+        )
+        first = ControllerProcess(team.control_plane, "account", tmp_path_factory.mktemp("first"), *options)
+        first.start()
+        stack.callback(first.stop)
+        team.apply_secret("default", PASSWORD)
+        team.apply_provider("ANNA")
+        team.apply("Database", "sales", spec={"name": "SALES"})
+        team.wait_ready("database", "sales")
+    small_release.install(WITHOUT_DATABASES)
+    with ExitStack() as stack:
+        run_processes(small_release, team, tmp_path_factory.mktemp("processes"), stack)
+        other = {"name": "OTHER"}
+        wait_until(lambda: "disabled" in denial(team, "Database", other), DEADLINE, "the webhook to be called")
+        yield team
+
+
+def manifest(kind: str, name: str, spec: dict[str, object]) -> dict[str, Any]:
+    metadata = {"name": name, "namespace": NAMESPACE}
+    return {"apiVersion": "snowflake.freehold.dev/v1alpha1", "kind": kind, "metadata": metadata, "spec": spec}
+
+
+def denial(team: Tenant, kind: str, spec: dict[str, object]) -> str:
+    return denial_message(lambda: team.control_plane.api.create(manifest(kind, "new", spec), dryRun="All"))
+
+
+def freehold(team: Tenant, *arguments: str, stdin: object = None) -> subprocess.CompletedProcess[str]:
+    environment = {**os.environ, "KUBECONFIG": str(team.control_plane.kubeconfig), "COLUMNS": "300"}
+    command = (BIN / "freehold", *arguments)
+    return subprocess.run(
+        command, env=environment, input=json.dumps(stdin), capture_output=True, text=True, check=False
+    )
+
+
+def test_cluster_has_only_crds_of_kinds_that_were_enabled(running: Tenant) -> None:
+    assert crd_kinds(running.control_plane.api.items(CRDS)) == ALWAYS | {"Database", "SharedDatabase", "Schema"}
+    assert "database.snowflake.freehold.dev/sales" in running.kubectl("get", "freehold", "--output=name").stdout
+
+
+def test_resource_of_disabled_kind_keeps_its_object(running: Tenant) -> None:
+    assert "is owned by" in denial(running, "SharedDatabase", {"name": "SALES", "fromShare": "ORG.ACCOUNT.SHARE"})
+    assert "kind Database is disabled" in denial_message(
+        lambda: running.patch("database", "sales", spec={"comment": "changed"})
+    )
+    (found,) = json.loads(freehold(running, "whoowns", "SALES", "--output=json").stdout)
+    assert found["liveness"] == "live"
+
+
+def test_reference_to_disabled_kind_is_denied(running: Tenant) -> None:
+    spec: dict[str, object] = {"name": "RAW", "databaseRef": {"name": "sales"}}
+    assert "kind Database is disabled" in denial(running, "Schema", spec)
+
+
+def test_enabled_kind_is_reconciled(running: Tenant) -> None:
+    running.apply("Schema", "raw", spec={"name": "RAW", "databaseName": "SALES"})
+    running.wait_ready("schema", "raw")
+
+
+def test_doctor_requires_only_enabled_kinds(running: Tenant) -> None:
+    findings = json.loads(freehold(running, "doctor", "--output=json").stdout)["findings"]
+    assert "all 4 CRDs are established and serve v1alpha1" in {each["message"] for each in findings}
+    # The processes do not run in the pods of the Deployments.
+    assert [each for each in findings if each["status"] == "error" and each["check"] != "deployments"] == []
+
+
+def test_plan_needs_only_crds_of_its_manifests(running: Tenant) -> None:
+    schema = manifest("Schema", "planned", {"name": "PLANNED", "databaseName": "SALES"})
+    planned = freehold(running, "plan", "-f", "-", "--prune", f"--allowed-hosts={running.emulator.host}", stdin=schema)
+    assert 'CREATE SCHEMA "SALES"."PLANNED"' in planned.stdout, planned.stderr
+    refused = freehold(running, "plan", "-f", "-", stdin=manifest("Warehouse", "planned", {"name": "PLANNED"}))
+    assert "does not serve kind Warehouse" in refused.stderr
+    assert "enable the kind" in refused.stderr

@@ -182,8 +182,7 @@ def running(small_release: Release, team: Tenant, tmp_path_factory: pytest.TempP
     small_release.install(WITHOUT_DATABASES)
     with ExitStack() as stack:
         run_processes(small_release, team, tmp_path_factory.mktemp("processes"), stack)
-        other = {"name": "OTHER"}
-        wait_until(lambda: "disabled" in denial(team, "Database", other), DEADLINE, "the webhook to be called")
+        wait_until(lambda: "disabled" in denial(team, "Database", {"name": "B"}), DEADLINE, "the webhook to be called")
         yield team
 
 
@@ -198,7 +197,7 @@ def denial(team: Tenant, kind: str, spec: dict[str, object]) -> str:
 
 def freehold(team: Tenant, *arguments: str, stdin: object = None) -> subprocess.CompletedProcess[str]:
     environment = {**os.environ, "KUBECONFIG": str(team.control_plane.kubeconfig), "COLUMNS": "300"}
-    command = (BIN / "freehold", *arguments)
+    command = (str(BIN / "freehold"), *arguments)
     return subprocess.run(
         command, env=environment, input=json.dumps(stdin), capture_output=True, text=True, check=False
     )

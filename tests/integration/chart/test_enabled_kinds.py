@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import shutil
 import subprocess
 from collections.abc import Iterator
@@ -21,8 +20,9 @@ from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane, prebuilt_binaries
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import CHART, CRD_CHART, NAMESPACE, REGISTRY, parse_manifests
-from tests.harness.processes.controllers import BIN, ControllerProcess
+from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.processes.fork_server import run_cli
 from tests.harness.processes.helm_release import Release, webhook_process
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 from tests.integration.chart.helpers.account import PASSWORD, SEED
@@ -195,12 +195,8 @@ def denial(team: Tenant, kind: str, spec: dict[str, object]) -> str:
     return denial_message(lambda: team.control_plane.api.create(manifest(kind, "new", spec), dryRun="All"))
 
 
-def freehold(team: Tenant, *arguments: str, stdin: object = None) -> subprocess.CompletedProcess[str]:
-    environment = {**os.environ, "KUBECONFIG": str(team.control_plane.kubeconfig), "COLUMNS": "300"}
-    command = (str(BIN / "freehold"), *arguments)
-    return subprocess.run(
-        command, env=environment, input=json.dumps(stdin), capture_output=True, text=True, check=False
-    )
+def freehold(team: Tenant, *arguments: str | Path) -> subprocess.CompletedProcess[str]:
+    return run_cli(*arguments, env={"KUBECONFIG": str(team.control_plane.kubeconfig), "COLUMNS": "300"})
 
 
 def test_cluster_has_only_crds_of_kinds_that_were_enabled(running: Tenant) -> None:
@@ -234,10 +230,14 @@ def test_doctor_requires_only_enabled_kinds(running: Tenant) -> None:
     assert [each for each in findings if each["status"] == "error" and each["check"] != "deployments"] == []
 
 
-def test_plan_needs_only_crds_of_its_manifests(running: Tenant) -> None:
-    schema = manifest("Schema", "planned", {"name": "PLANNED", "databaseName": "SALES"})
-    planned = freehold(running, "plan", "-f", "-", "--prune", f"--allowed-hosts={running.emulator.host}", stdin=schema)
+def test_plan_needs_only_crds_of_its_manifests(running: Tenant, tmp_path: Path) -> None:
+    def plan(kind: str, **spec: object) -> subprocess.CompletedProcess[str]:
+        file = tmp_path / "planned.yaml"
+        file.write_text(json.dumps(manifest(kind, "planned", spec)))
+        return freehold(running, "plan", "-f", file, "--prune", f"--allowed-hosts={running.emulator.host}")
+
+    planned = plan("Schema", name="PLANNED", databaseName="SALES")
     assert 'CREATE SCHEMA "SALES"."PLANNED"' in planned.stdout, planned.stderr
-    refused = freehold(running, "plan", "-f", "-", stdin=manifest("Warehouse", "planned", {"name": "PLANNED"}))
+    refused = plan("Warehouse", name="PLANNED")
     assert "does not serve kind Warehouse" in refused.stderr
     assert "enable the kind" in refused.stderr

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import AsyncGenerator, Callable, Mapping
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from freehold.api.resource import ResourceType
 from freehold.kube.objects import Object, Page
 from freehold_controllers.verify.memory_api import MemoryApi
+from tests.harness.fakes.clock import START_TIME
 
 
 class MemoryKube(MemoryApi):
@@ -24,7 +25,7 @@ class MemoryKube(MemoryApi):
         super().__init__()
         self.writes: list[tuple[str, str, str]] = []
         self.before_request: Callable[[str, str, str], None] = lambda _verb, _plural, _name: None
-        self.clock = datetime(2026, 11, 30, 12, tzinfo=UTC)
+        self.clock = START_TIME
 
     @property
     def server_time(self) -> datetime:

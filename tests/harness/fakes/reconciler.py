@@ -8,7 +8,7 @@ import re
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from freehold.api.annotations import TRANSFER_FROM_ANNOTATION
@@ -40,12 +40,12 @@ from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_controllers.snowflake.registry.guard import RegistryOptions
 from freehold_controllers.verify.memory_api import deep_copy
 from freehold_controllers.verify.standalone import FixedConnector, ListRecorder, StaticSecrets, standalone_dependencies
+from tests.harness.fakes.clock import START_TIME
 from tests.harness.fakes.memory_kube import MemoryKube
 
 KEY = Key("Warehouse", "n", "x")
 IN_FLIGHT_SECONDS = (STATEMENT_TIMEOUT + MAX_TRANSIT_TIME).total_seconds()
 """Seconds after which no statement can still be in flight."""
-START_TIME = datetime(2026, 11, 30, 12, tzinfo=UTC)
 SETTINGS = ConnectionSettings("n/default", "O-A", "host", 443, "U", "R", None, Password("Secret n/default", "p"))
 ACCOUNT = Account(key="R.A", name="O.A")
 DEFINITIONS = ResourceType(

@@ -1,4 +1,4 @@
-"""Session fixture for the environment of the lifecycle tests."""
+"""Session fixture for the environment of the lifecycle tests, which run in virtual time."""
 
 from __future__ import annotations
 
@@ -6,12 +6,15 @@ import asyncio
 
 import pytest
 
+from tests.harness.fakes.clock import virtual_clock, virtual_time
 from tests.reliability.properties.environment import PropertyEnvironment
+
+__all__ = ["virtual_clock"]
 
 
 @pytest.fixture(scope="session")
 def env() -> PropertyEnvironment:
-    environment = PropertyEnvironment()
-    with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
+    with virtual_time(), asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
+        environment = PropertyEnvironment()
         runner.run(environment.create_prerequisites())
     return environment

@@ -6,13 +6,13 @@ import base64
 import io
 import itertools
 import os
-import time
 from collections.abc import Mapping, Sequence
 from contextlib import redirect_stderr, suppress
 from dataclasses import replace
 from typing import Any
 from unittest.mock import patch
 
+from freehold.base.clock import monotonic
 from freehold.base.sql import Sql, keywords
 from freehold.claims.model import CLAIM, Claim, ClaimSpec
 from freehold.cli.plan import session
@@ -202,7 +202,7 @@ class PropertyEnvironment:
     async def plan(self, manifests: Sequence[SpecTree], prune_selector: str | None = None) -> Sequence[PlanEntry]:
         """Return the entries of `freehold plan`, with `--prune` if there is a selector. It must write nothing."""
         before = len(self.written), len(self._kube.writes)
-        client = InterceptedClient(self.accounts, self._execute, time.monotonic)
+        client = InterceptedClient(self.accounts, self._execute, monotonic)
         with (
             patch.object(session, "SnowflakeClient", lambda _: client),
             patch.dict(os.environ, SNOWFLAKE_USER="U", SNOWFLAKE_TOKEN="token"),

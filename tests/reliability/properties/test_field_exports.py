@@ -13,7 +13,8 @@ from freehold.kube.objects import Key
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, TARGETS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
-from tests.harness.fakes.reconciler import START_TIME, CrashingKube, CrashPoint, MemorySnowflake, build_dependencies
+from tests.harness.fakes.clock import START_TIME
+from tests.harness.fakes.reconciler import CrashingKube, CrashPoint, MemorySnowflake, build_dependencies
 from tests.harness.fakes.server_side_apply import ServerSideApplyApi
 from tests.reliability.properties.generators import hostile_strings
 

@@ -22,7 +22,8 @@ from freehold.snowflake.model.spec import ObjectSpec
 from freehold.snowflake.model.touched import TouchedObject, accepts_sql
 from freehold.snowflake.sql.securables import SECURABLES, SecurableScope
 from freehold.snowflake.tenancy.allowlists import LIST_BY_TYPE, OBJECT_LISTS
-from tests.harness.fakes.reconciler import ACCOUNT, START_TIME
+from tests.harness.fakes.clock import START_TIME
+from tests.harness.fakes.reconciler import ACCOUNT
 from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.harness.tenants.shared_account import SharedAccount, Spec, sales
 from tests.unit.tenancy.naming_fields import OTHER, NamingField, naming_fields, other_spec

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, nullcontext
 from weakref import WeakValueDictionary
@@ -21,6 +20,7 @@ from freehold.admission.result import ALLOWED, AdmissionResult, Cause, Finding, 
 from freehold.admission.subject import Policy, Subject, needs_admission, only_pauses
 from freehold.admission.validate import AnySubject, admit
 from freehold.api.model import format_validation_error
+from freehold.base.clock import monotonic
 from freehold.base.identifiers import InvalidName
 from freehold.base.large_inputs import is_large
 from freehold.base.text_cache import clear_text_caches
@@ -116,7 +116,7 @@ class AdmissionValidator:
 
     async def review(self, request: AdmissionRequest) -> AdmissionResult:
         """Decide on a request within the time limit. Never raises."""
-        started = time.monotonic()
+        started = monotonic()
         kind, new = _ADMITTED_KINDS.get((request.group, request.kind)), request.object
         if kind is None or new is None or request.sub_resource:
             return ALLOWED
@@ -141,7 +141,7 @@ class AdmissionValidator:
         clear_text_caches()
         if result.outcome is not Outcome.ALLOWED and only_pauses(new, request.old):
             result = ALLOWED.with_warnings(result.message, *result.warnings)
-        _record_decision(request, requester, result, time.monotonic() - started)
+        _record_decision(request, requester, result, monotonic() - started)
         return result
 
     def _turn(self, namespace: str, new: Object, old: Object | None) -> AbstractAsyncContextManager[object]:

@@ -6,7 +6,6 @@ Each reconcile registers the objects it reads. A change to one of them enqueues 
 from __future__ import annotations
 
 import math
-import time
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 
@@ -17,6 +16,7 @@ from freehold.api.annotations import (
     TRANSFER_ANNOTATION,
     TRANSFER_FROM_ANNOTATION,
 )
+from freehold.base.clock import monotonic
 from freehold.claims.model import CLAIM
 from freehold.kube.conditions import get_conditions, is_current
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
@@ -99,7 +99,7 @@ class DependencyTracker:
             return ()
         if not is_current(after, "Ready") or is_current(before, "Ready"):
             return ()
-        self._last_ready[after.namespace] = time.monotonic()
+        self._last_ready[after.namespace] = monotonic()
         return [(key, Priority.RETRY) for key in self._namespace_watchers.pop(after.namespace, ())]
 
     def _dependents(self, before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:

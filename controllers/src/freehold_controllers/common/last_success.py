@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import time
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from freehold.base.clock import monotonic
 from freehold.kube.objects import Key
 from freehold.telemetry.metrics import CallbackGauge, GaugeSamples
 
@@ -38,7 +38,7 @@ class LastSuccessMetrics:
     The status cannot provide this, because it has no timestamp that changes on every reconcile.
     """
 
-    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+    def __init__(self, clock: Callable[[], float] = monotonic) -> None:
         self._clock = clock
         self._times: dict[Key, _SuccessTimes] = {}
         _LAST_SUCCESS_AGE.set_callback(self._ages)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import time
 from abc import ABC, abstractmethod
 from dataclasses import replace
 from datetime import timedelta
@@ -11,6 +10,7 @@ from typing import Generic, TypeVar
 
 from freehold.api.reasons import RETRYABLE, Blocked
 from freehold.api.resource import ResourceType
+from freehold.base.clock import monotonic
 from freehold.kube.conditions import STALLED, is_current, time_in_condition
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
@@ -62,7 +62,7 @@ class Reconciler(ABC, Generic[C]):
     async def _run(self, resource: Object, ctx: C) -> ReconcileOutcome:
         # The reconcile registers its dependencies again.
         self._common.tracker.forget(resource.key)
-        started = time.monotonic()
+        started = monotonic()
         try:
             if not resource.deleting:
                 return await self.reconcile(ctx)
@@ -102,7 +102,7 @@ class Reconciler(ABC, Generic[C]):
         last_ready = tracker.last_ready(resource.namespace)
         if not is_current(resource, STALLED):
             waited = time_in_condition(resource, RECONCILING, self._common.now)
-            quiet = min(waited.total_seconds(), time.monotonic() - last_ready)
+            quiet = min(waited.total_seconds(), monotonic() - last_ready)
             if not is_current(resource, RECONCILING) or quiet < SETTLE_PERIOD.total_seconds():
                 # The delay doubles, because it equals the time waited so far.
                 longest = _MAX_RETRY_DELAY if self._track_if_quiet(resource, started) else _BUSY_PERIOD

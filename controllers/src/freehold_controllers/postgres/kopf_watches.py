@@ -13,7 +13,6 @@ import itertools
 import logging
 import os
 import threading
-import time
 from collections.abc import Awaitable, Callable, Collection, Iterable
 from contextlib import suppress
 from functools import partial
@@ -27,6 +26,7 @@ from yarl import URL
 
 from freehold.api.resource import ResourceType
 from freehold.base.backoff import Backoff
+from freehold.base.clock import monotonic
 from freehold.base.imports import hidden_modules
 from freehold.kube.client import DEFAULT_PAGE_SIZE
 from freehold.kube.environment import in_cluster
@@ -106,7 +106,7 @@ class _RequestObserver:
         if url.path not in self._scopes:
             return await send(request)
         resource_type, _ = scope = self._scopes[url.path]
-        self._requests[scope] = time.monotonic()
+        self._requests[scope] = monotonic()
         try:
             response = await send(request)
         except aiohttp.ClientError:
@@ -178,7 +178,7 @@ class KopfWatcher:
 
         An unreachable API server does not count, because kopf keeps retrying.
         """
-        deadline = time.monotonic() - _LIVENESS_TIMEOUT_SECONDS
+        deadline = monotonic() - _LIVENESS_TIMEOUT_SECONDS
         if self._last_heartbeat is not None and self._last_heartbeat < deadline:
             return f"kopf has been failing for {_LIVENESS_TIMEOUT_SECONDS:.0f} s"
         # Copy, because kopf's thread writes to the dictionary.
@@ -187,7 +187,7 @@ class KopfWatcher:
 
     def readiness_error(self) -> str | None:
         """Return a message if kopf failed recently and events may be missed, otherwise None."""
-        return "kopf exited recently; see the log" if time.monotonic() < self._unready_until else None
+        return "kopf exited recently; see the log" if monotonic() < self._unready_until else None
 
     def set_served(self, resource_type: ResourceType, *, served: bool) -> None:
         """Record whether a type is served.
@@ -211,7 +211,7 @@ class KopfWatcher:
             with suppress(RuntimeError):
                 loop.call_soon_threadsafe(lambda: enqueue(map_event(self._mapper)))
 
-        failures, self._last_heartbeat = 0, time.monotonic()
+        failures, self._last_heartbeat = 0, monotonic()
         while True:
             started = loop.time()
             await self._run_kopf_once(loop, deliver)
@@ -226,7 +226,7 @@ class KopfWatcher:
 
         def heartbeat() -> None:
             if not stop.is_set():
-                self._last_heartbeat = time.monotonic()
+                self._last_heartbeat = monotonic()
                 asyncio.get_running_loop().call_later(_STABLE_SECONDS, heartbeat)
 
         def notify_ended() -> None:
@@ -236,7 +236,7 @@ class KopfWatcher:
 
         def on_cleanup() -> None:
             if not stop.is_set():
-                self._unready_until = time.monotonic() + _STABLE_SECONDS
+                self._unready_until = monotonic() + _STABLE_SECONDS
                 _log.warning("kopf is shutting down after a failure and will be restarted")
             notify_ended()
 
@@ -254,7 +254,7 @@ class KopfWatcher:
             try:
                 asyncio.run(operate())
             except Exception:
-                self._unready_until = time.monotonic() + _STABLE_SECONDS
+                self._unready_until = monotonic() + _STABLE_SECONDS
                 _log.exception("kopf exited; restarting it")
             finally:
                 notify_ended()
@@ -277,7 +277,7 @@ class KopfWatcher:
         """
         while True:
             await asyncio.sleep(_LIVENESS_TIMEOUT_SECONDS / 10)
-            deadline = time.monotonic() - _LIVENESS_TIMEOUT_SECONDS / 2
+            deadline = monotonic() - _LIVENESS_TIMEOUT_SECONDS / 2
             for (resource_type, namespace), sent in self._requests.copy().items():
                 if namespace and sent < deadline:
                     _log.info("kopf stopped watching %s in %s; restarting it", resource_type.plural, namespace)

@@ -13,7 +13,6 @@ from __future__ import annotations
 import asyncio
 import heapq
 import math
-import time
 from collections.abc import Callable, Hashable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
@@ -23,6 +22,7 @@ from functools import partial
 from prometheus_client import Gauge, Histogram
 
 from freehold.base.backoff import Backoff
+from freehold.base.clock import monotonic
 from freehold.kube.objects import Key
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.runtime.fair_queue import FairQueue, Priority, QueueEntry
@@ -141,7 +141,7 @@ class WorkQueue:
         ready: FairQueue,
         *,
         group: Callable[[Key], str] = lambda _: "",
-        clock: Callable[[], float] = time.monotonic,
+        clock: Callable[[], float] = monotonic,
     ) -> None:
         """`ready` holds the ready keys and allocates workers. `clock` is in monotonic seconds."""
         self._backoff = backoff

@@ -15,7 +15,8 @@ from typing import NoReturn
 from pydantic import ValidationError
 
 from freehold.api.annotations import SHARES_ANNOTATION
-from freehold.kube.lease import NEVER, Lease, LeaseObserver, monotonic
+from freehold.base.clock import uptime
+from freehold.kube.lease import NEVER, Lease, LeaseObserver
 from freehold.kube.objects import LEASES, Key, Object
 from freehold.snowflake.client.rate_limiter import (
     DEFAULT_RATE_LIMITS,
@@ -90,7 +91,7 @@ class RateLimitSharing:
     process's latest renewal that the cache shows. All earlier writes are visible by then.
     """
 
-    def __init__(self, *, clock: Callable[[], float] = monotonic) -> None:
+    def __init__(self, *, clock: Callable[[], float] = uptime) -> None:
         """`clock` must be the clock that the Leases use."""
         self._shares = RateShares()
         self._renewal_needed = asyncio.Event()

@@ -9,13 +9,13 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import time
 from collections import defaultdict
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
 
+from freehold.base.clock import monotonic
 from freehold.claims.model import Claim
 from freehold.kube.errors import ApiError, Conflict
 from freehold.kube.objects import Object
@@ -67,7 +67,7 @@ class ReleasedClaimCollector:
 
     deps: Dependencies
     covers: Callable[[str], bool] = lambda _: True
-    clock: Callable[[], float] = time.monotonic
+    clock: Callable[[], float] = monotonic
     _rounds: dict[tuple[str, str], _Round] = field(default_factory=dict)
 
     async def run(self) -> None:

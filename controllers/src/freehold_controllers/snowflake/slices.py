@@ -5,7 +5,6 @@ Snowflake keeps the effect of each statement. Only reads and refusals are kept h
 
 from __future__ import annotations
 
-import time
 from collections.abc import Collection, Hashable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -13,6 +12,7 @@ from datetime import timedelta
 
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.api.reasons import Reason
+from freehold.base.clock import monotonic
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import LoginFailed, NotSent, OutcomeUnknown, SnowflakeError
 from freehold.snowflake.observer.scope_grants import ObjectReads
@@ -58,7 +58,7 @@ class Work:
     @property
     def exhausted(self) -> bool:
         """True if the current slice allows no further request."""
-        late = self._requests > 0 and time.monotonic() - self._started_at > SLICE_SECONDS
+        late = self._requests > 0 and monotonic() - self._started_at > SLICE_SECONDS
         return late or self._requests >= SLICE_REQUESTS
 
     def proceed(self) -> bool:
@@ -66,7 +66,7 @@ class Work:
         if self.exhausted:
             return False
         if not self._requests:
-            self._started_at = time.monotonic()
+            self._started_at = monotonic()
         self._requests += 1
         return True
 

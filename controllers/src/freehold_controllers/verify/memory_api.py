@@ -5,10 +5,11 @@ from __future__ import annotations
 import itertools
 import pickle
 from collections.abc import AsyncGenerator, Callable, Mapping
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import Any, Self, TypeVar
 
 from freehold.api.resource import ResourceType
+from freehold.base.clock import utc_now
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, Conflict, NotFound
 from freehold.kube.objects import Object, Page
@@ -47,7 +48,7 @@ class MemoryApi(KubeClient):
 
     @property
     def server_time(self) -> datetime:
-        return datetime.now(UTC)
+        return utc_now()
 
     async def __aenter__(self) -> Self:
         return self

@@ -11,12 +11,13 @@ import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import asdict
-from datetime import UTC, datetime
+from datetime import datetime
 from importlib.metadata import version
 from typing import Any
 from urllib.parse import quote
 
 from freehold.base import redaction
+from freehold.base.clock import utc_now
 from freehold.base.sql import Sql
 from freehold.importing.reader import AccountReader
 from freehold.snowflake.client.errors import SnowflakeError
@@ -76,7 +77,7 @@ class Recorder:
         session = self._reader.session
         summary = {
             "source": "snowflake" if _is_snowflake_host(self._reader.settings.host) else "emulator",
-            "date": datetime.now(UTC).date().isoformat(),
+            "date": utc_now().date().isoformat(),
             "freehold": version("freehold"),
             "snowflake": session.version,
             "prefix": self._prefix,

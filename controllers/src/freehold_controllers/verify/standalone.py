@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Any
 
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.api.resource import ResourceType
+from freehold.base.clock import monotonic
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.registry import RESOURCES
 from freehold.claims.model import CLAIM
@@ -91,7 +91,7 @@ def standalone_dependencies(
     recorder: EventRecorder,
     *,
     registry: RegistryOptions,
-    monotonic: Callable[[], float] = time.monotonic,
+    monotonic: Callable[[], float] = monotonic,
     read_only: bool = False,
 ) -> Dependencies:
     """Return the dependencies of a newly started controller that has no manager and no other replicas."""

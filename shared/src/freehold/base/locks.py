@@ -6,9 +6,11 @@ import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import Protocol
 from weakref import WeakValueDictionary
+
+from freehold.base.clock import utc_now
 
 AnnotationCheck = Callable[[str], None]
 """Called with the annotation each time it is read. It raises to stop waiting for the lock."""
@@ -35,14 +37,10 @@ class Locks(Protocol):
         """Return the current annotation of a lock without waiting for the lock, or "" if there is none."""
 
 
-def _utc_now() -> datetime:
-    return datetime.now(UTC)
-
-
 class LocalLocks:
     """Locks shared by the tasks of one process."""
 
-    def __init__(self, clock: Callable[[], datetime] = _utc_now) -> None:
+    def __init__(self, clock: Callable[[], datetime] = utc_now) -> None:
         self._clock = clock
         self._annotations: dict[str, str] = {}
         self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()

@@ -12,12 +12,13 @@ from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any, Literal, NoReturn
 from uuid import uuid4
 
 from prometheus_client import Counter
 
+from freehold.base.clock import utc_now
 from freehold.base.text import micro_time, truncate_middle
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, NotFound
@@ -70,7 +71,7 @@ class EventRecorder:
         controller: str,
         instance: str,
         *,
-        clock: Callable[[], datetime] = lambda: datetime.now(UTC),
+        clock: Callable[[], datetime] = utc_now,
     ) -> None:
         """Create a recorder for a controller, such as `freehold-schema`, and an instance, such as the pod name."""
         self._kube = kube

@@ -10,7 +10,6 @@ from __future__ import annotations
 import asyncio
 import logging
 import random
-import time
 import zlib
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, MutableMapping
 from contextlib import aclosing, suppress
@@ -22,6 +21,7 @@ from prometheus_client import Counter
 
 from freehold.api.resource import ResourceType
 from freehold.base.backoff import Backoff
+from freehold.base.clock import monotonic
 from freehold.kube.client import WATCH_IDLE_TIMEOUT_SECONDS, KubeClient
 from freehold.kube.errors import ApiError, Gone, NotServed, TooManyRequests, Unavailable
 from freehold.kube.objects import Object
@@ -159,7 +159,7 @@ class Reflector:
         self._version: str | None = ""
         self._progress = False
         self._retry_requested = asyncio.Event()
-        self._active_at = time.monotonic()
+        self._active_at = monotonic()
 
     @property
     def store(self) -> Mapping[tuple[str, str], Object]:
@@ -173,7 +173,7 @@ class Reflector:
     @property
     def idle_seconds(self) -> float:
         """Seconds since the last request or response. Several minutes indicate a hang."""
-        return time.monotonic() - self._active_at
+        return monotonic() - self._active_at
 
     async def run(self) -> NoReturn:
         """Keep the cache up to date until canceled."""
@@ -201,7 +201,7 @@ class Reflector:
 
     async def _list_and_watch(self) -> float:
         """List if necessary, then watch until the watch ends. Return the server's Retry-After in seconds, or 0."""
-        self._active_at = time.monotonic()
+        self._active_at = monotonic()
         try:
             await self._watch(self._version or await self._list())
         except Gone:
@@ -227,7 +227,7 @@ class Reflector:
             limit=_PAGE_SIZE,
         )
         async for page in pages:
-            self._active_at = time.monotonic()
+            self._active_at = monotonic()
             seen.update((each.namespace, each.name) for each in page.objects)
             version, encoded = page.resource_version, [orjson.dumps(self._transform(each).raw) for each in page.objects]
             # A decoded page takes megabytes, and all types may be listing at the same time.
@@ -252,7 +252,7 @@ class Reflector:
         # The API server sends no bookmark while its cache's resourceVersion is unchanged. Ask it to end the watch
         # before an idle one would be considered dead. The jitter spreads out reconnects.
         timeout = max(int(self._idle_timeout * random.uniform(0.6, 0.85)), 1)  # noqa: S311 - jitter
-        started = time.monotonic()
+        started = monotonic()
         events = self._kube.watch(
             self.path,
             self._namespace,
@@ -264,7 +264,7 @@ class Reflector:
         )
         async with aclosing(events):
             async for event in events:
-                self._active_at = time.monotonic()
+                self._active_at = monotonic()
                 self._progress = True
                 self._clear_failure()
                 if event.type in ("ADDED", "MODIFIED"):
@@ -273,7 +273,7 @@ class Reflector:
                     self._remove((event.object.namespace, event.object.name))
                 # Resume from the version of any event, including bookmarks and unknown types.
                 self._version = event.object.resource_version or self._version
-        if time.monotonic() - started >= timeout:
+        if monotonic() - started >= timeout:
             self._progress = True
             self._clear_failure()
 

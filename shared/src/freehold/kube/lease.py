@@ -7,12 +7,12 @@ clock jumps are therefore harmless.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
+from freehold.base.clock import uptime, utc_now
 from freehold.base.text import micro_time
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, Conflict, NotFound
@@ -23,11 +23,6 @@ NEVER = float("-inf")
 
 STALE_WRITE_ERRORS = (AlreadyExists, Conflict, NotFound)
 """Errors of a write to a Lease that changed after it was read."""
-
-
-def monotonic() -> float:
-    """Return monotonic seconds. Unlike time.monotonic(), this clock keeps running while the machine is suspended."""
-    return time.clock_gettime(time.CLOCK_BOOTTIME)
 
 
 def lease_duration_seconds(lease: Object) -> int:
@@ -50,7 +45,7 @@ async def write_lease(
     spec = {
         "holderIdentity": holder,
         "leaseDurationSeconds": seconds,
-        "renewTime": micro_time(now or datetime.now(UTC)),
+        "renewTime": micro_time(now or utc_now()),
     }
     body = {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": dict(metadata), "spec": spec}
     if before is None:
@@ -68,7 +63,7 @@ async def delete_lease(kube: KubeClient, lease: Object) -> None:
 class LeaseObserver:
     """Tracks how long Leases have been unchanged, on the local clock."""
 
-    def __init__(self, clock: Callable[[], float] = monotonic) -> None:
+    def __init__(self, clock: Callable[[], float] = uptime) -> None:
         """Create an observer. `clock` returns monotonic seconds."""
         self._clock = clock
         self._seen: dict[Key, tuple[str, float]] = {}
@@ -111,7 +106,7 @@ class Lease:
         *,
         labels: Mapping[str, str] | None = None,
         annotations: LeaseAnnotations = lambda _: {},
-        clock: Callable[[], float] = monotonic,
+        clock: Callable[[], float] = uptime,
     ) -> None:
         """Prepare a Lease without writing it. `clock` returns monotonic seconds."""
         self.namespace = namespace

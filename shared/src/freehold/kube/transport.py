@@ -11,7 +11,6 @@ import logging
 import os
 import socket
 import ssl
-import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AsyncExitStack, ExitStack, asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
@@ -31,6 +30,7 @@ from yarl import URL
 from freehold.api.resource import ResourceType
 from freehold.base import context
 from freehold.base.backoff import Backoff
+from freehold.base.clock import monotonic
 from freehold.base.text import serialize_body
 from freehold.kube.configuration import ConfigException, Configuration, load_incluster_config, load_kube_config
 from freehold.kube.environment import in_cluster
@@ -266,7 +266,7 @@ class Transport:
         """
         if self._server_date is None:
             raise RuntimeError("the API server's time is unknown before its first response")
-        elapsed = timedelta(seconds=time.monotonic() - self._server_date_at)
+        elapsed = timedelta(seconds=monotonic() - self._server_date_at)
         return parsedate_to_datetime(self._server_date).astimezone(UTC) + elapsed
 
     async def _call(
@@ -397,7 +397,7 @@ class Transport:
 
     def _process_headers(self, path: ResourceType, response: aiohttp.ClientResponse) -> None:
         if date := response.headers.get("Date"):
-            self._server_date, self._server_date_at = date, time.monotonic()
+            self._server_date, self._server_date_at = date, monotonic()
         for warning in response.headers.getall("Warning", ()):
             _WARNINGS.labels(path.plural).inc()
             _log.warning("API server warning for %s: %s", path.plural, warning)

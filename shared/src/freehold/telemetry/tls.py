@@ -9,10 +9,12 @@ from __future__ import annotations
 import asyncio
 import logging
 import ssl
-from datetime import UTC, datetime
+from datetime import datetime
 from pathlib import Path
 
 from cryptography import x509
+
+from freehold.base.clock import utc_now
 
 RELOAD_INTERVAL_SECONDS = 1.0
 """Interval between checks of the certificate files."""
@@ -50,7 +52,7 @@ class ServingCertificate:
             if pair == self._loaded_pair:
                 return
             context, leaf = self._load()
-            _check_validity(leaf, datetime.now(UTC))
+            _check_validity(leaf, utc_now())
             self._activate(context, leaf)
             self._loaded_pair = pair
         except CertificateError as error:

@@ -2,7 +2,6 @@
 
 import base64
 import hashlib
-import time
 from collections.abc import Callable
 
 import pytest
@@ -219,5 +218,5 @@ def test_jwt_modified_after_signing_is_rejected(authenticate: Authenticate, keys
 @pytest.mark.parametrize("token", ["", "x", "a.b.c", "e30.e30.e30"])
 def test_malformed_jwt_is_rejected(authenticate: Authenticate, token: str) -> None:
     with pytest.raises(LoginError) as caught:
-        authenticate(token, time.time())
+        authenticate(token, 1000)
     assert caught.value.number == 390144

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import sys
-import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from copy import deepcopy
 from datetime import datetime, timedelta
 from functools import partial
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -27,6 +25,7 @@ from freehold.snowflake.registry.declaration import CLUSTER_NAMESPACE
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.snowflake import resync_inputs
 from freehold_controllers.snowflake.managed import history
+from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample
 from tests.harness.tenants.seed import sample_accounts
@@ -223,24 +222,22 @@ async def test_deep_observation_is_never_skipped() -> None:
         assert await controller.resync() == set(SPECS)
 
 
-async def test_resources_are_skipped_again_after_a_deep_resync(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_resources_are_skipped_again_after_a_deep_resync(virtual_clock: VirtualClock) -> None:
     rig = await create_estate()
     async with started(rig) as controller:
         await start_settled(controller)
-        later = time.monotonic() + 2 * history.DEEP_RESYNC_INTERVAL.total_seconds()
-        monkeypatch.setattr(history, "time", SimpleNamespace(monotonic=lambda: later, time=time.time))
+        virtual_clock.elapsed += 2 * history.DEEP_RESYNC_INTERVAL.total_seconds()
         assert await controller.reconcile(*await controller.resync()) == set(SPECS)
         assert await controller.resync() == set()
 
 
-async def test_hourly_restarts_do_not_postpone_the_deep_resync(monkeypatch: pytest.MonkeyPatch) -> None:
-    keys, observed, now = {Key("Table", "n", f"t{number}") for number in range(50)}, set[Key](), 0
-    monkeypatch.setattr(history, "time", SimpleNamespace(monotonic=lambda: now, time=lambda: now))
+async def test_hourly_restarts_do_not_postpone_the_deep_resync(virtual_clock: VirtualClock) -> None:
+    keys, observed = {Key("Table", "n", f"t{number}") for number in range(50)}, set[Key]()
     async with started(ReconcilerRig(["CREATE ROLE R"])) as controller:
-        while now < history.DEEP_RESYNC_INTERVAL.total_seconds():
+        while virtual_clock.elapsed < history.DEEP_RESYNC_INTERVAL.total_seconds():
             restarted = history.ReconcileHistory(controller.deps.connector)
             assert restarted.due_for_deep(keys, ("n", "default")) == set()
-            now += 3600
+            virtual_clock.elapsed += 3600
             observed |= restarted.due_for_deep(keys, ("n", "default"))
     assert observed == keys
 

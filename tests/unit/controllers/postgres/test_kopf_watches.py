@@ -1,13 +1,9 @@
-"""Supervision of kopf: watches continue after it crashes or hangs."""
+"""kopf's session, and the detection of watches that hang or are missing."""
 
 import ast
 import asyncio
-import getpass
 import ssl
-import threading
-from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import kopf
 import pytest
@@ -25,7 +21,6 @@ from freehold_controllers.postgres import kopf_watches
 from freehold_controllers.postgres.kopf_watches import KopfWatcher, RequestTimes, create_session
 from freehold_controllers.postgres.main import _crd_watch
 from freehold_controllers.postgres.watches import WATCHED_TYPES, EventMapper
-from tests.harness.polling import until
 
 
 async def request_watch(
@@ -47,70 +42,6 @@ async def request_watch(
         assert connection is not None
         async with connection.aiohttp_session as session:
             await session.get(server.make_url(build_url(resource_type, namespace)), params={"watch": "true"})
-
-
-async def test_crashed_kopf_is_restarted_and_fails_readiness(monkeypatch: pytest.MonkeyPatch) -> None:
-    loop, starts = asyncio.get_running_loop(), asyncio.Semaphore(0)
-
-    async def crashing(**_: Any) -> None:
-        loop.call_soon_threadsafe(starts.release)
-        raise RuntimeError("a watch has failed")
-
-    monkeypatch.setattr(kopf, "operator", crashing)
-    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
-    assert watcher.readiness_error() is None
-    async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(watcher.run(lambda _: None))
-        for _ in range(2):
-            await starts.acquire()
-        running.cancel()
-    assert watcher.readiness_error()
-
-
-async def test_kopf_that_hangs_after_cleanup_is_restarted_and_fails_readiness(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    loop, starts, released = asyncio.get_running_loop(), asyncio.Semaphore(0), threading.Event()
-
-    cleanups: list[Callable[[], Any]] = []
-
-    async def hanging(**_: Any) -> None:
-        loop.call_soon_threadsafe(starts.release)
-        await cleanups[-1]()
-        await asyncio.to_thread(released.wait, 30)
-
-    monkeypatch.setattr(kopf.on, "cleanup", lambda **_: cleanups.append)
-    monkeypatch.setattr(kopf, "operator", hanging)
-    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
-    async with asyncio.timeout(20), asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(watcher.run(lambda _: None))
-        for _ in range(2):
-            await starts.acquire()
-        running.cancel()
-    released.set()
-    assert watcher.readiness_error()
-
-
-@pytest.mark.parametrize("stuck", [False, True], ids=["dying", "stuck"])
-async def test_liveness_fails_until_kopf_keeps_running(monkeypatch: pytest.MonkeyPatch, stuck: bool) -> None:
-    recovered = threading.Event()
-
-    async def operator(*, stop_flag: threading.Event, **_: Any) -> None:
-        if not recovered.wait(None if stuck else 0):
-            raise RuntimeError("a watch has failed")
-        await asyncio.to_thread(stop_flag.wait)
-
-    monkeypatch.setattr(kopf, "operator", operator)
-    monkeypatch.setattr(kopf_watches, "_STABLE_SECONDS", 0.05)
-    monkeypatch.setattr(kopf_watches, "_LIVENESS_TIMEOUT_SECONDS", 0.2)
-    watcher = KopfWatcher(EventMapper(DependencyTracker()), ())
-    assert watcher.liveness_error() is None
-    async with asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(watcher.run(lambda _: None))
-        await until(watcher.liveness_error, "liveness to fail")
-        recovered.set()
-        await until(lambda: not watcher.liveness_error(), "liveness to hold again")
-        running.cancel()
 
 
 async def test_no_type_counts_as_missed_before_first_discovery_ends(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -162,25 +93,6 @@ async def test_healthy_namespace_does_not_hide_a_hung_watch_in_another(monkeypat
     assert "clusters" in (watcher.liveness_error() or "")
 
 
-async def test_kopf_is_restarted_when_it_stops_watching_a_namespace(monkeypatch: pytest.MonkeyPatch) -> None:
-    loop, starts = asyncio.get_running_loop(), asyncio.Semaphore(0)
-    watcher = KopfWatcher(EventMapper(DependencyTracker()), ("a",))
-
-    async def operator(*, stop_flag: threading.Event, **_: Any) -> None:
-        watcher._requests[CNPG_CLUSTERS, "a"] = 0.0
-        loop.call_soon_threadsafe(starts.release)
-        await asyncio.to_thread(stop_flag.wait)
-
-    monkeypatch.setattr(kopf, "operator", operator)
-    monkeypatch.setattr(kopf_watches, "_LIVENESS_TIMEOUT_SECONDS", 0.1)
-    async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(watcher.run(lambda _: None))
-        for _ in range(2):
-            await starts.acquire()
-        running.cancel()
-    assert watcher.readiness_error() is None
-
-
 async def test_no_type_counts_as_missed_while_no_watched_namespace_exists(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(kopf_watches, "_DISCOVERY_GRACE_SECONDS", 0)
     watcher = KopfWatcher(EventMapper(DependencyTracker()), ("a",))
@@ -199,27 +111,6 @@ def test_idle_watch_is_renewed_before_liveness_fails() -> None:
     timeout = kopf_watches._build_settings().watching.server_timeout
     assert timeout is not None
     assert 2 * timeout < kopf_watches._LIVENESS_TIMEOUT_SECONDS
-
-
-async def test_kopf_starts_without_user_name(monkeypatch: pytest.MonkeyPatch) -> None:
-    def no_user() -> str:
-        raise KeyError("uid not found")
-
-    monkeypatch.setattr(getpass, "getuser", no_user)
-    monkeypatch.delenv("POD_ID", raising=False)
-    registry, stop, started = kopf.OperatorRegistry(), threading.Event(), threading.Event()
-
-    @kopf.on.startup(registry=registry)
-    async def stop_at_once(**_: Any) -> None:
-        started.set()
-        stop.set()
-
-    @kopf.on.login(registry=registry)
-    async def log_in(**_: Any) -> None:
-        await asyncio.Event().wait()
-
-    await asyncio.to_thread(asyncio.run, kopf_watches._run_operator(registry, (), stop))
-    assert started.is_set()
 
 
 def test_only_public_names_of_kopf_are_used() -> None:

@@ -21,9 +21,10 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_controllers.snowflake.released_claims import ReleasedClaimCollector
+from tests.harness.fakes.clock import START_TIME
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.provider_config import ProviderConfigEnv
-from tests.harness.fakes.reconciler import ACCOUNT, START_TIME, FrozenReflector, build_dependencies
+from tests.harness.fakes.reconciler import ACCOUNT, FrozenReflector, build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 SHARED = {"providerRef": {"name": "default", "namespace": "n"}}

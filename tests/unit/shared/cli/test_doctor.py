@@ -17,7 +17,7 @@ from freehold.postgres.api.common import CLUSTERS
 from freehold_devstack.pki import LocalCA
 from tests.harness.fakes.memory_kube import MemoryKube
 
-NOW = datetime.now(UTC)
+NOW = datetime(2026, 11, 30, 12, tzinfo=UTC)
 CONTROLLER = "freehold-schema"
 LABELS = {CONTROLLER_LABEL: CONTROLLER}
 EVEN_ASSIGNMENT = ShardAssignment(
@@ -51,7 +51,7 @@ def test_certificate_status_depends_on_age(age: int, status: FindingStatus) -> N
 
 
 def test_other_ca_with_same_name_is_not_accepted_as_issuer() -> None:
-    leaf, other_ca = LocalCA().issue("webhook"), LocalCA().pair
+    leaf, other_ca = LocalCA().issue("webhook", valid=(NOW, NOW + timedelta(days=90))), LocalCA().pair
     *_, last = admission.evaluate_certificate(parsed(leaf.certificate), parsed(other_ca.certificate), NOW)
     assert last == (FindingStatus.ERROR, "the serving certificate was not issued by a CA in the webhook's caBundle")
 

@@ -17,7 +17,6 @@ from freehold.kube.transport import (
     MAX_REQUESTS_PER_TENANT,
     RequestLimiter,
 )
-from tests.harness.fakes.clock import VirtualTimeLoop
 
 REQUEST_COUNT = 50
 
@@ -81,7 +80,7 @@ async def test_lease_requests_and_requests_without_tenant_are_not_limited(reques
 
 def test_hanging_request_releases_its_seat_exactly_once() -> None:
     requests = HangingRequests()
-    with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
+    with asyncio.Runner() as runner:
         runner.run(requests.start("a"))
         runner.run(asyncio.sleep(1.2 * MAX_PERMIT_SECONDS))
         requests.tasks[0].cancel()

@@ -20,7 +20,6 @@ import asyncio
 import logging
 import math
 import os
-import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace
@@ -36,10 +35,11 @@ from freehold.api.annotations import (
 from freehold.api.annotations import LOCK_LABEL as TURN
 from freehold.base import context
 from freehold.base.backoff import jittered
+from freehold.base.clock import unix_time, uptime
 from freehold.kube import lease, sharding
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Conflict
-from freehold.kube.lease import NEVER, STALE_WRITE_ERRORS, Lease, LeaseAnnotations, monotonic
+from freehold.kube.lease import NEVER, STALE_WRITE_ERRORS, Lease, LeaseAnnotations
 from freehold.kube.objects import LEASES, Object
 from freehold.kube.sharding import SHARED_HOLDER, ShardAssignment, lease_holder
 from freehold_controllers.runtime.settings import ManagerSettings
@@ -104,8 +104,8 @@ class Replica:
         *,
         lease_annotations: LeaseAnnotations = lambda _: {},
         on_lost: Callable[[], None] = lambda: None,
-        clock: Callable[[], float] = monotonic,
-        wall_clock: Callable[[], float] = time.time,
+        clock: Callable[[], float] = uptime,
+        wall_clock: Callable[[], float] = unix_time,
         exit_process: Callable[[int], object] = os._exit,
     ) -> None:
         """Create a replica that holds no shards.

@@ -6,7 +6,6 @@ tried once, by the account controller, however many resources depend on it.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
@@ -15,6 +14,7 @@ from pydantic import ValidationError
 
 from freehold.api.model import format_validation_error
 from freehold.api.reasons import Reason
+from freehold.base.clock import monotonic
 from freehold.claims.model import Account
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
@@ -138,7 +138,7 @@ class Connector:
             policy=self._policy,
             account_key=account.get("key"),
             revision=config_revision(config, secret),
-            as_of=time.monotonic(),
+            as_of=monotonic(),
         )
         return secret, settings
 

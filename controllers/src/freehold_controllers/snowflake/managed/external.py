@@ -6,7 +6,6 @@ import asyncio
 import logging
 import math
 import re
-import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Hashable, Iterator, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field
@@ -15,6 +14,7 @@ from typing import Literal
 
 from freehold.api.reasons import Reason
 from freehold.base import context
+from freehold.base.clock import monotonic
 from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, CreateAttempt
@@ -308,7 +308,7 @@ class InFlightStatements:
     `timeout` is the kind's own statement timeout, if it has one.
     """
 
-    def __init__(self, statement_timeout: timedelta, clock: Callable[[], float] = time.monotonic) -> None:
+    def __init__(self, statement_timeout: timedelta, clock: Callable[[], float] = monotonic) -> None:
         self._statement_timeout = statement_timeout
         self._clock = clock
         self._by_claim: dict[str, _InFlightState] = {}
@@ -390,7 +390,7 @@ class NameTakenCache:
     Only a CREATE can detect such an object, and each attempt costs two claim writes.
     """
 
-    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+    def __init__(self, clock: Callable[[], float] = monotonic) -> None:
         self._clock = clock
         self._entries: dict[str, tuple[Hashable, float]] = {}
 

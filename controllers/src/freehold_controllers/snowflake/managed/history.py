@@ -6,12 +6,12 @@ Losing this state costs only a few extra statements.
 from __future__ import annotations
 
 import math
-import time
 import zlib
 from collections.abc import Iterable
 from datetime import timedelta
 
 from freehold.api.reasons import WAITING, Blocked, Reason
+from freehold.base.clock import monotonic, unix_time
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.model.observation import Depth
 from freehold.snowflake.model.spec import SnowflakeStatus
@@ -33,7 +33,7 @@ def _first_deep_delay(offset: float, interval: float) -> float:
     It is due at the fraction `offset` of each interval on the wall clock, so restarts and moving shards do not keep
     postponing it. Those of the next tenth of an interval move to the second half of it, which keeps a start cheap.
     """
-    delay = (offset * interval - time.time()) % interval
+    delay = (offset * interval - unix_time()) % interval
     return max(delay, (interval / 10 + delay) / 2)
 
 
@@ -58,7 +58,7 @@ class ReconcileHistory:
     def due_for_deep(self, keys: Iterable[Key], provider: tuple[str, str]) -> set[Key]:
         """Return the resources of a ProviderConfig whose next deep observation is due."""
         deep = (self._connector.intervals(*provider).deep or DEEP_RESYNC_INTERVAL).total_seconds()
-        now, due = time.monotonic(), set()
+        now, due = monotonic(), set()
         for key in keys:
             # The offset spreads the load, and is the same in every process.
             offset = zlib.crc32(str(key).encode()) % 1000 / 1000
@@ -105,7 +105,7 @@ class ReconcileHistory:
         self._plan_metrics.set_plan(key, ())
         self._success_metrics.record_success(key, deep=deep)
         if deep:
-            self._last_deep_observation[key] = time.monotonic()
+            self._last_deep_observation[key] = monotonic()
         return self.next_resync(resource)
 
     def record_blocked(self, key: Key, blocked: Blocked, applied_hash: str) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import time
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
@@ -13,6 +12,7 @@ from datetime import timedelta
 
 from freehold.api.annotations import TAKEN_OVER_AT
 from freehold.api.reasons import Blocked, Reason
+from freehold.base.clock import monotonic
 from freehold.base.identity import Identity
 from freehold.claims.model import ClaimSpec
 from freehold.kube.client import KubeClient
@@ -94,7 +94,7 @@ class RegistryGuard:
     tracker: DependencyTracker
     require_active: Callable[[], None]
     options: RegistryOptions = field(default_factory=RegistryOptions)
-    clock: Callable[[], float] = time.monotonic
+    clock: Callable[[], float] = monotonic
     _installation: Installation | None = None
     _listings: dict[str, _Listing] = field(default_factory=dict)
     _locks: defaultdict[str, asyncio.Lock] = field(default_factory=lambda: defaultdict(asyncio.Lock))

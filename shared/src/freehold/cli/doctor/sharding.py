@@ -7,9 +7,10 @@ The latter shows whether the holder is alive. The difference is the holder's clo
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 
 from freehold.api.annotations import CONTROLLER_LABEL
+from freehold.base.clock import utc_now
 from freehold.base.text import format_names
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import Installation
@@ -56,7 +57,7 @@ def evaluate_shard_coverage(controller: str, leases: Sequence[Object], now: date
 async def check_clocks(installation: Installation) -> Findings:
     """Check that the clocks of the controllers and of this machine match the API server's."""
     leases = await _list_leases(installation)
-    yield evaluate_clock_skew(leases, installation.kube.server_time, datetime.now(UTC))
+    yield evaluate_clock_skew(leases, installation.kube.server_time, utc_now())
 
 
 def evaluate_clock_skew(leases: Iterable[Object], now: datetime, local_now: datetime) -> Finding:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
@@ -11,6 +10,7 @@ from functools import partial
 from typing import Any
 
 from freehold.api.resource import ResourceType
+from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.catalog.resolve import Provider
 from freehold.cli import console
@@ -149,7 +149,7 @@ async def _verify(
 @contextmanager
 def _progress(total: int) -> Iterator[Callable[[], None]]:
     """Show progress on standard error. Yields the function that counts one resource."""
-    done, logged_at = 0, time.monotonic()
+    done, logged_at = 0, monotonic()
 
     def advance() -> None:
         nonlocal done, logged_at
@@ -157,8 +157,8 @@ def _progress(total: int) -> Iterator[Callable[[], None]]:
         text = f"planning resources: {done:,} of {total:,}"
         if console.err.is_terminal:
             status.update(text)
-        elif time.monotonic() - logged_at >= _LOG_INTERVAL_SECONDS:
-            logged_at = time.monotonic()
+        elif monotonic() - logged_at >= _LOG_INTERVAL_SECONDS:
+            logged_at = monotonic()
             console.err.print(text)
 
     with console.err.status("planning resources") as status:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import time
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -19,6 +18,7 @@ from freehold.admission.subject import Subject
 from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION, is_force_destroy
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
+from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name, containers_of, is_entry
@@ -184,7 +184,7 @@ class SnowflakePlanner:
     registries: PlanRegistries = field(default_factory=PlanRegistries)
     claimants: dict[str, Key] = field(default_factory=dict)
     removed: dict[Key, Sequence[Claim]] = field(default_factory=dict)
-    started_at: float = field(default_factory=time.monotonic)
+    started_at: float = field(default_factory=monotonic)
     access: AccessPlans = field(init=False)
     _logins: dict[tuple[str, str, str | None, str], PlanLogin] = field(default_factory=dict)
 

@@ -9,15 +9,14 @@ from __future__ import annotations
 
 import asyncio
 import os
-import time
 from collections import Counter
 from dataclasses import dataclass
-from datetime import UTC, datetime
 
 import typer
 
 from freehold.api.annotations import TAKEN_OVER_AT
 from freehold.api.reasons import Blocked
+from freehold.base.clock import monotonic, utc_now
 from freehold.base.text import pluralize
 from freehold.cli import console
 from freehold.cli.login.provider import LoginResolver
@@ -56,7 +55,7 @@ class Takeover:
                 registry = await open_registry(snowflake, logins, declared)
                 state = await registry.read_all()
                 await self._fence(registry, state, self._select(state))
-                body = {"metadata": {"annotations": {TAKEN_OVER_AT: datetime.now(UTC).isoformat()}}}
+                body = {"metadata": {"annotations": {TAKEN_OVER_AT: utc_now().isoformat()}}}
                 await kube.patch(PROVIDER_CONFIG.path, declared.config.name, declared.config.namespace, body)
                 await self._wait(registry)
         except (ConfigurationError, SnowflakeError) as error:
@@ -129,10 +128,10 @@ class Takeover:
         console.out.print(console.escape_unprintable(f"fenced installation {old}"), markup=False)
 
     async def _wait(self, registry: RegistryClient) -> None:
-        deadline, delay = time.monotonic() + self.timeout, _MIN_POLL_SECONDS
+        deadline, delay = monotonic() + self.timeout, _MIN_POLL_SECONDS
         with console.err.status("rebuilding claims") as status:
             while remaining := (counts := (await registry.read_all()).count_by_standing())[Standing.INHERITED]:
-                if time.monotonic() >= deadline:
+                if monotonic() >= deadline:
                     raise console.fail(
                         f"the claims of {pluralize(remaining, 'object')} are not rebuilt yet; the controllers continue "
                         "if they run in ReadWrite mode and watch the namespaces of these objects"

@@ -7,7 +7,6 @@ twice as long.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -15,6 +14,7 @@ from enum import IntEnum
 from functools import partial
 from secrets import SystemRandom
 
+from freehold.base.clock import monotonic
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import CircuitOpen, CredentialsRefused, LoginNotAttempted, SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
@@ -150,7 +150,7 @@ class _BreakerEntry:
 class CircuitBreakers:
     """The circuit breakers of a process, by ProviderConfig."""
 
-    def __init__(self, *, clock: Callable[[], float] = time.monotonic, random: Callable[[], float] = _RANDOM) -> None:
+    def __init__(self, *, clock: Callable[[], float] = monotonic, random: Callable[[], float] = _RANDOM) -> None:
         """`clock` returns monotonic seconds, and `random` returns a number in [0, 1)."""
         self._clock = clock
         self._random = random

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import asyncio
 import re
-import time
 from collections import Counter
 from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import aclosing, contextmanager, suppress
@@ -19,6 +18,7 @@ from functools import partial
 from typing import Self
 
 from freehold.base import context, sql
+from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
@@ -142,7 +142,7 @@ class SnowflakeClient:
         login_guard: LoginGuard | None = None,
         rate_limiter: StatementLimiter | None = None,
         fence: Callable[[], None] = lambda: None,
-        clock: Callable[[], float] = time.monotonic,
+        clock: Callable[[], float] = monotonic,
     ) -> None:
         self._installation = installation
         self._statement_timeout = statement_timeout

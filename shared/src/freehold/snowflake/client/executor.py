@@ -14,7 +14,6 @@ Each statement goes through these steps:
 from __future__ import annotations
 
 import asyncio
-import time
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from datetime import timedelta
@@ -22,6 +21,7 @@ from functools import partial
 from typing import Protocol
 
 from freehold.base.backoff import Backoff
+from freehold.base.clock import monotonic
 from freehold.base.sql import Sql
 from freehold.snowflake.client import metrics
 from freehold.snowflake.client.circuit_breaker import CircuitBreakers
@@ -70,7 +70,7 @@ class Executor:
         breakers: CircuitBreakers,
         rate_limiter: StatementLimiter,
         fence: Callable[[], None] = lambda: None,
-        clock: Callable[[], float] = time.monotonic,
+        clock: Callable[[], float] = monotonic,
         backoff: Backoff = READ_BACKOFF,
     ) -> None:
         """`fence` raises if this process must not send statements. `backoff` delays the retries of a read."""

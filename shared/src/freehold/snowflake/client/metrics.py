@@ -7,12 +7,12 @@ leaves no stale series. Labels never contain resource names, SQL or messages.
 from __future__ import annotations
 
 import asyncio
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
 from prometheus_client import Counter, Histogram
 
+from freehold.base.clock import monotonic
 from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -94,7 +94,7 @@ def track_statement(statement: Sql, tag: QueryTag | None) -> Iterator[None]:
     """Count, time and trace a statement. `tag` is None if the statement belongs to no resource."""
     verb, kind = statement.redacted.split(maxsplit=1)[0], tag.kind if tag else ""
     attributes = {"db.system.name": "snowflake", "db.operation.name": verb, "freehold.kind": kind}
-    result, started = "failed", time.monotonic()
+    result, started = "failed", monotonic()
     with tracing.span(verb, attributes) as span:
         try:
             yield
@@ -110,7 +110,7 @@ def track_statement(statement: Sql, tag: QueryTag | None) -> Iterator[None]:
         finally:
             span.set_attribute("freehold.result", result)
             _STATEMENTS.labels(kind, verb, result).inc()
-            _STATEMENT_DURATION.labels(verb).observe(time.monotonic() - started)
+            _STATEMENT_DURATION.labels(verb).observe(monotonic() - started)
 
 
 @contextmanager

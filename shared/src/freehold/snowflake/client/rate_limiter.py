@@ -13,7 +13,6 @@ from __future__ import annotations
 import asyncio
 import itertools
 import math
-import time
 from bisect import bisect_left, insort
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
@@ -21,6 +20,7 @@ from dataclasses import dataclass, field
 from operator import attrgetter
 
 from freehold.base import context
+from freehold.base.clock import monotonic
 from freehold.snowflake.client import metrics
 from freehold.snowflake.client.rate_shares import FULL_SHARE, SURGE_FACTOR, UNLISTED_ACCOUNT
 from freehold.snowflake.client.settings import ConnectionSettings
@@ -310,7 +310,7 @@ class RateLimiter:
         share: Callable[[str], int] = lambda _: FULL_SHARE,
         *,
         on_shortage: Callable[[], None] = lambda: None,
-        clock: Callable[[], float] = time.monotonic,
+        clock: Callable[[], float] = monotonic,
     ) -> None:
         self.share = share
         self._on_shortage = on_shortage

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-import time
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import asynccontextmanager
@@ -13,6 +12,7 @@ from datetime import timedelta
 from typing import Self
 
 from freehold.base import sql
+from freehold.base.clock import monotonic
 from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.client.credentials import ProgrammaticAccessToken, RoleScopedCredential
@@ -237,7 +237,7 @@ class SessionPool:
         *,
         capacity: int,
         idle_seconds: float,
-        clock: Callable[[], float] = time.monotonic,
+        clock: Callable[[], float] = monotonic,
     ) -> None:
         self._open_session = open_session
         self._capacity = capacity

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import math
-import time
 from collections import defaultdict, deque
 from collections.abc import Awaitable, Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -14,6 +13,7 @@ from typing import Any, Generic, TypeVar
 
 from freehold.api.access import matches
 from freehold.base import sql
+from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName, printed_forms
 from freehold.base.identity import Name, namespace_class_of
@@ -95,10 +95,10 @@ class Listings:
 
     async def get(self, observer: Observer, listing: ListingKey, not_before: float) -> Listing:
         """Return a listing that was read after `not_before`, a monotonic time. Raises as `list_objects` does."""
-        (object_type, database), not_before = listing, min(not_before, time.monotonic())
+        (object_type, database), not_before = listing, min(not_before, monotonic())
 
         async def read_account() -> tuple[float, Mapping[Parts, Listing] | None]:
-            return time.monotonic(), await _read_account(observer, object_type)
+            return monotonic(), await _read_account(observer, object_type)
 
         async def read() -> tuple[float, Listing]:
             recent = self._recent[observer.settings.provider, object_type]
@@ -106,7 +106,7 @@ class Listings:
                 started, found = await self._by_account.get((observer.settings, object_type), not_before, read_account)
                 if found is not None:
                     return started, found.get(database) or _listing({}, frozenset())
-            recent.append(started := time.monotonic())
+            recent.append(started := monotonic())
             return started, await _read_listing(observer, object_type, database)
 
         return (await self._by_database.get((observer.settings, listing), not_before, read))[1]

@@ -16,7 +16,6 @@ from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.runtime.fair_queue import MAX_SKIPS, FairQueue, Priority, WorkerLimits
 from freehold_controllers.runtime.worker import Forget, ReconcileOutcome, Result, RetryableError, run_workers
 from freehold_controllers.runtime.workqueue import RETRY_BACKOFF, STALLED_WORKER_SECONDS, WorkQueue
-from tests.harness.fakes.clock import VirtualTimeLoop
 from tests.harness.fakes.snowflake_client import ACCOUNT_KEY, VERIFIED_SETTINGS
 
 RATE_LIMIT = RateLimit(rate=10, burst=10)
@@ -68,7 +67,7 @@ class SimulatedController:
 
 @pytest.fixture
 def controller() -> Iterator[SimulatedController]:
-    with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
+    with asyncio.Runner() as runner:
         yield SimulatedController(runner)
 
 

@@ -18,7 +18,6 @@ from freehold.kube.sharding import SHARD_COUNT, SHARED_HOLDER, ShardAssignment, 
 from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.runtime.sharding.peers import replica_lease_name
 from freehold_controllers.runtime.sharding.termination import termination_message
-from tests.harness.fakes.clock import VirtualTimeLoop
 from tests.unit.controllers.runtime.sharding.simulation import (
     GRACE_SECONDS,
     LEASE_SECONDS,
@@ -34,7 +33,7 @@ SLEEP_FOREVER = partial(asyncio.sleep, 1e6)
 @pytest.fixture
 def simulation(monkeypatch: pytest.MonkeyPatch) -> Iterator[ShardingSimulation]:
     """Yield a simulation whose randomness is fully seeded, so that runs are reproducible."""
-    with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
+    with asyncio.Runner() as runner:
         instance, module = ShardingSimulation(runner), "freehold_controllers.runtime.sharding.membership"
         monkeypatch.setattr(f"{module}.uuid4", lambda: UUID(int=instance.random.getrandbits(128)))
         monkeypatch.setattr(f"{module}.jittered", lambda time: time.total_seconds() * instance.random.uniform(0.9, 1.1))

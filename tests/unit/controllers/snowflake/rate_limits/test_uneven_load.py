@@ -18,7 +18,6 @@ from freehold.kube.objects import LEASES
 from freehold.snowflake.client.rate_limiter import RateLimits
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, RateLimit
 from freehold_controllers.snowflake.rate_limits import RateLimitSharing
-from tests.harness.fakes.clock import VirtualTimeLoop
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.snowflake_client import ACCOUNT_KEY, VERIFIED_SETTINGS
 
@@ -131,7 +130,7 @@ async def measure(load: Load, seed: int, seconds: float = MEASURED_SECONDS) -> L
     ids=["three busy", "one occasional", "five quiet"],
 )
 def test_rate_limit_is_saturated_but_not_exceeded_and_quiet_replicas_barely_wait(load: Load, seed: int) -> None:
-    with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
+    with asyncio.Runner() as runner:
         simulation = runner.run(measure(load, seed))
     rate, burst = load.rate_limit.rate, load.rate_limit.burst
     assert len(simulation.sent) >= 0.95 * rate * MEASURED_SECONDS
@@ -148,6 +147,6 @@ def test_rate_limit_is_saturated_but_not_exceeded_and_quiet_replicas_barely_wait
 @pytest.mark.parametrize(("seconds", "fraction"), [(3, 0.8), (30, 0.93)], ids=["at once", "sustained"])
 def test_only_busy_replica_uses_whole_account_limit(quiet: int, rate: int, seconds: float, fraction: float) -> None:
     load = Load(RateLimit(rate=rate, burst=rate), 1, quiet, 30, statement_seconds=0.35, busy_from=WARMUP_SECONDS)
-    with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
+    with asyncio.Runner() as runner:
         simulation = runner.run(measure(load, 0, seconds))
     assert len(simulation.sent) >= fraction * rate * seconds

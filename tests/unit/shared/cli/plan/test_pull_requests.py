@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import base64
-import time
 from collections import Counter
 from collections.abc import Sequence
 from typing import Any
@@ -13,6 +12,7 @@ import orjson
 import pytest
 import yaml
 
+from freehold.base.clock import monotonic
 from freehold.base.sql import Sql
 from freehold.cli.main import app
 from freehold.cli.plan import session
@@ -200,7 +200,7 @@ def test_requests_are_shared_and_concurrent(rig: ReconcilerRig, monkeypatch: pyt
         running.append(running[-1] - 1)
         return await connection.execute(statement, tag)
 
-    monkeypatch.setattr(session, "SnowflakeClient", lambda _: InterceptedClient(rig, execute, time.monotonic))
+    monkeypatch.setattr(session, "SnowflakeClient", lambda _: InterceptedClient(rig, execute, monotonic))
     rig.kube.before_request = lambda _verb, plural, _name: requests.update([plural])
     assert plan(roles)[1] == 0
     assert (queries.total() <= 3, max(requests.values()) < len(roles) / 2) == (True, True), (queries, requests)

@@ -5,13 +5,13 @@ from __future__ import annotations
 import asyncio
 import gc
 import logging
-import time
 from collections.abc import Sequence
 from dataclasses import replace
 
 import pytest
 
 from freehold.base import context
+from freehold.base.clock import monotonic
 from freehold.base.sql import Sql, keywords
 from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
@@ -199,7 +199,7 @@ async def test_failure_without_waiters_is_not_logged() -> None:
 
     logged: list[object] = []
     asyncio.get_running_loop().set_exception_handler(lambda _, context: logged.append(context))
-    waiting = start_read(ShowCache(read, time.monotonic), 100)
+    waiting = start_read(ShowCache(read, monotonic), 100)
     await asyncio.sleep(0)
     await asyncio.sleep(0)
     waiting.cancel()

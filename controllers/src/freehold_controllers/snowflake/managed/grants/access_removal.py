@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
 from freehold.api.reasons import Blocked, Reason
+from freehold.base.clock import monotonic
 from freehold.base.text import pluralize
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
@@ -52,7 +52,7 @@ class EntryRemoval:
         """Revoke what the entry gave and no other claim covers. Raise `ReconcileError` if another slice follows."""
         deps, work, entry, resource = self.deps, self._work, self.entry, self.managed.object
         # The grants decide what is revoked. A listing only shows the types of their objects.
-        reader = AccessReader(self.client, deps.listings, time.monotonic() - SLICE_SECONDS)
+        reader = AccessReader(self.client, deps.listings, monotonic() - SLICE_SECONDS)
         declared = () if resource.deleting else declared_entries(resource.spec, entry.role) or ()
         future_times: dict[Grant, datetime] = {}
         for _ in range(MAX_ROUNDS):

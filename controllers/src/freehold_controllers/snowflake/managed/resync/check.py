@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import time
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -11,6 +10,7 @@ from datetime import timedelta
 from functools import partial
 
 from freehold.api.resource import SNOWFLAKE_GROUP
+from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Identity
 from freehold.claims.model import CLAIM
@@ -90,7 +90,7 @@ class ScopeCheck:
     login: VerifiedLogin
     found: set[Key] = field(default_factory=set)
     unusable: dict[str, str] = field(default_factory=dict)
-    _started: float = field(default_factory=time.monotonic)
+    _started: float = field(default_factory=monotonic)
     _shared: dict[str, tuple[Key, str | None, str]] = field(default_factory=dict)
 
     @property

@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import logging
 import random
-import time
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from datetime import timedelta
@@ -20,6 +19,7 @@ from pydantic import ValidationError
 
 from freehold.api.reasons import Reason
 from freehold.base import context
+from freehold.base.clock import monotonic
 from freehold.base.concurrency import MAX_CONCURRENT_REQUESTS
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
@@ -157,11 +157,11 @@ class ResyncScheduler:
     async def _run_timer(
         self, scope: ResyncScope, seconds: float, check: Callable[[ResyncScope], Awaitable[None]]
     ) -> None:
-        started = time.monotonic()
+        started = monotonic()
         while self._members[scope]:
             # The jitter only shortens the interval, so that drift is found within it.
-            await asyncio.sleep(started + seconds * random.uniform(0.9, 1) - time.monotonic())  # noqa: S311 - jitter
-            started = time.monotonic()
+            await asyncio.sleep(started + seconds * random.uniform(0.9, 1) - monotonic())  # noqa: S311 - jitter
+            started = monotonic()
             await check(scope)
         del self._members[scope]
         self._reported.pop(scope, None)

@@ -18,7 +18,8 @@ from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.external import ExternalClient
-from tests.harness.fakes.reconciler import SETTINGS, START_TIME, CrashPoint, MemorySnowflake, ReconcilerEnv
+from tests.harness.fakes.clock import START_TIME
+from tests.harness.fakes.reconciler import SETTINGS, CrashPoint, MemorySnowflake, ReconcilerEnv
 from tests.harness.tenants.memory_tenant import MemoryTenant
 
 WAREHOUSE = KINDS["Warehouse"]

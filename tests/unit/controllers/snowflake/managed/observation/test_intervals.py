@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import time
 from datetime import timedelta
 
 import pytest
 
+from freehold.base.clock import monotonic
 from freehold.snowflake.model.observation import Depth
 from freehold_controllers.runtime.worker import Result
 from freehold_controllers.snowflake.managed.connector import ResyncIntervals
@@ -44,6 +44,6 @@ async def test_settled_resource_is_compared_at_resync_interval() -> None:
 )
 async def test_deep_observation_follows_deep_resync_interval(deep: timedelta | None, ago: float, depth: Depth) -> None:
     env, reconciler = await settled(ResyncIntervals(deep=deep))
-    reconciler._history._last_deep_observation[env.key] = time.monotonic() - ago
+    reconciler._history._last_deep_observation[env.key] = monotonic() - ago
     resource = await env.kube.get(env.path, env.key.name, env.key.namespace)
     assert reconciler._history.choose_depth(resource) == depth

@@ -1,4 +1,4 @@
-"""Tests for the HTTPS server, certificate reloading and readiness, over real TLS."""
+"""Tests for the HTTPS server, certificate reloading and readiness, over real TLS, which reads the real clock."""
 
 from __future__ import annotations
 

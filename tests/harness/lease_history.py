@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-import time
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 
+from freehold.base.clock import unix_time
 from freehold.kube.client import KubeClient
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import LEASES, Object
@@ -29,7 +29,7 @@ async def record_leases(kube: KubeClient, namespace: str) -> AsyncIterator[list[
 
     def on_change(_before: Object | None, after: Object | None) -> None:
         if after is not None:
-            history.append((time.time(), after))
+            history.append((unix_time(), after))
 
     leases = Reflector(kube, LEASES, namespace=namespace, on_change=on_change)
     watch_task = asyncio.create_task(leases.run())

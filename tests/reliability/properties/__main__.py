@@ -14,7 +14,7 @@ import asyncio
 import gc
 import json
 import sys
-import time
+import time  # noqa: TID251  # The report states the CPU time.
 from collections import Counter
 from collections.abc import Sequence
 

@@ -6,8 +6,7 @@ does not depend on the machine. `tests/unit/test_patterns.py` covers the work in
 
 from __future__ import annotations
 
-import cProfile
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, reduce
@@ -29,12 +28,11 @@ from freehold_webhook.review import parse_review
 from tests.harness.hostile import specs
 from tests.harness.hostile.specs import ALL_KINDS, SHAPES, Field
 from tests.harness.hostile.webhook import Webhook, request_body
+from tests.harness.hostile.work import FACTORS, superlinear
 from tests.harness.kind_cases import case_spec, case_targets
 
 CHARACTERS, ITEMS = 240, 8
 """The sizes n of a text and of a list."""
-
-Work = Counter[object]
 
 
 @pytest.fixture(autouse=True)
@@ -67,27 +65,13 @@ def _count_comparisons(value: Any) -> Any:
     return _Text(value) if type(value) is str else value
 
 
-async def _superlinear(run: Callable[[int], Awaitable[None]]) -> list[str]:
-    """Return the functions whose calls grow faster than the input when `run` gets the factor 4 instead of 1."""
-
-    async def work(factor: int) -> Work:
-        with cProfile.Profile() as profile:
-            await run(factor)
-        return Counter({each.code: each.callcount for each in profile.getstats()})
-
-    small, large = await work(1), await work(4)
-    # Sorting grows about 7 times, and quadratic work 16 times. A function that only one size reaches is ignored.
-    grown = (code for code in small if large[code] > 9 * small[code] + 50)
-    return [f"{getattr(code, 'co_qualname', code)}: {small[code]} calls, then {large[code]}" for code in grown]
-
-
 @cache
 def _webhook(factor: int) -> Webhook:
     """Return a webhook whose allow-lists grow too. The number of patterns has a low limit, so it stays the same."""
     return Webhook(entries=ITEMS * factor, patterns=2)
 
 
-async def _admit_and_plan(name: str, old: Mapping[str, Any], new: Mapping[str, Any], factor: int) -> None:
+async def _admit_and_plan(name: str, old: Mapping[str, Any], new: Mapping[str, Any], webhook: Webhook) -> None:
     request, kind = parse_review(request_body(name, new, old)), ALL_KINDS[name]
     assert request.object
     assert request.old
@@ -96,7 +80,7 @@ async def _admit_and_plan(name: str, old: Mapping[str, Any], new: Mapping[str, A
     except ValueError:
         # The API server rejects the spec before the webhook sees it.
         return
-    result = await _webhook(factor).review(request)
+    result = await webhook.review(request)
     is_valid = result.cause not in (Cause.INVALID, Cause.INTERNAL_ERROR) or result.outcome is Outcome.ALLOWED
     if isinstance(kind, Kind) and is_valid and not (find_references(spec, "") or find_secret_references(spec)):
         # The spec may still be invalid: it can keep the errors of the old one, and no CEL rule was evaluated.
@@ -151,10 +135,10 @@ def _grown(fields: Sequence[Field], shape: str, factor: int) -> Mapping[str, Any
 async def test_work_on_each_field_is_linear() -> None:
     found = {}
     for fields, shape in _field_cases():
-        first, grown = fields[0], {factor: _grown(fields, shape, factor) for factor in (1, 4)}
+        first, grown = fields[0], {factor: _grown(fields, shape, factor) for factor in FACTORS}
         # A list is compared with an old version that differs in every position.
         olds = {factor: first.base if first.is_text else _reordered(spec) for factor, spec in grown.items()}
-        found[f"{', '.join(map(str, fields))} ({shape})"] = await _superlinear(_update(first.kind.name, olds, grown))
+        found[f"{', '.join(map(str, fields))} ({shape})"] = await superlinear(_update(first.kind.name, olds, grown))
     assert not {case: functions for case, functions in found.items() if functions}
 
 
@@ -162,9 +146,9 @@ async def test_work_on_a_list_is_linear_for_each_attribute_of_its_items() -> Non
     found = {}
     attributes = (each for each, _ in specs.distinct_fields() if each.path[1:-1] == (specs.ITEM,) and each.is_text)
     for field in {(each.path, each.validator): each for each in attributes}.values():
-        grown = {factor: specs.grow(field.base, field, "words", 0, [ITEMS * factor]) for factor in (1, 4)}
+        grown = {factor: specs.grow(field.base, field, "words", 0, [ITEMS * factor]) for factor in FACTORS}
         olds = {factor: _reordered(spec) for factor, spec in grown.items()}
-        found[str(field)] = await _superlinear(_update(field.kind.name, olds, grown))
+        found[str(field)] = await superlinear(_update(field.kind.name, olds, grown))
     assert not {case: functions for case, functions in found.items() if functions}
 
 
@@ -172,14 +156,15 @@ async def test_work_on_a_list_whose_items_name_different_objects_is_linear() -> 
     found = {}
     for field in (each for each, _ in specs.distinct_fields() if each.path[1:2] == (specs.ITEM,) and each.is_text):
         if len(field.path) > len(("columns", specs.ITEM, "name")) and field.path.count(specs.ITEM) == 1:
-            grown = {factor: specs.grow(field.base, field, "numbered", 0, [ITEMS * factor]) for factor in (1, 4)}
-            found[str(field)] = await _superlinear(_update(field.kind.name, dict.fromkeys(grown, field.base), grown))
+            grown = {factor: specs.grow(field.base, field, "numbered", 0, [ITEMS * factor]) for factor in FACTORS}
+            found[str(field)] = await superlinear(_update(field.kind.name, dict.fromkeys(grown, field.base), grown))
     assert found
     assert not {case: functions for case, functions in found.items() if functions}
 
 
 def _update(kind: str, olds: Mapping[int, Any], news: Mapping[int, Any]) -> Callable[[int], Awaitable[None]]:
-    return lambda factor: _admit_and_plan(kind, olds[factor], news[factor], factor)
+    webhooks = {factor: _webhook(factor) for factor in FACTORS}
+    return lambda factor: _admit_and_plan(kind, olds[factor], news[factor], webhooks[factor])
 
 
 def _reordered(value: Any) -> Any:
@@ -191,9 +176,9 @@ def _reordered(value: Any) -> Any:
 async def test_work_on_a_list_together_with_a_body_is_linear() -> None:
     found = {}
     for items, text in specs.pairs():
-        grown = {factor: specs.grow_pair(items, text, ITEMS * factor, CHARACTERS * factor) for factor in (1, 4)}
+        grown = {factor: specs.grow_pair(items, text, ITEMS * factor, CHARACTERS * factor) for factor in FACTORS}
         olds = dict.fromkeys(grown, items.base)
-        found[f"{items} and {text}"] = await _superlinear(_update(items.kind.name, olds, grown))
+        found[f"{items} and {text}"] = await superlinear(_update(items.kind.name, olds, grown))
     assert not {case: functions for case, functions in found.items() if functions}
 
 
@@ -236,7 +221,7 @@ def _observation(case: Mapping[str, Any], shape: str, factor: int) -> Observatio
 def _compare(kind: Kind, case: Mapping[str, Any], shape: str) -> Callable[[int], Awaitable[None]]:
     spec = case_spec(kind, dict(case))
     target = case_targets(kind, spec)[0]
-    observations = {factor: _observation(case, shape, factor) for factor in (1, 4)}
+    observations = {factor: _observation(case, shape, factor) for factor in FACTORS}
 
     async def run(factor: int) -> None:
         # A column with a fixed format, such as a number, has been made invalid.
@@ -250,7 +235,7 @@ def _compare(kind: Kind, case: Mapping[str, Any], shape: str) -> Callable[[int],
 
 async def test_work_on_the_results_of_queries_is_linear() -> None:
     found = {
-        f"{kind.name}: {case['case']} ({shape})": await _superlinear(_compare(kind, case, shape))
+        f"{kind.name}: {case['case']} ({shape})": await superlinear(_compare(kind, case, shape))
         for kind in KINDS.values()
         for case in _observed_cases(kind)
         for shape in ("rows", "list", "brackets", "name parts", "quotes")
@@ -263,4 +248,4 @@ async def test_a_quadratic_loop_is_found() -> None:
         names = _count_comparisons([str(each) for each in range(ITEMS * factor)])
         assert not [name for index, name in enumerate(names) if name in names[:index]]
 
-    assert await _superlinear(find_duplicates) == ["_Text.__eq__: 28 calls, then 496"]
+    assert await superlinear(find_duplicates) == ["_Text.__eq__: 28 calls, then 496"]

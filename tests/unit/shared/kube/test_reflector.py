@@ -151,11 +151,18 @@ async def test_unknown_event_type_is_ignored(kube: KubeClient, script: Script) -
 
 @pytest.mark.parametrize("status", [403, 404])
 async def test_failure_and_recovery_are_each_reported_once(kube: KubeClient, script: Script, status: int) -> None:
-    script.then(*[error_response(status, "No")] * 3, list_response(secret("a", "1"), version="1"))
+    recovered = asyncio.Event()
+
+    async def list_after_recovery(request: web.Request) -> web.StreamResponse:
+        await recovered.wait()
+        return await list_response(secret("a", "1"), version="1")(request)
+
+    script.then(*[error_response(status, "No")] * 3, list_after_recovery)
     listener = ReflectorListener()
     async with running(kube, listener) as reflector:
         await until(lambda: listener.failures != [])
         assert not reflector.synced.is_set()
+        recovered.set()
         await until(reflector.synced.is_set)
         assert reflector.failure is None
     assert listener.failures == [status, None]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable
 from functools import partial
 
@@ -16,6 +15,7 @@ from freehold.snowflake.sql.lexer import InvalidBody, check_expression, check_qu
 from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.tokens import tokenize
 from tests.harness.fakes.stub_kinds import MASKING_POLICY, TASK, VIEW
+from tests.harness.hostile.work import superlinear
 
 CLAUSES = ("COMMENT", "EXEMPT_OTHER_POLICIES")
 check_policy_body = partial(check_expression, clauses=CLAUSES)
@@ -164,14 +164,15 @@ def test_accepted_expression_does_not_affect_following_clause(text: str) -> None
     assert [each.text for each in combined] == [each.text for each in own] + ["COMMENT", "=", "'c'"]
 
 
-@pytest.mark.parametrize(
-    "text", ["(" * 60_000, "'" * 60_001, "$" * 60_000, "/*" * 30_000, "CASE " * 12_000, "a-" * 30_000]
-)
-def test_longest_inputs_are_checked_quickly(text: str) -> None:
-    started = time.process_time()
-    with pytest.raises(InvalidBody):
-        check_policy_body(text)
-    assert time.process_time() - started < 1
+@pytest.mark.parametrize(("piece", "end"), [("(", ""), ("'", "'"), ("$", ""), ("/*", ""), ("CASE ", ""), ("a-", "")])
+async def test_long_inputs_are_rejected_with_linear_work(piece: str, end: str) -> None:
+    """`tests/unit/test_patterns.py` covers the work inside regular expressions."""
+
+    async def reject(factor: int) -> None:
+        with pytest.raises(InvalidBody):
+            check_policy_body(piece * (15_000 * factor // len(piece)) + end)
+
+    assert not await superlinear(reject)
 
 
 @pytest.mark.parametrize(

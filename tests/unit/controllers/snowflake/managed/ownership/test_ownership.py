@@ -26,9 +26,9 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.claims import check_ownership_recorded
 from freehold_controllers.snowflake.managed.context import ManagedResource
+from tests.harness.fakes.clock import START_TIME
 from tests.harness.fakes.reconciler import (
     IN_FLIGHT_SECONDS,
-    START_TIME,
     CrashPoint,
     ReconcilerEnv,
     crash_at_each_request,

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 from pydantic_core import SchemaValidator, core_schema
 
-from freehold.base.quantity import parse_quantity
+from freehold.api.quantity import parse_quantity
 from freehold.catalog.crd import build_crd
 from freehold.catalog.registry import RESOURCES
 

@@ -9,9 +9,9 @@ from pydantic import ConfigDict, Field, StringConstraints
 from freehold.api.common import ObjectName
 from freehold.api.markers import immutable
 from freehold.api.model import Model
+from freehold.api.quantity import Quantity
 from freehold.api.resource import Domain, PrinterColumn, Resource, Rule, exactly_one, only_when, with_cel_rules
 from freehold.api.text import Content, Text
-from freehold.base.quantity import Quantity
 from freehold.custom_kind import CustomKind
 from freehold.postgres.api import validation
 from freehold.postgres.api.children import CNPG_GROUP

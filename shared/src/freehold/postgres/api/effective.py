@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import TypeVar
 
+from freehold.api import quantity
 from freehold.api.model import Model
-from freehold.base import quantity
 from freehold.postgres.api import recovery, validation, versions
 from freehold.postgres.api.cluster import ClusterMonitoring, PostgresClusterSpec
 from freehold.postgres.api.cluster_class import (

@@ -7,9 +7,9 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field, StringConstraints
 
 from freehold.api.model import Model
+from freehold.api.quantity import Quantity
 from freehold.api.resource import Rule, with_cel_rules
 from freehold.api.text import Content, Text
-from freehold.base.quantity import Quantity
 from freehold.postgres.api import versions
 from freehold.postgres.api.common import LocalReference, StringMap, positive_quantity_rule
 

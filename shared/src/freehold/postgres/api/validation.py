@@ -6,7 +6,8 @@ import ipaddress
 import re
 from collections.abc import Iterable, Iterator
 
-from freehold.base import quantity, schedules
+from freehold.api import quantity
+from freehold.base import schedules
 from freehold.postgres.api import parameters, versions
 from freehold.postgres.api.settings import ClusterSettings, ResourceRequirements
 

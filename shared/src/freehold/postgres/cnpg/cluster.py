@@ -11,7 +11,7 @@ from datetime import datetime
 from typing import Any
 
 from freehold.api.model import Model
-from freehold.base.quantity import parse_quantity
+from freehold.api.quantity import parse_quantity
 from freehold.kube.objects import Object
 from freehold.postgres.api import versions
 from freehold.postgres.api.children import CNPG_CLUSTERS, ChildOwner, build_child, omit_none

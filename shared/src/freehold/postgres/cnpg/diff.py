@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Any, Final, Protocol
 
-from freehold.base import quantity
+from freehold.api import quantity
 from freehold.kube.objects import Object
 from freehold.postgres.api import versions
 

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from freehold.base import quantity
+from freehold.api import quantity
 from freehold.postgres.api import validation, versions
 from freehold.postgres.api.cluster_class import CLUSTER_CLASS
 from freehold.postgres.api.recovery import RecoveryTarget

@@ -41,20 +41,35 @@ recording: $(READY) ## Run the demo, and write its output to docs/demo.md and th
 demo-down: $(READY) ## Stop a demo that KEEP=1 left running, and clean up after killed runs
 	@$(BIN)/devstack down --name demo
 
-# Tests often wait for servers, so use more workers than the two cores that the documented timings assume.
-WORKERS = 4
+# The markers and the depths are explained in tests/README.md.
+PYTEST = $(BIN)/pytest -q --ignore tests/reliability/chaos_postgres
+CLUSTER = root or go or crash
 
 .PHONY: test
-test: $(READY) ## Run the unit, emulator, property, model and integration tests; needs neither root nor Go
-	@$(BIN)/python -m freehold_devstack.build.conda install
-	$(BIN)/pytest tests/unit tests/devstack tests/reliability/properties tests/reliability/model tests/reliability/test_invariants.py tests/reliability/test_registry_crashes.py tests/integration -m 'not go and not root' -n $(WORKERS) -q
+test: $(READY) ## Run the fast tests, and every kind on a real API server (KIND=Pipe runs all tests of one kind)
+ifdef KIND
+	$(PYTEST) tests --kind '$(KIND)' -m 'not ($(CLUSTER))' -n auto
+else
+	@$(BIN)/python -m freehold_devstack.build.conda install kubernetes
+	$(PYTEST) tests --ignore tests/integration --ignore tests/e2e --ignore tests/reliability/chaos -m 'not slow' -n auto
+endif
 
-.PHONY: test-all
-test-all: test-prerequisites test test-cluster ## Run all tests; needs root and Go
+# These tests often wait for servers, so use more workers than the two cores that the documented times assume.
+WORKERS = 4
+OMITTED = $(CLUSTER) or exhaustive
+
+.PHONY: test-slow
+test-slow: $(READY) ## Run the slow tests, with matrices only for the representative kinds; needs neither root nor Go
+	@$(BIN)/python -m freehold_devstack.build.conda install
+	$(PYTEST) tests -m 'slow and not ($(OMITTED))' -n $(WORKERS)
 
 .PHONY: test-cluster
-test-cluster: test-prerequisites ## Run the tests that `make test` omits: end-to-end, cert-manager, CloudNativePG, alerts, crashes
-	$(BIN)/pytest tests/e2e tests/reliability/chaos tests/devstack/cluster tests/integration -m 'go or root or crash' -n 3 -q
+test-cluster: test-prerequisites ## Run the end-to-end, cert-manager, CloudNativePG, alert and crash tests; needs root and Go
+	$(PYTEST) tests/e2e tests/reliability/chaos tests/devstack/cluster tests/integration -m '$(CLUSTER)' -n 3
+
+.PHONY: test-all
+test-all: OMITTED = $(CLUSTER)
+test-all: test-prerequisites test test-slow test-cluster ## Run all tests with all cases; needs root and Go
 
 .PHONY: test-prerequisites
 test-prerequisites: $(READY)

@@ -24,7 +24,7 @@ hypothesis.settings.load_profile("freehold")
 # With the default of 700 allocations, garbage collection takes a tenth of the CPU time.
 gc.set_threshold(50_000)
 
-# Snowflake's driver imports numpy, whose idle threads add a tenth to the startup time of each subprocess.
+# Tests that use Snowflake's driver directly import numpy, whose idle threads cost CPU time.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 

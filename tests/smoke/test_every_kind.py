@@ -255,7 +255,8 @@ def _check_custom_kinds(tenant: Tenant) -> None:
         tenant.wait_ready(kind, sample["metadata"]["name"])
     assert _exported(tenant) == {"warehouse-size": "LOADING"}
 
-    tenant.patch("ConfigMap", "loader-settings", data={"warehouse-size": "drifted"})
+    tenant.patch("ConfigMap", "loader-settings", data={"warehouse-size": None})
+    tenant.annotate("FieldExport", samples["FieldExport"]["metadata"]["name"], reconcile_now="1")
     tenant.emulator.sql(samples["SQLStatement"]["spec"]["revert"], role="FREEHOLD")
     wait_until(lambda: _exported(tenant) == {"warehouse-size": "LOADING"}, RETRY_DEADLINE, "the export to be repaired")
     observe = samples["SQLStatement"]["spec"]["observe"]
@@ -274,7 +275,7 @@ def _check_custom_kinds(tenant: Tenant) -> None:
 
 
 def _exported(tenant: Tenant) -> Any:
-    return (tenant.get("ConfigMap", "loader-settings") or {})["data"]
+    return (tenant.get("ConfigMap", "loader-settings") or {}).get("data")
 
 
 def _statement_prefixes(kind: str, name: str) -> list[tuple[str, str | None]]:

@@ -110,6 +110,7 @@ def _modules() -> Iterator[Any]:
 MODULES = list(_modules())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("module", "path"), MODULES)
 def test_patterns_take_linear_time(module: str, path: Path) -> None:
     uses = list(_uses(module, path.read_text()))

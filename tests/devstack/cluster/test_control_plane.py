@@ -21,6 +21,8 @@ from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.cluster.state import InstanceState
 from tests.harness.paths import ROOT
 
+pytestmark = pytest.mark.slow
+
 
 def apply(control_plane: ControlPlane, namespace: str, *manifests: dict[str, object]) -> None:
     listed = {"apiVersion": "v1", "kind": "List", "items": list(manifests)}

@@ -17,6 +17,7 @@ SHARED_CLUSTER = ("demo", "emulator", "webhook", "whole_platform")
 """Test files of tests/e2e that use the session's cluster. Each other file starts its own clusters."""
 
 SLOW_GROUPS = (
+    "tests/smoke/",
     "tests/e2e/test_postgres.py",
     "tests/e2e, shared cluster",
     "tests/e2e/test_release.py",
@@ -33,6 +34,7 @@ SLOW_GROUPS = (
     "tests/reliability/properties",
     "tests/reliability/model",
     "tests/unit/controllers/snowflake/managed/rename",
+    "tests/unit/controllers/postgres/scenarios",
 )
 """Prefixes of the groups that take long, in the order in which they start. All other groups fill the remaining time."""
 

@@ -17,7 +17,7 @@ from tests.harness.plugins.representative_kinds import REPRESENTATIVE_KINDS
 
 _ALL_KINDS = frozenset(each.kind for each in RESOURCES)
 
-_IMPLY_SLOW = frozenset({"matrix", "crash", "go", "root"})
+_IMPLY_SLOW = frozenset({"matrix", "exhaustive", "crash", "go", "root"})
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -30,6 +30,7 @@ def _drafts(kind: str) -> list[SpecDraft]:
     return drafts
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
 def test_hostile_strings_do_not_change_statement_structure(kind: Kind) -> None:
     checker = injection.InjectionChecker()

@@ -76,6 +76,7 @@ CHANGES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "before", "after"), CHANGES, ids=str)
 async def test_update_from_one_spec_to_another_converges(
     env: PropertyEnvironment, kind: str, before: SpecTree, after: SpecTree

@@ -51,6 +51,7 @@ def _references_to(kind: Kind, name: str) -> list[str]:
     return [each.name for each in kind.fields if each.property.resolves_to in attributes]
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
 async def test_lifecycles_set_change_and_remove_every_field(env: PropertyEnvironment, kind: Kind) -> None:
     runner, goals = LifecycleRunner(), set(_goals(kind))

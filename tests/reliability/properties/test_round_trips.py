@@ -18,6 +18,7 @@ from tests.reliability.properties.round_trips import (
 )
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("kind", IMPORTED_KINDS, ids=lambda kind: kind.name)
 async def test_sample_and_random_spec_are_adopted_unchanged(env: PropertyEnvironment, kind: Kind) -> None:
     runner = RoundTripRunner()
@@ -44,6 +45,7 @@ async def test_api_integration_is_imported_with_its_oauth_client(env: PropertyEn
     await assert_adopted_unchanged(env, [imported])
 
 
+@pytest.mark.slow
 async def test_whole_account_is_adopted_unchanged_by_a_new_cluster(env: PropertyEnvironment) -> None:
     env.reset()
     cluster = PropertyEnvironment()

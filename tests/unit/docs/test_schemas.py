@@ -29,6 +29,7 @@ def errors(published: Schemas, path: str, manifest: object) -> list[str]:
     return [each.message for each in validator.iter_errors(manifest)]
 
 
+@pytest.mark.slow
 def test_every_sample_passes_at_the_documented_location_and_fails_with_a_misspelled_field(published: Schemas) -> None:
     (location,) = re.findall(r"-schema-location 'schemas/(.*)'", (DOCS / "guides/schemas.md").read_text())
     template = location.replace("{{.", "{").replace("}}", "}")

@@ -121,6 +121,7 @@ def _fields() -> Iterator[Any]:
         yield from (pytest.param(each, id=f"{kind.name}.{each.path}") for each in naming_fields(kind))
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("field", list(_fields()))
 async def test_field_needs_an_entry_in_a_list_and_the_consent_of_the_owner(
     account: SharedAccount, field: NamingField

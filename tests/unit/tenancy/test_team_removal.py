@@ -118,6 +118,7 @@ class Team(SharedAccount):
         return await self.remaining(left) if len(left) < len(keys) else {key: self.sync_error(key) for key in left}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", ["as created", "reversed", "shuffled"])
 @pytest.mark.parametrize(
     ("name", "default"), [("typical", None), ("typical", "Delete"), ("inherited", "Delete"), ("cycle", "Delete")]

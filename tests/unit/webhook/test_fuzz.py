@@ -175,6 +175,7 @@ def kube() -> MemoryKube:
     return kube
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("all_kinds")
 async def test_every_request_gets_review_or_bad_request(kube: MemoryKube, tmp_path: Path) -> None:
     authority = LocalCA()

@@ -131,6 +131,7 @@ class _MutationStats:
                 self.survivors.append(f"{mutation}: {original}\n  -> {mutant}")
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("file", sorted({case.file for case in load_cases()}))
 def test_changed_token_is_rejected_or_changes_the_effect(file: str) -> None:
     stats, seen = _MutationStats(), set[str]()

@@ -110,6 +110,7 @@ async def connect_case(case: SqlCase, certificate: Certificate) -> AsyncIterator
             await connection.close()
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("case", load_cases(), ids=str)
 async def test_case(case: SqlCase, certificate: Certificate) -> None:
     async with connect_case(case, certificate) as client:

@@ -21,6 +21,7 @@ PARTLY_DENIED = {
 }
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
 async def test_plan_prints_the_statements_that_applying_sends(env: PropertyEnvironment, kind: Kind) -> None:
     runner, fields = LifecycleRunner(lifecycle=PlannedLifecycle), list(spec_node(kind.name).fields)

@@ -29,6 +29,7 @@ def reset(client: socket.socket) -> None:
     subprocess.run((sys.executable, "-c", program), pass_fds=[client.fileno()], check=True)
 
 
+@pytest.mark.slow
 def test_queued_data_is_not_delivered(sockets: SocketPair) -> None:
     client, peer = sockets
     written = received = 0
@@ -43,6 +44,7 @@ def test_queued_data_is_not_delivered(sockets: SocketPair) -> None:
     assert received < written
 
 
+@pytest.mark.slow
 def test_idle_connection_stays_open(sockets: SocketPair) -> None:
     client, peer = sockets
     reset(client)

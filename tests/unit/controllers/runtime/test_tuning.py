@@ -21,6 +21,7 @@ watches = [socket.socket() for _ in range(400)]
 """
 
 
+@pytest.mark.slow
 def test_open_file_limit_is_raised() -> None:
     subprocess.run([sys.executable, "-c", PROGRAM], check=True)
 

@@ -134,6 +134,7 @@ def test_statement_within_the_prefix_is_allowed(text: str) -> None:
     LIMITS.check_statement(sql.keywords(text))
 
 
+@pytest.mark.slow
 def test_cli_starts_without_importing_the_controllers() -> None:
     code = "import sys, freehold.cli.main; sys.exit('freehold_controllers' in sys.modules)"
     subprocess.run([sys.executable, "-c", code], check=True)

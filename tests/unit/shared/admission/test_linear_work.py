@@ -99,6 +99,7 @@ def _sizes(field: Field) -> int:
     return min(CHARACTERS if field.is_text else ITEMS, (field.limit or 0) // 4)
 
 
+@pytest.mark.slow
 def test_every_string_list_and_map_has_a_limit() -> None:
     assert not [str(field) for kind in ALL_KINDS for field in specs.fields_of(kind) if field.limit is None]
 
@@ -132,6 +133,7 @@ def _grown(fields: Sequence[Field], shape: str, factor: int) -> Mapping[str, Any
     return reduce(lambda spec, each: specs.grow(spec, each, shape, _sizes(each) * factor), fields, fields[0].base)
 
 
+@pytest.mark.slow
 async def test_work_on_each_field_is_linear() -> None:
     found = {}
     for fields, shape in _field_cases():
@@ -142,6 +144,7 @@ async def test_work_on_each_field_is_linear() -> None:
     assert not {case: functions for case, functions in found.items() if functions}
 
 
+@pytest.mark.slow
 async def test_work_on_a_list_is_linear_for_each_attribute_of_its_items() -> None:
     found = {}
     attributes = (each for each, _ in specs.distinct_fields() if each.path[1:-1] == (specs.ITEM,) and each.is_text)
@@ -173,6 +176,7 @@ def _reordered(value: Any) -> Any:
     return [_reordered(each) for each in reversed(value)] if isinstance(value, list) else value
 
 
+@pytest.mark.slow
 async def test_work_on_a_list_together_with_a_body_is_linear() -> None:
     found = {}
     for items, text in specs.pairs():
@@ -233,6 +237,7 @@ def _compare(kind: Kind, case: Mapping[str, Any], shape: str) -> Callable[[int],
     return run
 
 
+@pytest.mark.slow
 async def test_work_on_the_results_of_queries_is_linear() -> None:
     found = {
         f"{kind.name}: {case['case']} ({shape})": await superlinear(_compare(kind, case, shape))

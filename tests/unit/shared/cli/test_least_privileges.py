@@ -59,6 +59,7 @@ async def apply_samples(rig: ReconcilerRig, **annotations: str) -> list[Key]:
     return keys
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("absence", AbsenceProof)
 async def test_script_suffices_from_first_create_to_last_drop(absence: AbsenceProof) -> None:
     rig = account(absence)
@@ -96,6 +97,7 @@ async def rig(monkeypatch: pytest.MonkeyPatch) -> ReconcilerRig:
     return rig
 
 
+@pytest.mark.slow
 async def test_read_only_role_plans_same_changes_as_freehold_role(
     rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -129,6 +131,7 @@ async def test_read_only_role_plans_same_changes_as_freehold_role(
     assert {read_only[kind].reason for kind in ALTERED - READABLE} == {"the manifest changes comment"}
 
 
+@pytest.mark.slow
 async def test_plan_lists_grants_on_all_objects_and_all_drop_statements(rig: ReconcilerRig) -> None:
     rig.sql("ALTER TASK SALES.RAW.NIGHTLY_LOAD RESUME", "R")
     on = {"all": {"objectTypePlural": "TABLES", "inDatabase": "SALES"}}
@@ -142,6 +145,7 @@ async def test_plan_lists_grants_on_all_objects_and_all_drop_statements(rig: Rec
     assert ('ALTER TASK "SALES"."RAW"."NIGHTLY_LOAD" SUSPEND', 'DROP TASK "SALES"."RAW"."NIGHTLY_LOAD"') in statements
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "spec"),
     [

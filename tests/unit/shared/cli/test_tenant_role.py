@@ -66,6 +66,7 @@ def account() -> ReconcilerRig:
     return rig
 
 
+@pytest.mark.slow
 async def test_team_creates_and_deletes_its_objects() -> None:
     rig = account()
     keys = [rig.apply(kind, f"r{index}", spec) for index, (kind, spec) in enumerate(MANIFESTS)]

@@ -61,6 +61,7 @@ def _combinations() -> Estate:
     return Estate(file, schemas)
 
 
+@pytest.mark.slow
 async def test_account_that_permifrost_has_set_up_is_adopted_without_missing_or_undeclared_grants() -> None:
     estate = _combinations()
     grants = (f"GRANT {each} TO ROLE {OUR_ROLE}" for each in ("MANAGE GRANTS ON ACCOUNT", "ROLE USERADMIN"))

@@ -3,6 +3,8 @@
 import subprocess
 import sys
 
+import pytest
+
 _SCRIPT = """
 import sys
 from freehold.kube import transport
@@ -18,5 +20,6 @@ assert config.ConfigException is transport.ConfigException
 """
 
 
+@pytest.mark.slow
 def test_typed_api_is_not_imported_and_stays_importable() -> None:
     subprocess.run([sys.executable, "-c", _SCRIPT], check=True)

@@ -79,6 +79,7 @@ async def _run_scenario(scenario: Scenario, crash_at: int | None) -> tuple[int, 
     return len(world.api.writes), (app.resource and app.condition(), app.can_log_in(), app.footprint(), logins, drops)
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize("scenario", [created, adopted, changed, unlisted, deleted, retained, transferred, restored])
 async def test_crash_between_any_two_writes_does_not_change_final_state(scenario: Scenario) -> None:
     writes, expected = await _run_scenario(scenario, None)

@@ -179,6 +179,7 @@ async def test_role_names_are_not_reserved_without_poolers(running: PostgresWorl
     await Application(running, namespace="other").provision()
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize("limit", ["MAX_RESERVED_IN_CLUSTER", "MAX_RESERVED_IN_NAMESPACE"])
 async def test_tenants_get_no_new_role_names_once_too_many_are_reserved(
     full_cluster: PostgresWorld, monkeypatch: pytest.MonkeyPatch, limit: str

@@ -113,6 +113,7 @@ def test_no_priority_starves_behind_5000_creates(controller: SimulatedController
     assert len(done & waiting) > len(done) / MAX_SKIPS / 2
 
 
+@pytest.mark.slow
 def test_failing_resources_leave_rate_limit_to_healthy_ones(controller: SimulatedController) -> None:
     controller.outcome = {
         "terminal": Result(requeue_after=STALLED_RESYNC_INTERVAL),

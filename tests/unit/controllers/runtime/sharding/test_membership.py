@@ -322,6 +322,7 @@ def inject_fault(simulation: ShardingSimulation, rng: random.Random) -> None:
     rng.choice(faults)()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deleting", ["assignments", "members"])
 @pytest.mark.parametrize("seed", range(3))
 def test_random_faults_never_give_shard_two_owners_and_converge(

@@ -119,6 +119,7 @@ async def measure(load: Load, seed: int, seconds: float = MEASURED_SECONDS) -> L
     return simulation
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 @pytest.mark.parametrize(
     "load",
@@ -142,6 +143,7 @@ def test_rate_limit_is_saturated_but_not_exceeded_and_quiet_replicas_barely_wait
         assert count + 1 - rate * time - least <= burst
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("quiet", [0, 3])
 @pytest.mark.parametrize("rate", [DEFAULT_ACCOUNT_RATE_LIMIT.rate, 80])
 @pytest.mark.parametrize(("seconds", "fraction"), [(3, 0.8), (30, 0.93)], ids=["at once", "sustained"])

@@ -61,6 +61,7 @@ def findings(cluster: Cluster) -> list[FindingStatus]:
     return [each.status for each in doctor.evaluate_registry("n/default", state)]
 
 
+@pytest.mark.slow
 async def test_cluster_with_every_sample_is_rebuilt_without_a_write() -> None:
     absence = AbsenceProof.RESOLVE_ALL
     grants = role_script.required_grants(KINDS.values(), "R", absence, warehouse="READING")
@@ -82,6 +83,7 @@ async def test_cluster_with_every_sample_is_rebuilt_without_a_write() -> None:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", ["manifests first", "takeover first", "takeover before the namespace"])
 async def test_new_cluster_owns_everything_and_the_old_one_sends_nothing(old: Cluster, order: str) -> None:
     new = old.other()
@@ -106,6 +108,7 @@ async def test_new_cluster_owns_everything_and_the_old_one_sends_nothing(old: Cl
     assert (new.keys, new.markers) == ([], {})
 
 
+@pytest.mark.slow
 async def test_fence_alone_stops_every_write_of_the_old_cluster(old: Cluster) -> None:
     new = old.other()
     with pytest.raises(typer.Exit):
@@ -147,6 +150,7 @@ async def test_grant_of_a_resource_from_after_the_takeover_is_not_adopted(old: C
     assert new.errors["g"].startswith("ResourceAlreadyExists")
 
 
+@pytest.mark.slow
 async def test_old_cluster_takes_back_an_object_that_was_recreated(old: Cluster) -> None:
     new = old.other()
     await new.take_over(old)

@@ -171,6 +171,7 @@ def _rules(node: object) -> Iterator[str]:
         yield from _rules(each)
 
 
+@pytest.mark.slow
 def test_every_rule_compiles_and_accepts_the_samples() -> None:
     crds = [each for _, each in read_path(ROOT / "crds", recursive=True)]
     assert [crd_rules.compile_rule(each) for each in set(_rules(crds))]

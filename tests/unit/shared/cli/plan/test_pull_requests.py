@@ -187,6 +187,7 @@ def test_progress_is_logged_without_a_terminal(monkeypatch: pytest.MonkeyPatch) 
     assert result.stderr == "planning resources: 1 of 1\n"
 
 
+@pytest.mark.slow
 def test_requests_are_shared_and_concurrent(rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch) -> None:
     roles = [manifest("AccountRole", f"r{each}", name=f"R{each}") for each in range(60)]
     apply(rig, *roles)

@@ -60,6 +60,7 @@ def futures(grants: Iterable[Grant]) -> set[tuple[str, Parts]]:
     return {(each.type, each.parts) for each in grants if each.future}
 
 
+@pytest.mark.slow
 @settings(max_examples=150)
 @given(st.lists(st.sampled_from(ENTRIES), max_size=4), st.randoms(use_true_random=True), st.booleans())
 def test_folded_spec_means_exactly_the_grants(entries: list[Entry], chance: random.Random, on_schemas: bool) -> None:

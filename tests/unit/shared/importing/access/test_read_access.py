@@ -58,6 +58,7 @@ async def test_access_is_written_as_role_access_where_it_has_a_field() -> None:
     assert not result.not_visible
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "statements",
     [

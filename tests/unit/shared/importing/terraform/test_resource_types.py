@@ -126,6 +126,7 @@ def test_each_type_that_is_not_converted_is_a_failure() -> None:
     assert {each.source for each in result.failures} == TYPES_WITHOUT_KIND
 
 
+@pytest.mark.slow
 def test_every_kind_that_the_provider_has_is_written_and_no_secret_is() -> None:
     folder = render_cases(offline=True)
     assert {each.kind for each in folder.result.resources} == KINDS.keys() - KINDS_WITHOUT_TYPE
@@ -166,6 +167,7 @@ def test_every_attribute_of_the_provider_has_a_field_or_is_reported() -> None:
     }
 
 
+@pytest.mark.slow
 async def test_the_objects_of_every_type_are_adopted_without_changes() -> None:
     rig = ReconcilerRig(["CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R"])
     rig.warehouse = "TF"

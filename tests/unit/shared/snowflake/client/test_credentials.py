@@ -53,6 +53,7 @@ def der(
     return key.private_bytes(Encoding.DER, key_format, encryption)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stored", "passphrase", "key"),
     [

@@ -60,6 +60,7 @@ def damaged_observations(case: dict[str, Any]) -> Iterator[Observation]:
         yield from (replace(intact, details={**details, name: each}) for each in (*damaged(rows), *shortened))
 
 
+@pytest.mark.matrix
 @each_kind
 def test_unexpected_cell_never_raises_or_destroys(kind: Kind) -> None:
     for case in cases(kind, "tracked"):

@@ -68,6 +68,7 @@ def _parts(kind: Kind) -> tuple[str, ...]:
     return (*FOREIGN_SCHEMA[: kind.scope.value - 1], "MINE")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", CREATED, ids=lambda kind: kind.name)
 def test_role_can_create_every_kind_only_with_its_privilege(kind: Kind) -> None:
     statement = create_statement(kind, _parts(kind))

@@ -152,6 +152,7 @@ PIECES = st.sampled_from(
 NEXT_CLAUSE = " COMMENT = 'c'"
 
 
+@pytest.mark.slow
 @given(st.lists(PIECES, max_size=20).map("".join) | st.text(max_size=30))
 def test_accepted_expression_does_not_affect_following_clause(text: str) -> None:
     """The emulator's independent tokenizer must return the expression's tokens, then the clause's."""

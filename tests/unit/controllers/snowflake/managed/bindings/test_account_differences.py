@@ -28,6 +28,7 @@ def condition(rig: ReconcilerRig, key: Key, type_: str) -> dict[str, Any]:
     return next((each for each in rig.stored(key)["status"]["conditions"] if each["type"] == type_), {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "schemas", [{"schemaName": "D.PUBLIC"}, {"futureSchemasInDatabase": "D"}, {"allSchemasInDatabase": "D"}], ids=str
 )

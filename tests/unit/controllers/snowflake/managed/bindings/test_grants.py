@@ -126,6 +126,7 @@ async def test_read_only_mode_plans_all_grants() -> None:
     assert env.stage.sent == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True])
 async def test_only_removed_privileges_are_revoked_despite_crash(done: bool) -> None:
     for at in itertools.count(1):

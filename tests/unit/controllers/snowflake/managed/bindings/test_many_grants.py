@@ -111,6 +111,7 @@ async def test_cut_listing_does_not_hide_a_grant_to_a_share(monkeypatch: pytest.
     assert len(await rig.reconcile(rig.delete(key))) == 1
 
 
+@pytest.mark.slow
 async def test_single_grants_share_the_listing_of_their_grantee(rig: ReconcilerRig) -> None:
     keys = [rig.apply(KIND, f"t{number}", on_table(number)) for number in range(TABLES)]
     await rig.reconcile(*keys)
@@ -153,6 +154,7 @@ async def test_future_grants_share_the_listings_of_the_schemas(rig: ReconcilerRi
     assert sum(each.startswith("SHOW FUTURE GRANTS IN SCHEMA") for each in rig.queries) == 12
 
 
+@pytest.mark.slow
 async def test_ownership_of_all_tables_is_transferred_and_returned_in_batches(rig: ReconcilerRig) -> None:
     key = rig.apply("GrantOwnership", "all", {**ALL, "accountRole": "READER", "onDelete": "ReturnToOperatorRole"})
     assert len(await rig.reconcile(key)) == slices.TRANSFER_BATCH

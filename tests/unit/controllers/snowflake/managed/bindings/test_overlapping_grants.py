@@ -296,6 +296,7 @@ async def test_removed_privilege_is_reported_while_statements_fail(rig: Reconcil
     assert all(each in pending(rig, key) for each in ("SELECT ON", "DELETE ON", "no response"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True])
 @pytest.mark.parametrize("deleting", [False, True])
 async def test_crash_leaves_only_the_earlier_grant(rig: ReconcilerRig, deleting: bool, done: bool) -> None:

@@ -121,6 +121,7 @@ async def test_entry_waits_for_its_container_and_then_spares_earlier_grants(
     assert rig.grants() == {f"SELECT {table}"}
 
 
+@pytest.mark.slow
 async def test_entry_that_precedes_a_rename_spares_earlier_grants_after_a_crash() -> None:
     spec = {"objects": [{"name": "NEW.S.*", **SELECT_ON_TABLE}], "memberOf": ["OTHER"]}
 
@@ -324,6 +325,7 @@ async def test_copied_grant_stays_in_the_baseline_while_there_is_no_future_grant
     assert rig.grants() == {"SELECT D.S.A"}
 
 
+@pytest.mark.slow
 async def test_grant_from_a_future_grant_is_revoked_after_a_crash_at_any_point_of_the_removal() -> None:
     async def prepare() -> AccessRig:
         rig = AccessRig()
@@ -384,6 +386,7 @@ OTHER_KINDS: dict[str, tuple[str, dict[str, Any], Any]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deleted_first", [0, 1])
 @pytest.mark.parametrize("applied_first", [0, 1])
 @pytest.mark.parametrize("case", OTHER_KINDS)
@@ -614,6 +617,7 @@ EXCEPT_P = {"schemas": [{"name": "D.*", "except": ["D.P*"], "level": "Read"}]}
 RENAME_A = "ALTER TABLE D.S.A RENAME TO D.S.X"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deleted", [False, True])
 @pytest.mark.parametrize(
     ("spec", "change", "left"),
@@ -681,6 +685,7 @@ async def test_schema_resource_renamed_into_an_exception_keeps_only_its_baseline
     assert (rig.grants(), rig.errors) == ({"USAGE D", "SELECT D.P2.B"}, {})
 
 
+@pytest.mark.slow
 async def test_crash_leaves_no_grant_on_a_renamed_schema() -> None:
     async def prepare() -> AccessRig:
         rig = AccessRig()
@@ -709,6 +714,7 @@ async def test_rows_that_imported_privileges_imply_are_neither_undeclared_nor_re
 WRITES_D = {"schemas": [{"name": "D.*", "except": ["D.X"], "level": "Write"}], "members": {"users": ["JANE"]}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after"),
     [(None, READS_S), ({"objects": [{"type": "TABLE", "name": "D.*.A", "level": "Write"}]}, READS_S), (READS_S, {})],
@@ -828,6 +834,7 @@ async def test_plan_names_the_container_that_an_entry_waits_for(
     assert (entry.action, notes) == (PlanAction.CREATE, [f"role R cannot find {missing}"] if missing else [])
 
 
+@pytest.mark.slow
 async def test_resync_shares_listings_and_enqueues_only_what_changed(rig: AccessRig) -> None:
     roles = [f"R{index}" for index in range(6)]
     rig.create(*(f"ROLE {each}" for each in roles))

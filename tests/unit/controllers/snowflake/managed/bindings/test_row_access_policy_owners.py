@@ -24,6 +24,7 @@ FIELDS: dict[str, dict[str, Any]] = {
 OWN = {"policy": "D.PUBLIC.P", "columns": ["A"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", FIELDS)
 @pytest.mark.parametrize(("policy", "column"), [("Q", "A"), ("P", "B"), ("P", "A")])
 @pytest.mark.parametrize(

@@ -83,6 +83,7 @@ def transfer(rig: ReconcilerRig, keys: Sequence[Key]) -> list[Key]:
     return keys
 
 
+@pytest.mark.slow
 @hints
 async def test_advised_grants_let_every_sample_be_created_and_dropped(hints: bool) -> None:
     rig, keys = await create_samples(hints=hints)
@@ -126,6 +127,7 @@ async def test_invisible_parent_is_named_on_every_attempt(kind: str, parent: dic
         assert "GRANT USAGE ON DATABASE D TO ROLE R" in rig.sync_error(key).replace('"', "")
 
 
+@pytest.mark.slow
 @hints
 async def test_advised_grants_let_every_transferred_sample_be_altered(hints: bool) -> None:
     rig, keys = await create_samples(hints=hints)
@@ -195,6 +197,7 @@ OTHER_OBJECTS: dict[str, tuple[str, tuple[str, dict[str, Any]], str]] = {
 """The statement that creates another role's object, a resource of the same name that uses it, and the privilege."""
 
 
+@pytest.mark.slow
 @hints
 @pytest.mark.parametrize("visible", [True, False], ids=["visible", "hidden"])
 @pytest.mark.parametrize("case", OTHER_OBJECTS)

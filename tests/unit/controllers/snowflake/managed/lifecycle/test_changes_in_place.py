@@ -61,6 +61,7 @@ async def converge(rig: ReconcilerRig, kind: str, spec: Tree) -> list[str]:
     return written
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "base", "before", "after"),
     [

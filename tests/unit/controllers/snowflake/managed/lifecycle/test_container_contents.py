@@ -76,6 +76,7 @@ async def create_container(rig: ReconcilerRig, kind: str) -> Key:
     return key
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "schema"), [("Schema", "S"), ("Database", "PUBLIC")])
 async def test_object_of_any_securable_type_blocks_the_drop(kind: str, schema: str) -> None:
     rig = ReconcilerRig([*SETUP, *SOURCES])

@@ -106,6 +106,7 @@ _SPECS: dict[str, tuple[str, Callable[[int], Spec]]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", _SPECS)
 async def test_four_times_the_resources_cost_four_times_as_much(case: str) -> None:
     async def count(size: int) -> Counter[str]:
@@ -122,6 +123,7 @@ async def test_four_times_the_resources_cost_four_times_as_much(case: str) -> No
     assert {name: (small[name], each) for name, each in large.items() if each > 4.4 * small[name]} == {}
 
 
+@pytest.mark.slow
 async def test_four_times_the_future_grants_of_a_role_cost_four_times_as_much() -> None:
     async def count(size: int) -> Counter[str]:
         rig, schemas = _Rig(size), [f"D.S{index}" for index in range(size)]

@@ -160,6 +160,7 @@ async def test_rejected_drop_is_not_counted() -> None:
     assert not env.recent_drops
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_crash_never_leaves_drop_uncounted(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:

@@ -28,6 +28,7 @@ def env() -> ReconcilerEnv:
     return ReconcilerEnv(CrashPoint(0, done=False), "Database")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_crash_during_recreation_ends_with_one_new_object(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
@@ -44,6 +45,7 @@ async def test_crash_during_recreation_ends_with_one_new_object(done: bool) -> N
     assert await crash_at_each_request(scenario, done=done, kind="Database") > 20
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_force_new_withdrawn_midway_still_leaves_an_object(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:

@@ -42,6 +42,7 @@ async def change_type(env: ReconcilerEnv, state: str) -> None:
     await env.settle()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_warehouse_is_resumed_after_crash(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
@@ -63,6 +64,7 @@ async def test_externally_suspended_warehouse_is_never_resumed(done: bool) -> No
     assert await crash_at_each_request(scenario, done=done) > 15
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_warehouse_is_resumed_after_rejected_change_and_crash(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:

@@ -71,6 +71,7 @@ class TaskGraphEnv(ReconcilerEnv):
         self.rejected_prefixes = ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_root_is_resumed_after_crash_at_any_point(done: bool) -> None:
     for at in itertools.count(1):

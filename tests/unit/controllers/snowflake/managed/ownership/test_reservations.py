@@ -301,6 +301,7 @@ async def test_table_without_policies_or_keys_makes_no_additional_api_request(mo
     assert with_reservations == await life_cycle()
 
 
+@pytest.mark.slow
 async def test_reservations_follow_renames_after_a_crash_at_any_write() -> None:
     async def prepare() -> Estate:
         estate = await with_inline()

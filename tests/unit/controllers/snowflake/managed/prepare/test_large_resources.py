@@ -89,6 +89,7 @@ async def _life_cycle(rig: ReconcilerRig, kind: str, name: str, count: int) -> N
     assert await rig.reconcile(rig.delete(key))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("small_limit")
 @pytest.mark.parametrize("kind", SPECS)
 async def test_work_on_the_event_loop_does_not_grow_with_a_large_body(rig: ReconcilerRig, kind: str) -> None:

@@ -45,6 +45,7 @@ def port(estate: Estate) -> str:
     return str(estate.sql("SHOW ENDPOINTS IN SERVICE D.PUBLIC.S", "R")[0]["port"])
 
 
+@pytest.mark.slow
 async def test_starting_service_is_created_once_and_stays_pending() -> None:
     async for estate, sent in crashed_estates(lambda: with_service(startup_seconds=3600)):
         assert [each.split()[0] for each in sent + await estate.settle()].count("CREATE") == 1
@@ -52,6 +53,7 @@ async def test_starting_service_is_created_once_and_stays_pending() -> None:
         assert await estate.settle() == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("startup_seconds", [0, 3600], ids=["running", "starting"])
 async def test_specification_that_is_reverted_after_a_crash_is_applied(startup_seconds: int) -> None:
     async def prepare() -> Estate:
@@ -78,6 +80,7 @@ async def test_replaced_specification_is_restored() -> None:
         assert (port(estate), estate.errors) == ("8080", {})
 
 
+@pytest.mark.slow
 async def test_pool_is_changed_once_and_resumed() -> None:
     async def prepare() -> Estate:
         estate = Estate(SETUP)

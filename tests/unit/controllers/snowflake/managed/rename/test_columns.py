@@ -60,6 +60,7 @@ def claimed_columns(estate: Estate) -> list[tuple[str, str | None]]:
     return [(each.identity.fqn[-2], each.ownership.origin if each.ownership else None) for each in claims]
 
 
+@pytest.mark.slow
 @every_kind
 @pytest.mark.parametrize("order", ["tb", "bt"])
 @pytest.mark.parametrize("drift_policy", ["correct", "detect-only"])
@@ -126,6 +127,7 @@ async def test_proof_does_not_move_to_a_column_that_was_not_renamed() -> None:
     assert estate.errors["b"].startswith("ResourceAlreadyExists")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True])
 async def test_kill_at_any_write_converges(*, done: bool) -> None:
     for count in itertools.count(1):
@@ -169,6 +171,7 @@ async def test_plan_shows_only_the_rename(kind: str) -> None:
     assert {each.reason for each in entries} == {"", "follows its renamed column"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("by_reference", [False, True])
 @pytest.mark.parametrize("targets", [{"A": "B", "B": "C", "C": "C"}, {"A": "B", "B": "C", "C": "A"}], ids=str)
 async def test_plan_creates_referenced_tables_first(targets: dict[str, str], *, by_reference: bool) -> None:

@@ -195,6 +195,7 @@ def without_text_updates(sent: Sequence[str]) -> list[str]:
     return [each for each in sent if not re.fullmatch(update, each)]
 
 
+@pytest.mark.slow
 async def test_every_sample_is_renamed_as_planned() -> None:
     estate = await sample_estate()
     claims, manifests = len(estate.claims), renamed_specs(estate, "{}_2")
@@ -245,6 +246,7 @@ async def test_quoted_owner_is_recognized_after_a_lost_response(
     assert (await estate.settle(), estate.errors) == ([], {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("quoted", [False, True], ids=["printed bare", "printed in quotes"])
 async def test_lifecycle_with_names_that_need_quotes(estate: Estate, quoted: bool) -> None:
     if quoted:

@@ -77,6 +77,7 @@ async def test_children_and_grants_follow_a_database(estate: Estate) -> None:
     assert (await estate.settle(), estate.errors, claimed(estate)) == ([RENAME], {}, expected_claims("B"))
 
 
+@pytest.mark.slow
 async def test_reverting_the_commit_renames_back(estate: Estate) -> None:
     estate.edit("db", name="B", previousName="A")
     await estate.settle()
@@ -93,6 +94,7 @@ async def test_second_rename_does_not_wait_for_the_claims(estate: Estate, name: 
     assert (await estate.settle(), estate.errors, claimed(estate)) == ([], {}, expected_claims(name))
 
 
+@pytest.mark.slow
 async def test_everything_is_renamed_and_reverted_in_one_commit(estate: Estate) -> None:
     before, names = claimed(estate), {"db": "A", "schema": "S", "table": "T", "role": "READER"}
     for resource, name in names.items():
@@ -139,6 +141,7 @@ async def test_claim_without_an_active_holder_follows(estate: Estate, state: str
     assert (await estate.settle(), claimed(estate)) == ([RENAME], expected_claims("B"))
 
 
+@pytest.mark.slow
 async def test_resource_with_the_old_name_creates_nothing_and_deletes_the_moved_object(estate: Estate) -> None:
     await by_name(estate, deletionPolicy="Delete", managementPolicies={"missingPolicy": "Recreate"})
     estate.edit("db", name="B", previousName="A")
@@ -189,6 +192,7 @@ async def test_new_resource_does_not_adopt_an_object_whose_claim_has_not_moved(e
     assert set(estate.errors) == {"second"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True])
 @pytest.mark.parametrize("then", ["nothing", "revert", "delete"])
 async def test_crash_at_any_request_converges(then: str, done: bool) -> None:
@@ -247,6 +251,7 @@ async def interrupt_rename(estate: Estate) -> None:
     estate.before_write = lambda _statement: None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "change", [{"comment": 1}, {"managementPolicies": {"observeOnly": True}}], ids=["invalid", "observe-only"]
 )
@@ -343,6 +348,7 @@ async def test_read_only_mode_shows_the_rename(estate: Estate) -> None:
     assert (estate.stored(key)["status"]["plan"], estate.claim_specs) == ([RENAME], before)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("resource", "old"), [("db", "A"), ("table", "T")])
 @pytest.mark.parametrize("stale", [False, True])
 async def test_baseline_follows_and_is_spared(estate: Estate, resource: str, old: str, stale: bool) -> None:
@@ -357,6 +363,7 @@ async def test_baseline_follows_and_is_spared(estate: Estate, resource: str, old
     assert (sent + await estate.settle(), estate.stored(key)) == ([], {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deleted", [False, True])
 async def test_baseline_is_spared_if_a_rename_falls_between_two_listings(estate: Estate, deleted: bool) -> None:
     estate.sql("GRANT INSERT ON TABLE A.S.T TO ROLE READER")

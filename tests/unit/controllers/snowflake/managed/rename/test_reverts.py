@@ -107,6 +107,7 @@ class TestNewResourceWithThePreviousName:
         estate.edit("first", name="NEW", previousName="OLD")
         assert ((await estate.settle())[1:], estate.errors) == (create(kind), {})
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("first", ["added", "second", "third"])
     async def test_creates_if_a_successor_keeps_the_new_name(self, kind: str, first: str) -> None:
         estate = await renamed(kind)
@@ -126,6 +127,7 @@ async def test_unready_owner_of_the_previous_name_does_not_prevent_the_drop() ->
     assert await sync(estate) == ['DROP ROLE "NEW"']
 
 
+@pytest.mark.slow
 async def test_prefix_and_nested_renames_are_reverted() -> None:
     estate = await created("Database")
 

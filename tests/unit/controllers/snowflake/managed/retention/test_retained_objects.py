@@ -232,6 +232,7 @@ async def test_role_is_retained_only_if_all_that_it_owns_is_retained(rig: Rig) -
     assert "retained objects depend on it: table D.S.T" in rig.events[-1][1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reverse", [False, True])
 async def test_deleting_all_samples_finishes_and_keeps_data_and_protection(rig: Rig, reverse: bool) -> None:
     # The rig has no second account and allows no privileged role.

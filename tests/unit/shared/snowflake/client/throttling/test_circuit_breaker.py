@@ -328,4 +328,4 @@ class Interleaved(RuleBasedStateMachine):
             self.harness.clock.now = now
 
 
-TestInterleaved = Interleaved.TestCase
+TestInterleaved = pytest.mark.slow(Interleaved.TestCase)

@@ -119,6 +119,7 @@ class ShareSimulation:
                 self.expire(name, by=other)
 
 
+@pytest.mark.slow
 @given(st.randoms(use_true_random=True), st.integers(2, 4))
 @settings(max_examples=60)
 def test_sum_of_shares_never_exceeds_limit(random: Random, members: int) -> None:

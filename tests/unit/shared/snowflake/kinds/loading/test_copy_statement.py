@@ -48,6 +48,7 @@ def test_pipe_rejects_statement(text: str, message: str) -> None:
         check_copy_statement(text)
 
 
+@pytest.mark.slow
 def test_long_path_is_not_rescanned_for_each_stage() -> None:
     """Quadratic work on this input would take hours."""
     text = "COPY INTO A.B.C FROM " + "@A.B.C/" * 30_000 + "x" * 20_000_000

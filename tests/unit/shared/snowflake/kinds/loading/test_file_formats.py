@@ -117,6 +117,7 @@ def differing_fields(account: InProcessAccount, kind: Kind, spec: dict[str, Any]
     return [each.field.name for each in diff.diff_fields(kind, desired, observation, tracked, ())]
 
 
+@pytest.mark.slow
 @given(csv)
 @example({"fileExtension": '"a\\'})
 @example({"fileExtension": "0x41"})

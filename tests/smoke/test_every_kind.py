@@ -46,15 +46,15 @@ class _Edit:
         drift: A pattern and a replacement that turn this statement into an external change. By default, the binding
             is removed.
         second_policy: Kind of the policy that the change refers to. It is a copy of that kind's sample.
+        writes: False if the change needs no statement. `statement` is then only the one that repairs the drift.
     """
 
     spec: Mapping[str, Any]
     statement: str
     drift: tuple[str, str] | None = None
     second_policy: str | None = None
+    writes: bool = True
 
-
-_REVOKED = ("GRANT (.*) TO ", r"REVOKE \1 FROM ")
 
 _EDITS = {
     "AccountParameter": _Edit({"value": "false"}, "ALTER ACCOUNT SET PREVENT_UNLOAD_TO_INLINE_URL = FALSE"),
@@ -64,11 +64,12 @@ _EDITS = {
         f'GRANT OWNERSHIP ON SEQUENCE .* "{_NEW_OWNER}"',
         (_NEW_OWNER, "DATA_STEWARD"),
     ),
-    "GrantPrivilegesToShare": _Edit(
-        {"privileges": ["USAGE", "REFERENCE_USAGE"]}, "GRANT REFERENCE_USAGE ON DATABASE .* TO SHARE", _REVOKED
-    ),
+    # A share can have only one privilege on a database.
+    "GrantPrivilegesToShare": _Edit({"deletionPolicy": "Delete"}, "GRANT USAGE ON DATABASE .* TO SHARE", writes=False),
     "RoleAccess": _Edit(
-        {"warehouses": [{"name": "LOADING", "level": "Operate"}]}, 'GRANT OPERATE ON WAREHOUSE "LOADING"', _REVOKED
+        {"warehouses": [{"name": "LOADING", "level": "Operate"}]},
+        'GRANT OPERATE ON WAREHOUSE "LOADING"',
+        ("GRANT (.*) TO ", r"REVOKE \1 FROM "),
     ),
     "ResourceMonitor": _Edit({"creditQuota": 600}, "ALTER RESOURCE MONITOR .* CREDIT_QUOTA = 600", ("600", "700")),
     "TableConstraint": _Edit({"properties": {"rely": True}}, "ALTER TABLE .* RELY", (" RELY", " NORELY")),
@@ -178,9 +179,9 @@ def _update(tenant: Tenant, edits: Mapping[str, _Edit]) -> dict[str, JournalEntr
     _wait_ready(tenant, edits)
     sent = _writes(tenant, since)
     matches = {kind: [each for each in sent if re.match(edit.statement, each.text)] for kind, edit in edits.items()}
-    assert not {kind: found for kind, found in matches.items() if len(found) != 1}, "\n".join(map(str, sent))
+    assert not [kind for kind, edit in edits.items() if len(matches[kind]) != edit.writes], "\n".join(map(str, sent))
     assert not [each.text for each in sent if each.is_a("DROP")]
-    return {kind: found[0] for kind, found in matches.items()}
+    return {kind: found[0] for kind, found in matches.items() if found}
 
 
 def _drift_and_wait_for_repair(

@@ -66,5 +66,9 @@ class LongestFirst(LoadScopeScheduling):
         return group_of(nodeid)
 
     def _assign_work_unit(self, node: WorkerController) -> None:
+        # After each test, pytest-xdist counts the pending tests of all assigned groups. Forget the finished groups.
+        assigned = self.assigned_work.get(node, {})
+        for group in [group for group, tests in assigned.items() if all(tests.values())]:
+            del assigned[group]
         self.workqueue.move_to_end(min(self.workqueue, key=rank), last=False)
         super()._assign_work_unit(node)

@@ -28,7 +28,6 @@ from tests.harness.tenants.tenant import DEADLINE, Tenant
 from tests.integration.chart.helpers.account import PASSWORD, SEED
 from tests.integration.chart.helpers.manifests import containers, of_kind
 
-
 ALWAYS = {"Claim", "ProviderConfig"}
 POSTGRES = {"PostgresCluster", "PostgresClusterClass", "PostgresDatabase"}
 COMPUTE = {"ResourceMonitor", "Warehouse"}

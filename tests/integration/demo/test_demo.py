@@ -41,7 +41,6 @@ from tests.harness.doc_examples import fenced_blocks
 from tests.harness.paths import DOCS
 from tests.harness.processes.apiserver import count_requests
 
-
 DEADLINE = 3600
 """Seconds for a command. The demo ends by itself if it makes no progress."""
 

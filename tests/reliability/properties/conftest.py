@@ -18,3 +18,9 @@ def env() -> PropertyEnvironment:
         environment = PropertyEnvironment()
         runner.run(environment.create_prerequisites())
     return environment
+
+
+def pytest_itemcollected(item: pytest.Function) -> None:
+    """Mark the tests that use the environment, which takes seconds to create."""
+    if "env" in item.fixturenames:
+        item.add_marker(pytest.mark.slow)

@@ -64,12 +64,10 @@ def test_invalid_value_is_rejected_by_name(value: str, message: str) -> None:
     assert message in result.stderr
 
 
-@pytest.mark.slow
 def test_rendering_is_deterministic() -> None:
     assert render().stdout == render().stdout
 
 
-@pytest.mark.slow
 def test_crds_match_generated_files_and_are_kept_on_uninstall() -> None:
     definitions = of_kind(parse_manifests(render(ALL_KINDS).stdout), "CustomResourceDefinition")
     rendered = {manifest["metadata"]["name"]: manifest for manifest in definitions}
@@ -258,7 +256,6 @@ def test_snowflake_token_is_projected_into_controllers_only_when_enabled() -> No
     assert {(each["path"], each["audience"]) for each in actual.values()} == {("token", "https://snowflake.example")}
 
 
-@pytest.mark.slow
 def test_packaged_chart_includes_crds(tmp_path: Path) -> None:
     helm("package", str(CHART), "--destination", str(tmp_path))
     [archive] = tmp_path.glob("freehold-*.tgz")

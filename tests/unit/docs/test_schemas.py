@@ -45,6 +45,7 @@ def test_every_sample_passes_at_the_documented_location_and_fails_with_a_misspel
         ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "spec", "message"),
     [

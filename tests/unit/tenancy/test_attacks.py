@@ -78,6 +78,7 @@ ON_FINANCE: dict[str, tuple[str, Spec]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("provider", ["shared", "own"])
 @pytest.mark.parametrize("case", ON_FINANCE)
 async def test_tenant_cannot_touch_an_object_of_another_team(account: SharedAccount, case: str, provider: str) -> None:

@@ -44,6 +44,7 @@ def test_printed_identifier_round_trips(name: str) -> None:
         assert parser.identifier() == name
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(LEXEMES, SPACES)))
 def test_tokens_record_their_position(parts: list[tuple[str, str]]) -> None:
     sql = "".join(lexeme + space for lexeme, space in parts)

@@ -51,6 +51,7 @@ def test_attempt_under_a_reverted_name_does_not_replace_the_proof_of_ownership()
     run_scenario(EstateMachine(), steps)
 
 
+@pytest.mark.slow
 def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
     options = {"by_name": True, "webhook": True, "baseline": None, "first": [("all in database", ("SELECT", "INSERT"))]}
     steps = [
@@ -61,6 +62,7 @@ def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
     run_scenario(EstateMachine(), steps)
 
 
+@pytest.mark.slow
 def test_single_grant_does_not_take_over_a_baseline_that_has_yet_to_follow_a_rename() -> None:
     first = [("all in database", ("SELECT",)), ("neighbor's table", ("SELECT", "INSERT"))]
     options = {"by_name": False, "webhook": True, "baseline": "grants on its table", "first": first}
@@ -71,6 +73,7 @@ def test_single_grant_does_not_take_over_a_baseline_that_has_yet_to_follow_a_ren
     run_scenario(EstateMachine(), steps)
 
 
+@pytest.mark.slow
 def test_grant_that_is_copied_after_the_future_grant_was_revoked_stays_in_the_baseline() -> None:
     first = [("all and future", ("SELECT", "INSERT"))]
     options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}

@@ -10,6 +10,8 @@ from functools import partial
 from types import SimpleNamespace
 from typing import cast
 
+import pytest
+
 from freehold.base.sql import Sql, keywords
 from freehold.kube.objects import Key
 from freehold.snowflake.client.circuit_breaker import FAILURE_THRESHOLD, INITIAL_OPEN_SECONDS, MAX_OPEN_SECONDS
@@ -153,6 +155,7 @@ class FakeController:
             await self.work()
 
 
+@pytest.mark.slow
 async def test_one_resource_probes_during_outage_and_all_resume_after_it() -> None:
     async with FlakyAccount() as account:
         controller = FakeController(account, 500)

@@ -76,6 +76,7 @@ async def test_created_on_that_changes_with_alter_fails_the_kind_and_the_assumpt
     assert "created_on after ALTER" in [each.question for each in report.probes if each.failed]
 
 
+@pytest.mark.slow
 async def test_created_on_that_survives_a_replacement_fails_the_run_although_the_kind_passes() -> None:
     first: dict[object, object] = {}
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import cache
 from typing import Any
 
 import orjson
@@ -26,8 +27,13 @@ def _nodes(node: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
             yield from _nodes(child)
 
 
+@cache
+def _crd(kind: str) -> Mapping[str, Any]:
+    return build_crd(next(each for each in RESOURCES if each.kind == kind))
+
+
 def _schema(resource: Resource) -> Mapping[str, Any]:
-    version: Mapping[str, Any] = build_crd(resource)["spec"]["versions"][0]
+    version: Mapping[str, Any] = _crd(resource.kind)["spec"]["versions"][0]
     schema: Mapping[str, Any] = version["schema"]["openAPIV3Schema"]
     return schema
 
@@ -52,7 +58,7 @@ def test_every_field_is_described(resource: Resource) -> None:
 
 @resources
 def test_crd_fits_client_side_apply_limit(resource: Resource) -> None:
-    assert len(orjson.dumps(build_crd(resource))) < 256 * 1024
+    assert len(orjson.dumps(_crd(resource.kind))) < 256 * 1024
 
 
 @pytest.mark.parametrize("kind", KINDS)

@@ -44,6 +44,7 @@ def run(cases: list[tuple[Invocation, str]]) -> list[Outcome]:
     return outcomes
 
 
+@pytest.mark.slow
 def test_help_and_completion_import_no_kind_and_no_client() -> None:
     completions = {"freehold pl": "plan", "freehold plan --": "--offline"}
     show_completion = Invocation(

@@ -18,6 +18,7 @@ IP_MINTTL = 21
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux has IP_MINTTL and TCP_USER_TIMEOUT")
+@pytest.mark.slow
 async def test_disconnected_watch_fails_while_idle_watch_stays_open(
     kube: KubeClient, script: Script, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -127,6 +127,7 @@ async def test_broken_watch_resumes_without_relist(kube: KubeClient, script: Scr
     assert script.verbs.count("LIST") == 1
 
 
+@pytest.mark.slow
 async def test_idle_watch_without_bookmarks_is_healthy(kube: KubeClient, script: Script) -> None:
     async def idle(request: web.Request) -> web.StreamResponse:
         response = await watch_response()(request)

@@ -80,7 +80,17 @@ async def _run_scenario(scenario: Scenario, crash_at: int | None) -> tuple[int, 
 
 
 @pytest.mark.smoke
-@pytest.mark.parametrize("scenario", [created, adopted, changed, unlisted, deleted, retained, transferred, restored])
+@pytest.mark.parametrize(
+    "scenario",
+    [
+        created,
+        deleted,
+        *(
+            pytest.param(each, marks=pytest.mark.slow)
+            for each in (adopted, changed, unlisted, retained, transferred, restored)
+        ),
+    ],
+)
 async def test_crash_between_any_two_writes_does_not_change_final_state(scenario: Scenario) -> None:
     writes, expected = await _run_scenario(scenario, None)
     assert writes

@@ -62,6 +62,7 @@ def test_full_group_yields_to_lower_priority_of_other_groups() -> None:
     assert take_all(queue) == [key("a", 3)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hanging", [1, 2, 7, 19, 200])
 def test_new_group_has_own_workers_however_many_groups_hang(hanging: int) -> None:
     queue = FairQueue(WorkerLimits(reserved=4, pool=96, max_per_group=32))

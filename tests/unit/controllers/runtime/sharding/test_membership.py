@@ -129,6 +129,7 @@ def test_loss_is_notified_before_abort_but_not_for_rebalance(simulation: Shardin
     assert first.losses == [held]
 
 
+@pytest.mark.slow
 def test_slow_replica_keeps_working_despite_write_conflicts(simulation: ShardingSimulation) -> None:
     slow, *_ = simulation.start_balanced(6)
     slow.start_reconcile(min(slow.active_shards), SLEEP_FOREVER)

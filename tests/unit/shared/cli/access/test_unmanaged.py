@@ -76,6 +76,7 @@ def test_table_has_one_row_for_each_grantee_and_object() -> None:
     assert "No claim covers 1 object and 11 grants." in result.stderr
 
 
+@pytest.mark.slow
 def test_attachments_are_reported_until_they_are_claimed() -> None:
     estate = granted_account(
         "GRANT ROLE ACCOUNTADMIN TO ROLE R",

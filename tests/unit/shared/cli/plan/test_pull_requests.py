@@ -137,6 +137,7 @@ def test_invalid_manifest_is_not_pruned_and_denies_its_dependents(rig: Reconcile
     assert entries["s"]["message"] == "depends on Database n/d, which is denied"
 
 
+@pytest.mark.slow
 def test_container_is_dropped_together_with_its_contents(rig: ReconcilerRig) -> None:
     table = manifest("Table", "t", name="T", schemaRef={"name": "s"}, columns=[{"name": "A", "type": "INT"}])
     keys = apply(rig, DATABASE, SCHEMA, table)
@@ -248,6 +249,7 @@ def stored_login(rig: ReconcilerRig) -> None:
         rig.kube.put(SECRETS, "login", namespace, data={"password": base64.b64encode(b"stored").decode()})
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("stored_login")
 @pytest.mark.parametrize("source", ["environment", "cluster"])
 @pytest.mark.parametrize(

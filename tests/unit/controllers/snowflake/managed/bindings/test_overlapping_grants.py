@@ -57,6 +57,7 @@ def replace_table(rig: ReconcilerRig, name: str, clause: str = "") -> None:
     rig.sql(f"CREATE OR REPLACE TABLE D.S.{name} (N INT) {clause}", "R")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("at_once", [False, True])
 @pytest.mark.parametrize("order", list(itertools.permutations(("schema", "database", "single"))), ids="-".join)
 async def test_only_the_earlier_grant_is_left(rig: ReconcilerRig, order: tuple[str, ...], at_once: bool) -> None:

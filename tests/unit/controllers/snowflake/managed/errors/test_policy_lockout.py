@@ -55,6 +55,7 @@ class Account(Estate):
         return key
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("target", [ON_ACCOUNT, ON_USER, ON_ACCOUNT | {"userType": "PERSON"}], ids=str)
 @pytest.mark.parametrize(
     "fields",

@@ -182,6 +182,7 @@ async def test_unmanaged_schema_blocks_database_drop_until_forced(tenant: Memory
     assert not tenant.exists("DATABASE", "D")
 
 
+@pytest.mark.slow
 async def test_policies_tags_and_database_roles_block_database_drop(tenant: MemoryTenant) -> None:
     database = await tenant.create("Database", "db", {"name": "D"})
     children = {"MASKING POLICY": "D.PUBLIC.HIDE", "TAG": "D.PUBLIC.COST", "DATABASE ROLE": "D.READERS"}

@@ -55,6 +55,7 @@ async def test_password_is_sent_only_in_create() -> None:
     assert env.snowflake.texts == sent
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_new_password_is_sent_despite_crash(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:

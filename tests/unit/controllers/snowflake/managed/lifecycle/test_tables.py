@@ -171,6 +171,7 @@ async def test_check_is_added_changed_and_removed_in_place(rig: ReconcilerRig) -
     assert len(await converge(rig, constraints=[CHECK])) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("by_reference", ["", "A", "AB", "ABC"])
 @pytest.mark.parametrize("names", ["AB", "ABC"])
 async def test_cycle_of_foreign_keys_is_created_and_deleted(rig: ReconcilerRig, names: str, by_reference: str) -> None:

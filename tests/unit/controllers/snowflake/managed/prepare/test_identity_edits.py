@@ -104,6 +104,7 @@ async def test_schema_reference_implies_the_database(rig: ReconcilerRig) -> None
     assert rig.sync_error(stream).startswith("IdentityChanged")
 
 
+@pytest.mark.slow
 async def test_identity_change_stops_reconciliation(tenant: MemoryTenant) -> None:
     await tenant.create("Database", "one", {"name": "D"})
     schema = tenant.apply("Schema", "s", {"name": "S", "databaseRef": {"name": "db"}})

@@ -18,6 +18,7 @@ CHANGED = SPECIFICATION.replace("8080", "9090")
 SERVICE = {"databaseName": "D", "schemaName": "PUBLIC", "name": "S", "computePoolName": "P"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), [(None, "1"), ("1", "2"), ("1", None)], ids=["create", "update", "delete"])
 async def test_account_parameter_is_changed_once(old: str | None, new: str | None) -> None:
     async def prepare() -> Estate:

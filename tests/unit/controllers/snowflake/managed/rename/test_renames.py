@@ -85,6 +85,7 @@ async def test_reverting_the_commit_renames_back(estate: Estate) -> None:
     assert (await estate.settle(), estate.errors, claimed(estate)) == ([REVERT], {}, expected_claims("A"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "previous"), [("A", None), ("C", "B")])
 async def test_second_rename_does_not_wait_for_the_claims(estate: Estate, name: str, previous: str | None) -> None:
     await estate.reconcile(estate.edit("db", name="B", previousName="A"), estate.key("db"))
@@ -112,6 +113,7 @@ async def test_changed_name_without_previous_name_sends_nothing(estate: Estate) 
     assert (await estate.settle(), reason(estate, "db")) == ([], "IdentityChanged")
 
 
+@pytest.mark.slow
 async def test_warehouse_with_the_name_of_the_database_stays(estate: Estate) -> None:
     estate.apply("Warehouse", "warehouse", {"name": "A"})
     on = {"objectType": "WAREHOUSE", "objectName": "A"}
@@ -264,6 +266,7 @@ async def test_interrupted_rename_is_settled_whatever_the_spec_says(estate: Esta
     assert not any(each.rename or each.renamed_to for each in estate.claim_specs)
 
 
+@pytest.mark.slow
 async def test_child_names_the_paused_resource_that_it_waits_for(estate: Estate) -> None:
     await by_name(estate)
     await interrupt_rename(estate)

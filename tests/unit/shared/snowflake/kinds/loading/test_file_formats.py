@@ -137,6 +137,7 @@ def test_stage_is_imported_with_empty_null_if_strings(account: InProcessAccount,
     assert observed_spec(kind, NAME, observation).values.get("fileFormat") == file_format
 
 
+@pytest.mark.slow
 @given(hostile.filter(bool))
 @example('a"b')
 @example("a\\")

@@ -120,6 +120,7 @@ async def test_adopted_secondary_is_not_promoted_by_a_confirmation_in_its_manife
     assert accounts.error.startswith("Unusable")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("failback", [False, True], ids=["plain", "failback before the restart"])
 async def test_promotion_is_never_repeated_after_a_crash(failback: bool) -> None:
     async def prepare() -> Accounts:

@@ -42,16 +42,16 @@ demo-down: $(READY) ## Stop a demo that KEEP=1 left running, and clean up after 
 	@$(BIN)/devstack down --name demo
 
 # The markers and the depths are explained in tests/README.md.
-PYTEST = $(BIN)/pytest -q --ignore tests/reliability/chaos_postgres
+PYTEST = $(BIN)/pytest -q tests --ignore tests/reliability/chaos_postgres
 CLUSTER = root or go or crash
 
 .PHONY: test
 test: $(READY) ## Run the fast tests, and every kind on a real API server (KIND=Pipe runs all tests of one kind)
 ifdef KIND
-	$(PYTEST) tests --kind '$(KIND)' -m 'not ($(CLUSTER))' -n auto
+	$(PYTEST) --kind '$(KIND)' -m 'not ($(CLUSTER))' -n auto --maxprocesses 8
 else
 	@$(BIN)/python -m freehold_devstack.build.conda install kubernetes
-	$(PYTEST) tests --ignore tests/integration --ignore tests/e2e --ignore tests/reliability/chaos -m 'not slow' -n auto
+	$(PYTEST) --ignore tests/integration --ignore tests/e2e -m 'not slow' -n auto --maxprocesses 8
 endif
 
 # These tests often wait for servers, so use more workers than the two cores that the documented times assume.
@@ -61,11 +61,11 @@ OMITTED = $(CLUSTER) or exhaustive
 .PHONY: test-slow
 test-slow: $(READY) ## Run the slow tests, with matrices only for the representative kinds; needs neither root nor Go
 	@$(BIN)/python -m freehold_devstack.build.conda install
-	$(PYTEST) tests -m 'slow and not ($(OMITTED))' -n $(WORKERS)
+	$(PYTEST) -m 'slow and not ($(OMITTED))' -n $(WORKERS)
 
 .PHONY: test-cluster
 test-cluster: test-prerequisites ## Run the end-to-end, cert-manager, CloudNativePG, alert and crash tests; needs root and Go
-	$(PYTEST) tests/e2e tests/reliability/chaos tests/devstack/cluster tests/integration -m '$(CLUSTER)' -n 3
+	$(PYTEST) -m '$(CLUSTER)' -n 3
 
 .PHONY: test-all
 test-all: OMITTED = $(CLUSTER)

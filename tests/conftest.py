@@ -15,13 +15,13 @@ from xdist.remote import Producer
 from freehold_devstack.build.gomodule import GoModule
 from tests.harness.plugins.scheduling import LongestFirst
 
-pytest_plugins = ("tests.harness.plugins.cost", "tests.harness.plugins.selection")
+pytest_plugins = ("pytester", "tests.harness.plugins.cost", "tests.harness.plugins.selection")
 
 # No deadline: on a shared machine, an example's duration depends on other load.
 hypothesis.settings.register_profile("freehold", deadline=None)
 hypothesis.settings.load_profile("freehold")
 
-# With the default of 700 allocations, garbage collection takes a tenth of the CPU time. A full collection takes seconds.
+# With the default of 700 allocations, garbage collection takes a tenth of the CPU time. A full one takes seconds.
 gc.set_threshold(50_000, 10, 100)
 
 # Tests that use Snowflake's driver directly import numpy, whose idle threads cost CPU time.
@@ -48,7 +48,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
 
     def fail_test(module: GoModule) -> NoReturn:
         pytest.fail(
-            f"{item.nodeid} needs Go for {module.title}, but `make test` must pass without Go: "
+            f"{item.nodeid} needs Go for {module.title}, but only `make test-cluster` has it: "
             "use the prebuilt programs, or add @pytest.mark.go"
         )
 

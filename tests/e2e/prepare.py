@@ -1,4 +1,4 @@
-"""The first step of `make test-all`: check for root and Go, then install and build everything that its tests need.
+"""The first step of `make test-cluster`: check for root and Go, then install and build all that its tests need.
 
 Tests can build their own prerequisites, but that would take CPU from the clusters of concurrent tests.
 """

@@ -21,7 +21,7 @@ def _cpu_seconds() -> float:
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_runtest_setup(item: pytest.Item) -> None:
+def pytest_runtest_protocol(item: pytest.Item) -> None:
     item.stash[_STARTED] = _cpu_seconds()
 
 
@@ -30,7 +30,7 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestR
     """Put the cost into the test's last report, which a worker sends to the main process."""
     report = yield
     if report.when == "teardown" and not any(each.name in ("slow", "smoke") for each in item.iter_markers()):
-        seconds = _cpu_seconds() - item.stash.get(_STARTED, _cpu_seconds())
+        seconds = _cpu_seconds() - item.stash[_STARTED]
         if seconds > LIMIT_SECONDS:
             report.user_properties.append((_PROPERTY, seconds))
     return report

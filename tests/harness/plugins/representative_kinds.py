@@ -17,6 +17,7 @@ REPRESENTATIVE_KINDS = frozenset(
         "AuthenticationPolicyAttachment",
         "ComputePool",
         "Database",
+        "ExternalFunction",
         "ExternalStage",
         "ExternalVolume",
         "FailoverGroup",
@@ -24,6 +25,7 @@ REPRESENTATIVE_KINDS = frozenset(
         "GitRepository",
         "GrantOwnership",
         "GrantPrivilegesToAccountRole",
+        "IcebergTable",
         "Notebook",
         "OAuthIntegrationForPartnerApplications",
         "Pipe",
@@ -64,7 +66,7 @@ def _options(declaration: Any) -> Iterator[str]:
         value = getattr(declaration, member.name)
         if value == _default(member):
             continue
-        yield f"{member.name}={value.name}" if isinstance(value, Enum) else member.name
+        yield f"{member.name}={value}" if isinstance(value, Enum | bool) else member.name
         if isinstance(value, Part):
             yield from (f"{member.name}.{option}" for option in _options(value))
 

@@ -51,7 +51,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 def _mark_exhaustive(cases: Iterable[pytest.Item]) -> None:
     """Mark the cases of a matrix that are only for other kinds than the representative ones, but never all cases."""
-    kinds = {case: _case_kinds(case) & KINDS.keys() for case in cases}
+    kinds = {case: _case_kinds(case).intersection(KINDS) for case in cases}
     others = [case for case in kinds if kinds[case] and kinds[case].isdisjoint(REPRESENTATIVE_KINDS)]
     if len(others) < len(kinds):
         for case in others:

@@ -35,13 +35,14 @@ class Installation:
 
     Attributes:
         folder: Holds logs and certificates.
+        programs: The `bin` folder that the controllers run from.
         account: The account controller.
         allowed_hosts: The option that lets a process or a command accept the emulator's host.
         identities: The identity of each controller that was started.
     """
 
     def __init__(self, stack: ExitStack, *options: str, programs: Path = BIN, seed: Mapping[str, Any] = SEED) -> None:
-        self._stack, self._programs = stack, programs
+        self._stack, self.programs = stack, programs
         self.identities: dict[ControllerProcess, str] = {}
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.control_plane = stack.enter_context(ControlPlane(from_source=True))
@@ -78,7 +79,7 @@ class Installation:
             f"--identity={identity}",
             *self._options,
             *options,
-            programs=self._programs,
+            programs=self.programs,
         )
         self.identities[controller] = identity
         controller.launch()

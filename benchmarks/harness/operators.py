@@ -72,7 +72,6 @@ class Freehold(Operator):
         """Start the webhook from the folder `programs`, and register it."""
         super().__init__(installation, dataset)
         self._controllers: dict[str, ControllerProcess] = {}
-        self._programs = programs
         self._webhook = installation.start_webhook(programs)
 
     @property
@@ -81,7 +80,7 @@ class Freehold(Operator):
 
     def has_option(self, name: str) -> bool:
         """Return whether the controllers have a command-line option."""
-        command = (self._programs / "freehold-account", "--help")
+        command = (self.installation.programs / "freehold-account", "--help")
         return name in subprocess.check_output(command, text=True, env={"COLUMNS": "400"})
 
     def start(self, *options: str) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import os
 import subprocess
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -13,7 +14,7 @@ from typing import Any
 
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.api import ApiClient
-from freehold_devstack.cluster.controlplane import ControlPlane
+from freehold_devstack.cluster.controlplane import ControlPlane, prebuilt_binaries
 from freehold_devstack.pki import LocalCA
 from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
 from tests.harness.processes.webhook import WebhookProcess
@@ -32,6 +33,37 @@ FIRST_REVISION = "first-revision"
 
 USER_CA = LocalCA()
 """The user's CA. It signs provided certificates and backs the user's cert-manager Issuer."""
+
+
+def helm(*arguments: str, check: bool = True) -> subprocess.CompletedProcess[str]:
+    """Run helm without the user's kubeconfig and Helm variables. With `check`, it must succeed."""
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("HELM_")}
+    command = (prebuilt_binaries().path("helm"), *arguments)
+    result = subprocess.run(
+        command, capture_output=True, text=True, env=environment | {"KUBECONFIG": os.devnull}, check=False
+    )
+    assert not check or result.returncode == 0, result.stdout + result.stderr
+    return result
+
+
+def render(
+    *values: str,
+    files: Sequence[str] = (),
+    chart: Path = CHART,
+    name: str = "freehold",
+    namespace: str = NAMESPACE,
+    check: bool = True,
+) -> subprocess.CompletedProcess[str]:
+    """Run `helm template` without a cluster, with `values` (`key=value`) and `files` (`key=path`)."""
+    flags = (*_set_flags(values), *(f"--set-file={each}" for each in files))
+    return helm("template", name, str(chart), "--namespace", namespace, "--skip-tests", *flags, check=check)
+
+
+def render_manifests(
+    *values: str, files: Sequence[str] = (), name: str = "freehold", namespace: str = NAMESPACE
+) -> list[dict[str, Any]]:
+    """Return the rendered manifests. CRDs are omitted unless `values` contains `WITH_CRDS`."""
+    return parse_manifests(render(WITHOUT_CRDS, *values, files=files, name=name, namespace=namespace).stdout)
 
 
 @dataclass(frozen=True)
@@ -59,18 +91,9 @@ class Release:
     def uninstall(self) -> None:
         self.control_plane.helm("uninstall", self.name, "--namespace", self.namespace)
 
-    def render(
-        self, *values: str, files: Sequence[str] = (), chart: Path = CHART, check: bool = True
-    ) -> subprocess.CompletedProcess[str]:
-        """Run `helm template` with `values` (`key=value`) and `files` (`key=path`)."""
-        flags = (*_set_flags(values), *(part for each in files for part in ("--set-file", each)))
-        return self.control_plane.helm(
-            "template", self.name, str(chart), "--namespace", self.namespace, "--skip-tests", *flags, check=check
-        )
-
     def manifests(self, *values: str, files: Sequence[str] = ()) -> list[dict[str, Any]]:
-        """Return the rendered manifests. CRDs are omitted unless `values` contains `WITH_CRDS`."""
-        return parse_manifests(self.render(WITHOUT_CRDS, *values, files=files).stdout)
+        """Return `render_manifests` for the name and namespace of this release."""
+        return render_manifests(*values, files=files, name=self.name, namespace=self.namespace)
 
     def api(self, user: str | None = None) -> ApiClient:
         """Return a client that impersonates `user`, or the administrator's client if `user` is None."""

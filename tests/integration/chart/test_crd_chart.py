@@ -14,7 +14,7 @@ import pytest
 
 from tests.harness.paths import ROOT
 from tests.harness.processes.chart import ALL_KINDS, CHART, CRD_CHART, REGISTRY
-from tests.harness.processes.helm_release import FIRST_REVISION, Release
+from tests.harness.processes.helm_release import FIRST_REVISION, Release, render
 
 CRD_COUNT = 150
 MAX_SECRET_BYTES = 1024 * 1024
@@ -63,9 +63,9 @@ def test_computed_size_matches_stored_release_secret(release: Release, tmp_path:
     assert secret_bytes(release_record(release, CHART, f"--values={values}")) == pytest.approx(len(stored), rel=0.05)
 
 
-def test_crd_chart_renders_same_crds_as_main_chart(release: Release) -> None:
+def test_crd_chart_renders_same_crds_as_main_chart() -> None:
     def crds(chart: Path) -> list[str]:
-        text = release.render(ALL_KINDS, chart=chart).stdout.replace("freehold-crds", "freehold")
+        text = render(ALL_KINDS, chart=chart).stdout.replace("freehold-crds", "freehold")
         return sorted(each.strip() for each in text.split("---\n# ") if "\nkind: CustomResourceDefinition\n" in each)
 
     standalone = crds(CRD_CHART)

@@ -17,13 +17,13 @@ from freehold.catalog.registry import DECLARED_KINDS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
-from freehold_devstack.cluster.controlplane import ControlPlane, prebuilt_binaries
+from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.processes.apiserver import denial_message
-from tests.harness.processes.chart import CHART, CRD_CHART, NAMESPACE, REGISTRY, parse_manifests
+from tests.harness.processes.chart import CHART, CRD_CHART, NAMESPACE, parse_manifests
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.processes.fork_server import run_cli
-from tests.harness.processes.helm_release import Release, webhook_process
+from tests.harness.processes.helm_release import Release, render, webhook_process
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 from tests.integration.chart.helpers.account import PASSWORD, SEED
 from tests.integration.chart.helpers.manifests import containers, of_kind
@@ -35,12 +35,6 @@ CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 DATABASE_CRD = f"{CRDS}/databases.snowflake.freehold.dev"
 WITH_DATABASES = "enabledKinds={Database,SharedDatabase,Schema}"
 WITHOUT_DATABASES = "enabledKinds={SharedDatabase,Schema}"
-
-
-def render(chart: Path, values: str) -> list[dict[str, Any]]:
-    """Render a chart without a cluster, as Argo CD does."""
-    command = (prebuilt_binaries().path("helm"), "template", "freehold", chart, f"--set={REGISTRY},{values}")
-    return parse_manifests(subprocess.check_output(command, text=True))
 
 
 def crd_kinds(manifests: list[dict[str, Any]]) -> set[str]:
@@ -61,9 +55,9 @@ def crd_kinds(manifests: list[dict[str, Any]]) -> set[str]:
     ],
 )
 def test_values_select_same_kinds_for_both_charts_and_processes(values: str, enabled: set[str]) -> None:
-    manifests = render(CHART, values)
+    manifests = parse_manifests(render(values).stdout)
     assert crd_kinds(of_kind(manifests, "CustomResourceDefinition")) == ALWAYS | enabled
-    assert crd_kinds(render(CRD_CHART, values)) == ALWAYS | enabled
+    assert crd_kinds(parse_manifests(render(values, chart=CRD_CHART).stdout)) == ALWAYS | enabled
     option = f"--disabled-kinds={','.join(sorted(DECLARED_KINDS.keys() - enabled))}"
     for component, container in containers(manifests).items():
         assert component == "postgres" or option in container["args"]
@@ -71,13 +65,12 @@ def test_values_select_same_kinds_for_both_charts_and_processes(values: str, ena
 
 @pytest.mark.parametrize("value", ["enabledFamilies={table}", "enabledFamily={tables}", "disabledKinds={Tables}"])
 def test_crd_chart_rejects_misspelt_value(value: str) -> None:
-    with pytest.raises(subprocess.CalledProcessError):
-        render(CRD_CHART, value)
+    assert render(value, chart=CRD_CHART, check=False).returncode != 0
 
 
 @pytest.mark.parametrize("chart", [CHART, CRD_CHART], ids=lambda chart: chart.name)
 def test_gitops_tools_are_told_to_keep_every_crd(chart: Path) -> None:
-    crds = of_kind(render(chart, "enabledKinds={Tag}"), "CustomResourceDefinition")
+    crds = of_kind(parse_manifests(render("enabledKinds={Tag}", chart=chart).stdout), "CustomResourceDefinition")
     assert [each["metadata"]["annotations"] for each in crds] == 3 * [
         {
             "helm.sh/resource-policy": "keep",

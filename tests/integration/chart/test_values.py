@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import subprocess
 from collections.abc import Mapping
 from functools import partial, reduce
 from pathlib import Path
@@ -13,13 +12,20 @@ import pytest
 import yaml
 
 from freehold_devstack.build.gomodule import MODULES_DIR, GoModule
-from freehold_devstack.cluster.controlplane import prebuilt_binaries
 from release.generate.chart import walk
 from release.generate.chart_values import Values
 from tests.harness.paths import ROOT
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
-from tests.harness.processes.helm_release import COMPONENTS, WITH_CRDS, WITHOUT_CRDS, Release, builtin_manifests
+from tests.harness.processes.helm_release import (
+    COMPONENTS,
+    WITH_CRDS,
+    WITHOUT_CRDS,
+    Release,
+    builtin_manifests,
+    helm,
+    render,
+)
 from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind, standalone_manifests
 
 STRICT = ("strictAdmission=true", "image.pullSecrets[0].name=pull")
@@ -49,8 +55,8 @@ each_component = pytest.mark.parametrize("component", COMPONENTS)
 @pytest.fixture(scope="module")
 def objects() -> Objects:
     """Render the chart with every_value.yaml."""
-    template = ("template", "freehold", CHART, "--namespace", NAMESPACE, "--skip-tests", "--values", EVERY_VALUE_FILE)
-    rendered = subprocess.check_output((prebuilt_binaries().path("helm"), *template), text=True)
+    options = (f"--namespace={NAMESPACE}", "--skip-tests", f"--values={EVERY_VALUE_FILE}")
+    rendered = helm("template", "freehold", str(CHART), *options).stdout
     return {(each["kind"], each["metadata"]["name"]): each for each in parse_manifests(rendered)}
 
 
@@ -268,8 +274,8 @@ def test_notes_describe_only_enabled_components(
         ("metrics.port=8080", "metrics.port=8080 is reserved"),
     ],
 )
-def test_invalid_values_are_rejected(release: Release, values: str, message: str) -> None:
-    result = release.render(WITHOUT_CRDS, values, check=False)
+def test_invalid_values_are_rejected(values: str, message: str) -> None:
+    result = render(WITHOUT_CRDS, values, check=False)
     assert result.returncode != 0
     assert message in result.stderr
 

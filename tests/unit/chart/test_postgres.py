@@ -6,8 +6,8 @@ import pytest
 
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from tests.harness.processes.chart import NAMESPACE
+from tests.harness.processes.helm_release import render, render_manifests
 from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind
-from tests.unit.chart.rendering import render, render_manifests
 
 
 @pytest.mark.parametrize(

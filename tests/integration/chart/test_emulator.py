@@ -14,10 +14,10 @@ import yaml
 
 from freehold_devstack.pki import LocalCA
 from freehold_devstack.snowflake.pod import ApiServer, PendingError, ProviderConfigManager
+from tests.harness.chart.emulator import ENABLED, TEAM, VALUES
+from tests.harness.chart.manifests import containers, of_kind
 from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
 from tests.harness.processes.helm_release import Release
-from tests.integration.chart.helpers.emulator import ENABLED, TEAM, VALUES
-from tests.integration.chart.helpers.manifests import containers, of_kind
 
 CA = LocalCA().pair.certificate.decode()
 

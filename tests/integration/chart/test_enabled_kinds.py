@@ -18,6 +18,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.chart.manifests import containers, of_kind
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import CHART, CRD_CHART, NAMESPACE, parse_manifests
 from tests.harness.processes.controllers import ControllerProcess
@@ -26,7 +27,6 @@ from tests.harness.processes.fork_server import run_cli
 from tests.harness.processes.helm_release import Release, render, webhook_process
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 from tests.integration.chart.helpers.account import PASSWORD, SEED
-from tests.integration.chart.helpers.manifests import containers, of_kind
 
 ALWAYS = {"Claim", "ProviderConfig"}
 POSTGRES = {"PostgresCluster", "PostgresClusterClass", "PostgresDatabase"}

@@ -22,6 +22,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from freehold.api.annotations import IN_USE
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
+from tests.harness.chart.manifests import containers
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
@@ -36,7 +37,6 @@ from tests.harness.processes.helm_release import (
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 from tests.integration.chart.helpers.account import PASSWORD, SEED, creators
 from tests.integration.chart.helpers.certificates import ca_bundle, controllers_that_can_read, secret_data
-from tests.integration.chart.helpers.manifests import containers
 from tests.integration.chart.helpers.rbac import READ, permissions
 
 TEAM = "tuned"

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 import yaml
 
+from tests.harness.chart.monitoring import CASES, PANELS, RULES
 from tests.harness.processes.promtool import ALERTS, evaluate, promtool
-from tests.integration.chart.helpers.monitoring import CASES, PANELS, RULES
 
 
 @pytest.mark.root

@@ -11,10 +11,10 @@ from freehold.api.resource import Domain
 from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold_devstack.base.processes import wait_until
+from tests.harness.chart.manifests import of_kind
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.helm_release import CLAIMS, GROUPS, Release, service_account
-from tests.integration.chart.helpers.manifests import of_kind
 from tests.integration.chart.helpers.rbac import (
     EDIT,
     EVENTS,

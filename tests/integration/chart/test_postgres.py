@@ -12,10 +12,10 @@ from freehold.postgres.api.cluster import CLUSTER
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.postgres.api.database import DATABASE
 from freehold_devstack.base.processes import wait_until
+from tests.harness.chart.manifests import POSTGRES_ENABLED, of_kind
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.helm_release import GROUPS, READY_SECONDS, Release, service_account
-from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, of_kind
 from tests.integration.chart.helpers.rbac import (
     EDIT,
     EVENTS,

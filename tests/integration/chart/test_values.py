@@ -14,6 +14,7 @@ import yaml
 from freehold_devstack.build.gomodule import MODULES_DIR, GoModule
 from release.generate.chart import walk
 from release.generate.chart_values import Values
+from tests.harness.chart.manifests import POSTGRES_ENABLED, containers, of_kind, standalone_manifests
 from tests.harness.paths import ROOT
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
@@ -26,7 +27,6 @@ from tests.harness.processes.helm_release import (
     helm,
     render,
 )
-from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind, standalone_manifests
 
 STRICT = ("strictAdmission=true", "image.pullSecrets[0].name=pull")
 OPERATOR = GoModule(

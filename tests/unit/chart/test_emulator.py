@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
+from tests.harness.chart.emulator import ENABLED, HOST, VALUES
+from tests.harness.chart.manifests import containers, of_kind
 from tests.harness.processes.helm_release import render, render_manifests
-from tests.integration.chart.helpers.emulator import ENABLED, HOST, VALUES
-from tests.integration.chart.helpers.manifests import containers, of_kind
 
 
 @pytest.fixture(scope="module")

@@ -6,9 +6,9 @@ import re
 
 from freehold.kube.sharding import SHARD_COUNT
 from release.generate.dashboards import NON_FAILURE_REASONS
+from tests.harness.chart.monitoring import CASES, PANELS, RULES
 from tests.harness.paths import ROOT
 from tests.harness.processes.promtool import ALERTS
-from tests.integration.chart.helpers.monitoring import CASES, PANELS, RULES
 
 TARGET_LABELS = {"namespace", "pod", "container"}
 """Labels that the Prometheus operator adds to every scraped series."""

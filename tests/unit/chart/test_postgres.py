@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
+from tests.harness.chart.manifests import POSTGRES_ENABLED, containers, of_kind
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.helm_release import render, render_manifests
-from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind
 
 
 @pytest.mark.parametrize(

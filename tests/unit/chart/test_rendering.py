@@ -11,10 +11,10 @@ import yaml
 from freehold.claims.acquire import ROLLBACK_TIMEOUT_SECONDS
 from freehold.cli.doctor.admission import POLICIES
 from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS
+from tests.harness.chart.manifests import POSTGRES_ENABLED, containers, of_kind, standalone_manifests
 from tests.harness.paths import ROOT
 from tests.harness.processes.chart import ALL_KINDS, CHART, NAMESPACE, parse_manifests
 from tests.harness.processes.helm_release import WITHOUT_CRDS, helm, render, render_manifests
-from tests.integration.chart.helpers.manifests import POSTGRES_ENABLED, containers, of_kind, standalone_manifests
 
 
 def test_helm_lint_passes() -> None:

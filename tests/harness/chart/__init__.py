@@ -1,0 +1,1 @@
+"""Values and helpers that the unit and integration tests of the chart share."""

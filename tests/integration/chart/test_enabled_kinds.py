@@ -64,12 +64,12 @@ def test_values_select_same_kinds_for_both_charts_and_processes(values: str, ena
 
 
 @pytest.mark.parametrize("value", ["enabledFamilies={table}", "enabledFamily={tables}", "disabledKinds={Tables}"])
-def test_crd_chart_rejects_misspelt_value(value: str) -> None:
+def test_crd_chart_rejects_unknown_key_family_and_kind(value: str) -> None:
     assert render(value, chart=CRD_CHART, check=False).returncode != 0
 
 
 @pytest.mark.parametrize("chart", [CHART, CRD_CHART], ids=lambda chart: chart.name)
-def test_gitops_tools_are_told_to_keep_every_crd(chart: Path) -> None:
+def test_every_crd_has_annotations_that_prevent_its_deletion(chart: Path) -> None:
     crds = of_kind(parse_manifests(render("enabledKinds={Tag}", chart=chart).stdout), "CustomResourceDefinition")
     assert [each["metadata"]["annotations"] for each in crds] == 3 * [
         {

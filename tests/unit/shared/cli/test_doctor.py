@@ -1,4 +1,4 @@
-"""Tests for the certificate, shard coverage, clock skew and CloudNativePG checks of `freehold doctor`."""
+"""Tests for the certificate, shard coverage, clock skew, CloudNativePG and resource checks of `freehold doctor`."""
 
 from __future__ import annotations
 
@@ -8,12 +8,13 @@ import pytest
 from cryptography.x509 import load_pem_x509_certificates as parsed
 
 from freehold.api.annotations import ASSIGNMENT_ANNOTATION, CONTROLLER_LABEL
-from freehold.cli.doctor import admission, cnpg, sharding
+from freehold.cli.doctor import admission, cnpg, resources, sharding
 from freehold.cli.doctor.findings import FindingStatus
 from freehold.cli.doctor.installation import DEPLOYMENTS, VERSION_LABEL, Installation
 from freehold.kube.objects import Object
 from freehold.kube.sharding import SHARD_COUNT, ShardAssignment, ShardOwner
 from freehold.postgres.api.common import CLUSTERS
+from freehold.snowflake.kinds.registry import KINDS
 from freehold_devstack.pki import LocalCA
 from tests.harness.fakes.memory_kube import MemoryKube
 
@@ -119,3 +120,16 @@ async def _cnpg_statuses(kube: MemoryKube, component: str) -> list[FindingStatus
     deployment = Object({"metadata": {}, "spec": {"template": {"spec": {"containers": [{}]}}}})
     installation = Installation(kube, "freehold-system", "freehold", {component: deployment})
     return [each.status async for each in cnpg.check_cnpg(installation)]
+
+
+async def test_resource_of_disabled_kind_is_a_warning() -> None:
+    kube = MemoryKube()
+    kube.put(KINDS["Database"].resource.path, "sales", "shop")
+    container = {"args": ["--disabled-kinds=Database"]}
+    deployment = Object({"metadata": {}, "spec": {"template": {"spec": {"containers": [container]}}}})
+    installation = Installation(kube, "freehold-system", "freehold", {"account": deployment})
+    findings = [(each.status, each.message) async for each in resources.check_resources(installation)]
+    assert findings == [
+        (FindingStatus.WARNING, "Database, kind disabled: shop/sales"),
+        (FindingStatus.OK, "0 resources Ready"),
+    ]

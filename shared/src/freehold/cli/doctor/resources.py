@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 from freehold.api.resource import Domain, ResourceType
 from freehold.base.text import format_names, pluralize
+from freehold.catalog.registry import DECLARED_KINDS, disabled_kind_message
 from freehold.catalog.resolve import claim_store
 from freehold.claims.rules import Liveness
 from freehold.cli.claim_search import search_claims, with_liveness
@@ -11,6 +14,7 @@ from freehold.cli.cluster import ListCache
 from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold.cli.doctor.installation import Installation
 from freehold.kube.conditions import get_conditions
+from freehold.kube.errors import NotServed
 from freehold.kube.objects import Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
@@ -57,7 +61,21 @@ async def check_resources(installation: Installation) -> Findings:
             yield Finding(
                 FindingStatus.WARNING, f"{kind.name}, {reason}: {names}", _describe_command(path, affected[0])
             )
+    async for finding in _check_disabled_kinds(installation):
+        yield finding
     yield Finding(FindingStatus.OK, f"{pluralize(ready, 'resource')} Ready")
+
+
+async def _check_disabled_kinds(installation: Installation) -> Findings:
+    """Report the resources of disabled kinds. They keep their last status, so they can appear to be Ready."""
+    enabled = {each.name for each in installation.enabled_kinds}
+    for kind in sorted(DECLARED_KINDS.keys() - enabled):
+        with suppress(NotServed):
+            resources = await installation.list_resources(DECLARED_KINDS[kind].resource.path)
+            # A cluster-scoped resource may belong to another release.
+            if names := sorted(f"{each.namespace}/{each.name}" for each in resources if each.namespace):
+                message = f"{kind}, kind disabled: {format_names(names)}"
+                yield Finding(FindingStatus.WARNING, message, disabled_kind_message(kind))
 
 
 async def check_claims(installation: Installation) -> Findings:

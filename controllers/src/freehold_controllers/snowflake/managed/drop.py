@@ -283,7 +283,7 @@ def child_resources(deps: Dependencies, managed: ManagedResource, identity: Iden
     namespace = managed.object.namespace
     return [
         (str(key) if key.namespace == namespace else f"{with_article(key.kind)} in another namespace")
-        + (" (its kind is disabled; enable the kind or release the claim)" if key.kind in deps.disabled else "")
+        + (" (its kind is disabled; enable the kind first)" if key.kind in deps.disabled else "")
         for _, key in claims
     ]
 

@@ -6,11 +6,18 @@ from collections.abc import Iterator
 
 import pytest
 
-from freehold.catalog.crd import build_crd
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold_devstack.cluster.controlplane import ControlPlane
-from tests.harness.processes.chart import NAMESPACE
-from tests.harness.processes.helm_release import FIRST_REVISION, USER_CA, WITH_CRDS, WITHOUT_CRDS, Release
+from tests.harness.chart.manifests import of_kind
+from tests.harness.processes.chart import ALL_KINDS, NAMESPACE
+from tests.harness.processes.helm_release import (
+    FIRST_REVISION,
+    USER_CA,
+    WITH_CRDS,
+    WITHOUT_CRDS,
+    Release,
+    render_manifests,
+)
 
 PROVIDED_CERTIFICATE_VALUES = (
     *("certificates.mode=provided", "certificates.secretName=freehold-webhook"),
@@ -27,8 +34,9 @@ def install(control_plane: ControlPlane, *values: str) -> Release:
     control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})
     installed = Release(control_plane, values=(WITHOUT_CRDS, *values))
     installed.install(WITH_CRDS)
-    for kind in CUSTOM_KINDS.values():
-        control_plane.api.create(build_crd(kind.resource))
+    for each in of_kind(render_manifests(WITH_CRDS, ALL_KINDS), "CustomResourceDefinition"):
+        if each["spec"]["names"]["kind"] in CUSTOM_KINDS:
+            control_plane.api.create(each)
     control_plane.wait_for_crds()
     return installed
 

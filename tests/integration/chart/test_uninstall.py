@@ -8,6 +8,7 @@ from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY
 from tests.harness.processes.helm_release import WITH_CRDS, Release
 
 API = "snowflake.freehold.dev/v1alpha1"
+ONLY_DATABASES = (WITH_CRDS, "enabledKinds={Database}")
 
 
 def database(name: str) -> dict[str, object]:
@@ -17,7 +18,7 @@ def database(name: str) -> dict[str, object]:
 
 def test_crds_and_resources_survive_uninstall(release: Release) -> None:
     api, path = release.api(), f"/apis/{API}/namespaces/default/databases/kept"
-    release.install(WITH_CRDS)
+    release.install(*ONLY_DATABASES)
     before = api.create(database("kept"))["metadata"]
     release.uninstall()
     try:
@@ -26,9 +27,10 @@ def test_crds_and_resources_survive_uninstall(release: Release) -> None:
         assert not api.items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
         assert not api.items("/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies")
     finally:
-        release.install(WITH_CRDS)
+        release.install(*ONLY_DATABASES)
     assert api.request("GET", path).json()["metadata"]["uid"] == before["uid"]
     api.delete(path)
+    release.install()
 
 
 def test_uninstall_removes_strict_admission(release: Release) -> None:

@@ -75,7 +75,7 @@ def _is_ready(resource: dict[str, Any]) -> bool:
     return {"Ready", "Synced"} <= {each["type"] for each in current if each["status"] == "True"}
 
 
-@pytest.fixture(scope="module", params=[Flux, ArgoCD, KubectlForce])
+@pytest.fixture(scope="module", params=[Flux, ArgoCD, pytest.param(KubectlForce, marks=pytest.mark.exhaustive)])
 def team(
     request: pytest.FixtureRequest,
     control_plane: ControlPlane,

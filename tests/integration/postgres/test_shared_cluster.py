@@ -19,12 +19,20 @@ from freehold_controllers.postgres.schedule import RETRY_INTERVAL
 from tests.harness.fakes.cnpg.real_server import RealPrimary, run_primary
 from tests.harness.fakes.cnpg.world import CLUSTER, NAMESPACE, PostgresWorld
 from tests.harness.polling import until
-from tests.harness.processes.postgres import SUCCESS
+from tests.harness.processes.postgres import NEWEST, OLDEST, SUCCESS
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
 
 DENIED = "42501"
 RETRY_SECONDS = 15
 """Enough for one retry. A change of memberships alone is not reported in the status of the Cluster."""
+
+
+@pytest.fixture(
+    scope="module", params=[pytest.param(OLDEST, marks=pytest.mark.exhaustive), NEWEST], ids="postgres{}".format
+)
+def major(request: pytest.FixtureRequest) -> int:
+    """The oldest and the newest supported major version. These tests are too costly to run both in CI."""
+    return int(request.param)
 
 
 @pytest.fixture(scope="module")

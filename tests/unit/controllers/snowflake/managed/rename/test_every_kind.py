@@ -247,7 +247,10 @@ async def test_quoted_owner_is_recognized_after_a_lost_response(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("quoted", [False, True], ids=["printed bare", "printed in quotes"])
+@pytest.mark.parametrize(
+    "quoted",
+    [pytest.param(False, id="printed bare", marks=pytest.mark.exhaustive), pytest.param(True, id="printed in quotes")],
+)
 async def test_lifecycle_with_names_that_need_quotes(estate: Estate, quoted: bool) -> None:
     if quoted:
         estate.rewrite_rows = with_quoted_names

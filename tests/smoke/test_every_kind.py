@@ -67,8 +67,8 @@ _EDITS = {
     # A share can have only one privilege on a database.
     "GrantPrivilegesToShare": _Edit({"deletionPolicy": "Delete"}, "GRANT USAGE ON DATABASE .* TO SHARE", writes=False),
     "RoleAccess": _Edit(
-        {"warehouses": [{"name": "LOADING", "level": "Operate"}]},
-        'GRANT OPERATE ON WAREHOUSE "LOADING"',
+        {"members": {"roles": ["DATA_STEWARD"]}},
+        'GRANT ROLE "ANALYST" TO ROLE "DATA_STEWARD"',
         ("GRANT (.*) TO ", r"REVOKE \1 FROM "),
     ),
     "ResourceMonitor": _Edit({"creditQuota": 600}, "ALTER RESOURCE MONITOR .* CREDIT_QUOTA = 600", ("600", "700")),

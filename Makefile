@@ -51,7 +51,7 @@ ifdef KIND
 	$(PYTEST) --kind '$(KIND)' -m 'not ($(CLUSTER))' -n auto --maxprocesses 8
 else
 	@$(BIN)/python -m freehold_devstack.build.conda install kubernetes
-	$(PYTEST) --ignore tests/integration --ignore tests/e2e -m 'not slow' -n auto --maxprocesses 8
+	$(PYTEST) -m 'not slow' -n auto --maxprocesses 8
 endif
 
 # These tests often wait for servers, so use more workers than the two cores that the documented times assume.

@@ -21,8 +21,8 @@ pytest_plugins = ("pytester", "tests.harness.plugins.cost", "tests.harness.plugi
 hypothesis.settings.register_profile("freehold", deadline=None)
 hypothesis.settings.load_profile("freehold")
 
-# With the default of 700 allocations, garbage collection takes a tenth of the CPU time. A full one takes seconds.
-gc.set_threshold(50_000, 10, 100)
+# With the default of 700 allocations, garbage collection takes a tenth of the CPU time.
+gc.set_threshold(50_000)
 
 # Tests that use Snowflake's driver directly import numpy, whose idle threads cost CPU time.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")

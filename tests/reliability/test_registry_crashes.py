@@ -84,7 +84,6 @@ OPERATIONS: dict[Callable[[], Awaitable[Cluster]], tuple[list[str], list[str]]] 
 """The marked objects after each operation, and the statements that it sends for them."""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("operation", OPERATIONS)
 async def test_crash_after_each_write_ends_with_one_marker_for_each_owned_object(
     operation: Callable[[], Awaitable[Cluster]],

@@ -27,7 +27,7 @@ def control_plane(emulator: EmulatorProcess, tmp_path_factory: pytest.TempPathFa
             started,
             tmp_path_factory.mktemp("freehold"),
             *options,
-            controller_options=("--field-exports", "--sql-statements", "--resync-interval=2"),
+            controller_options=("--field-exports", "--sql-statements", "--resync-interval=6"),
             programs=BIN,
         ):
             yield started

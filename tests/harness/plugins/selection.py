@@ -13,11 +13,25 @@ import pytest
 
 from freehold.catalog.registry import RESOURCES
 from freehold.snowflake.kinds.registry import KINDS
+from tests.harness.paths import ROOT
 from tests.harness.plugins.representative_kinds import REPRESENTATIVE_KINDS
 
 _ALL_KINDS = frozenset(each.kind for each in RESOURCES)
 
 _IMPLY_SLOW = frozenset({"matrix", "exhaustive", "crash", "go", "root"})
+
+_SLOW_FOLDERS = tuple(
+    ROOT / "tests" / each
+    for each in (
+        "devstack/snowflake/auth",
+        "devstack/snowflake/server",
+        "e2e",
+        "integration",
+        "reliability",
+        "unit/chart",
+    )
+)
+"""Folders whose tests start servers or programs, or explore many runs. All their tests are slow."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -31,13 +45,21 @@ def pytest_configure(config: pytest.Config) -> None:
         raise pytest.UsageError(f"KIND {kind!r} is unknown; use one of {', '.join(suggestions)}")
 
 
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Skip the import of folders that have no selected test. None leaves the decision to pytest."""
+    if config.getoption("markexpr") == "not slow" and collection_path in _SLOW_FOLDERS:
+        return True
+    return None
+
+
 @pytest.hookimpl(tryfirst=True)  # before `-m` is applied
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Add the markers `slow` and `exhaustive`, and apply `--kind`."""
+    prefixes = tuple(f"{each}/" for each in _SLOW_FOLDERS)
     matrices: dict[str, list[pytest.Item]] = {}
     for item in items:
         markers = {each.name for each in item.iter_markers()}
-        if markers & _IMPLY_SLOW:
+        if markers & _IMPLY_SLOW or str(item.path).startswith(prefixes):
             item.add_marker("slow")
         if "matrix" in markers:
             matrices.setdefault(item.nodeid.partition("[")[0], []).append(item)

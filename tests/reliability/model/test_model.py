@@ -19,13 +19,11 @@ def virtual_clock() -> None:
     """Keep real time in this file, because the driver works in its own threads."""
 
 
-@pytest.mark.slow
 def test_only_owned_objects_change_and_state_converges() -> None:
     with virtual_time():
         run_machine(ReconcilerMachine, OBJECT_RUNS)
 
 
-@pytest.mark.slow
 def test_invariants_hold_through_real_driver(tmp_path: Path) -> None:
     emulator = EmulatorProcess(tmp_path, ACCOUNT)
 

@@ -75,7 +75,6 @@ def test_update_that_arrives_after_the_next_edit_is_corrected_unless_its_field_w
     run_scenario(ReconcilerMachine(), [begin(kind), late, step("reconcile_all"), following])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_passing_scenario_violates_invariant_with_mutant(mutant: str) -> None:
     run_scenario(ReconcilerMachine(), SCENARIOS[mutant])

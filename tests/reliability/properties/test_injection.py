@@ -41,7 +41,6 @@ def test_hostile_strings_do_not_change_statement_structure(kind: Kind) -> None:
     assert min(checker.pairs, checker.cases) >= PAIRS, f"too few valid specs with strings were generated: {checker}"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
 def test_generator_sets_fields_of_every_kind(kind: Kind) -> None:
     drafts = _drafts(kind.name)
@@ -52,7 +51,6 @@ def test_generator_sets_fields_of_every_kind(kind: Kind) -> None:
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
-@pytest.mark.slow
 def test_nul_is_rejected_in_every_name_and_string(kind: Kind) -> None:
     for draft in _drafts(kind.name):
         for benign in (each for each in draft.strings if each in repr(draft.tree)):

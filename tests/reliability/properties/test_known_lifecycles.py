@@ -76,7 +76,6 @@ CHANGES = [
 ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "before", "after"), CHANGES, ids=str)
 async def test_update_from_one_spec_to_another_converges(
     env: PropertyEnvironment, kind: str, before: SpecTree, after: SpecTree

@@ -45,7 +45,6 @@ async def test_api_integration_is_imported_with_its_oauth_client(env: PropertyEn
     await assert_adopted_unchanged(env, [imported])
 
 
-@pytest.mark.slow
 async def test_whole_account_is_adopted_unchanged_by_a_new_cluster(env: PropertyEnvironment) -> None:
     env.reset()
     cluster = PropertyEnvironment()

@@ -42,6 +42,7 @@ NONE: dict[str, Any] = {"access": []}
 BY_LABEL = {"access": [{"namespaceSelector": {"matchLabels": {"team": "sales"}}, "verbs": ["grantOn"]}]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("database", "schema", "table", "allowed"),
     [

@@ -76,6 +76,7 @@ async def test_own_object_is_observed_only_if_the_container_would_refuse(account
 ALL_TABLES = grant("SELECT", onSchemaObject={"all": {"objectTypePlural": "TABLES", "inSchema": "D.MARTS"}})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("removed", [SELECT, ALL_TABLES], ids=["single", "all"])
 @pytest.mark.parametrize("edit", [{}, {"paused": True}], ids=["denied", "paused"])
 async def test_grant_on_all_tables_keeps_no_later_grant_after_consent_is_withdrawn(

@@ -93,6 +93,7 @@ async def test_match_of_another_namespace_is_skipped_until_its_owner_consents(ac
     assert granted(account) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("then", ["nothing", "resync", "edit", "rename"])
 @pytest.mark.parametrize("pattern_first", [False, True])
 async def test_removal_spares_manual_grants_in_a_skipped_schema(
@@ -236,6 +237,7 @@ async def test_undeclared_revoke_with_another_role_spares_the_role_of_the_provid
     assert [row["grantee_name"] for row in account.sql("SHOW GRANTS OF ROLE SALES_NEW")] == ["R"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("adopts_later", [False, True])
 @pytest.mark.parametrize("pattern", ["SALES.*R*", "SALES.*"])
 @pytest.mark.parametrize("consents", [False, True])

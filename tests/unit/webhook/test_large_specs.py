@@ -109,6 +109,7 @@ def test_number_of_unknown_annotations_does_not_increase_the_work() -> None:
     assert len(list(annotation_warnings(KINDS["View"].resource.path, resource))) == 10
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("by_reference", [False, True])
 async def test_spec_that_names_too_many_objects_is_denied(by_reference: bool) -> None:
     """Each object costs a read of its claim."""

@@ -67,6 +67,7 @@ def test_tag_value_has_at_most_256_characters(runner: CaseRunner) -> None:
     assert "at most 256 characters" in _error_message(runner, f"CREATE TAG t ALLOWED_VALUES '{'x' * 257}'")
 
 
+@pytest.mark.slow
 def test_tag_has_at_most_5000_allowed_values(runner: CaseRunner) -> None:
     values = ", ".join(f"'{number}'" for number in range(5000))
     _run(runner, f"CREATE TAG t ALLOWED_VALUES {values}")

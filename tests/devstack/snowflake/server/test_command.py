@@ -65,7 +65,6 @@ def readme_blocks(language: str) -> list[str]:
     return re.findall(rf"```{language}\n(.*?)```", section, re.DOTALL)
 
 
-@pytest.mark.slow
 async def test_readme_examples_work_as_printed(tmp_path: Path) -> None:
     [seed, issuer], [client, admin, _], [message, admin_output], [transcript] = map(
         readme_blocks, ("yaml", "python", "text", "console")
@@ -81,7 +80,6 @@ async def test_readme_examples_work_as_printed(tmp_path: Path) -> None:
         assert await run_command(tmp_path, sys.executable, "admin.py") == (0, admin_output)
 
 
-@pytest.mark.slow
 async def test_custom_certificate_is_served(tmp_path: Path, connect: Connect) -> None:
     custom = issue(tmp_path / "given", ["127.0.0.1"])
     (tmp_path / "seed.yaml").write_text(SEED)
@@ -97,7 +95,6 @@ async def test_custom_certificate_is_served(tmp_path: Path, connect: Connect) ->
     assert not (tmp_path / "tls").exists()
 
 
-@pytest.mark.slow
 async def test_unknown_option_prints_usage(tmp_path: Path) -> None:
     code, printed = await run_command(tmp_path, str(COMMAND), "snowflake", "--nope")
     assert (code, "Usage: devstack snowflake" in printed) == (2, True)
@@ -153,7 +150,6 @@ def assert_rejected(folder: Path, option: str, message: str) -> None:
     assert re.sub(r"\s", "", message) in re.sub(r"[\s│]", "", result.output)
 
 
-@pytest.mark.slow
 async def test_control_client_administers_the_emulator(tmp_path: Path) -> None:
     ready = tmp_path / "ready.json"
     async with run_emulator(tmp_path, f"--ready-file={ready}"):
@@ -181,7 +177,6 @@ def exercise_control_client(control: ControlClient) -> None:
     control.clear_faults()
 
 
-@pytest.mark.slow
 async def test_sql_command_runs_statement_in_demo_account(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     instance = SimpleNamespace(name="demo", state=SimpleNamespace(directory=tmp_path), enter_network=nullcontext)
     monkeypatch.setattr(cli, "select_instance", lambda _name: instance)

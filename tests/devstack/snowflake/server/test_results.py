@@ -16,7 +16,6 @@ from tests.devstack.snowflake.helpers import Connect, fetch_rows, http_client, l
 EAST = timezone(timedelta(hours=5, minutes=30))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("expression", "value"),
     [
@@ -70,7 +69,6 @@ async def test_semi_structured_cell_arrives_as_json(
     assert json.loads(cell) == value
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("expression", "number"),
     [

@@ -28,6 +28,7 @@ def single_token(sql: str) -> Token:
     return token
 
 
+@pytest.mark.slow
 @given(TEXT)
 def test_quoted_string_round_trips(text: str) -> None:
     token = single_token("'" + text.replace("\\", "\\\\").replace("'", "''") + "'")

@@ -6,8 +6,6 @@ import json
 import sys
 from operator import methodcaller as step
 
-import pytest
-
 from tests.reliability.model.estate.machine import SETTLE, EstateMachine
 from tests.reliability.model.estate.manifests import TOPICS
 from tests.reliability.model.estate.observer import SITUATIONS
@@ -17,7 +15,6 @@ RUNS_FOR_ALL_SITUATIONS = 1000
 """With fewer runs, a rare situation may be missed by chance."""
 
 
-@pytest.mark.slow
 def test_commits_lose_no_data_and_leave_no_access() -> None:
     reached = EstateMachine.reached
     reached.clear()
@@ -27,7 +24,6 @@ def test_commits_lose_no_data_and_leave_no_access() -> None:
         assert [each for each in SITUATIONS if not reached[each]] == []
 
 
-@pytest.mark.slow
 def test_new_resource_waits_for_a_released_claim_that_is_two_renames_behind() -> None:
     options = {"by_name": True, "webhook": False, "baseline": None, "first": [("table", ("SELECT",))]}
     steps = [
@@ -39,7 +35,6 @@ def test_new_resource_waits_for_a_released_claim_that_is_two_renames_behind() ->
     run_scenario(EstateMachine(), steps)
 
 
-@pytest.mark.slow
 def test_attempt_under_a_reverted_name_does_not_replace_the_proof_of_ownership() -> None:
     options = {"by_name": True, "webhook": False, "baseline": None, "first": [("neighbor's table", ("SELECT",))] * 2}
     late = (-1, "timeout, late delivery", "drops its table")
@@ -51,7 +46,6 @@ def test_attempt_under_a_reverted_name_does_not_replace_the_proof_of_ownership()
     run_scenario(EstateMachine(), steps)
 
 
-@pytest.mark.slow
 def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
     options = {"by_name": True, "webhook": True, "baseline": None, "first": [("all in database", ("SELECT", "INSERT"))]}
     steps = [
@@ -62,7 +56,6 @@ def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
     run_scenario(EstateMachine(), steps)
 
 
-@pytest.mark.slow
 def test_single_grant_does_not_take_over_a_baseline_that_has_yet_to_follow_a_rename() -> None:
     first = [("all in database", ("SELECT",)), ("neighbor's table", ("SELECT", "INSERT"))]
     options = {"by_name": False, "webhook": True, "baseline": "grants on its table", "first": first}
@@ -73,7 +66,6 @@ def test_single_grant_does_not_take_over_a_baseline_that_has_yet_to_follow_a_ren
     run_scenario(EstateMachine(), steps)
 
 
-@pytest.mark.slow
 def test_grant_that_is_copied_after_the_future_grant_was_revoked_stays_in_the_baseline() -> None:
     first = [("all and future", ("SELECT", "INSERT"))]
     options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
@@ -100,7 +92,6 @@ def test_table_that_is_replaced_after_the_last_check_is_a_known_limit() -> None:
     run_scenario(EstateMachine(), steps)
 
 
-@pytest.mark.slow
 def test_grant_is_revoked_although_a_resource_with_a_terminating_role_declares_it() -> None:
     first = [("all and future", ("SELECT", "INSERT")), *[("all and future", ("SELECT",))] * 2]
     options = {"by_name": False, "webhook": False, "baseline": None, "first": first}
@@ -111,7 +102,6 @@ def test_grant_is_revoked_although_a_resource_with_a_terminating_role_declares_i
     run_scenario(EstateMachine(), steps)
 
 
-@pytest.mark.slow
 def test_removed_entry_does_not_revoke_a_future_grant_that_a_new_resource_is_applying() -> None:
     first = [("future", ("SELECT",)), ("all and future", ("SELECT",)), ("all in schema", ("INSERT",))]
     options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
@@ -125,7 +115,6 @@ def test_removed_entry_does_not_revoke_a_future_grant_that_a_new_resource_is_app
     run_scenario(EstateMachine(), steps)
 
 
-@pytest.mark.slow
 def test_grant_on_a_table_that_was_recreated_under_an_entry_needs_no_adoption() -> None:
     first = [("all and future", ("SELECT", "INSERT"))]
     options = {"by_name": True, "webhook": False, "baseline": "grants on our table", "first": first}
@@ -137,7 +126,6 @@ def test_grant_on_a_table_that_was_recreated_under_an_entry_needs_no_adoption() 
     run_scenario(EstateMachine(), steps)
 
 
-@pytest.mark.slow
 def test_privilege_that_moves_to_an_entry_without_a_claim_is_not_revoked() -> None:
     first = [("all and future", ("SELECT", "INSERT"))]
     options = {"by_name": True, "webhook": False, "baseline": None, "first": first}
@@ -148,7 +136,6 @@ def test_privilege_that_moves_to_an_entry_without_a_claim_is_not_revoked() -> No
     run_scenario(EstateMachine(), steps)
 
 
-@pytest.mark.slow
 def test_grant_is_revoked_although_a_resource_that_is_bound_to_another_table_declares_it() -> None:
     first = [("all and future", ("SELECT", "INSERT")), ("neighbor's table", ("INSERT",))]
     options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}

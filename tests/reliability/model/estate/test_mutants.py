@@ -78,7 +78,6 @@ SCENARIOS: Mapping[str, tuple[str, Sequence[Step]]] = {
 """For each mutant, a part of the violation's message and the steps."""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_passing_scenario_violates_invariant_with_mutant(mutant: str) -> None:
     message, steps = SCENARIOS[mutant]

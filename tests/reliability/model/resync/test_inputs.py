@@ -177,7 +177,6 @@ async def start_settled(controller: Controller, keys: Iterable[Key] = SPECS) -> 
     assert await controller.resync() == set()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", CHANGES)
 async def test_changed_input_causes_a_reconcile(name: str) -> None:
     rig, (key, change) = await create_estate(), CHANGES[name]
@@ -338,7 +337,6 @@ async def test_cut_column_listing_is_reported_once_and_tables_are_read_in_every_
     assert message.startswith('SHOW COLUMNS IN SCHEMA "D"."S" reached its limit of 10,000 rows.')
 
 
-@pytest.mark.slow
 async def test_statements_of_a_resync_do_not_grow_with_a_scope() -> None:
     rig, keys, counts = await create_estate(), list(SPECS), []
     for numbers in (range(3), range(3, 12)):
@@ -385,7 +383,6 @@ def altered(value: object) -> object:
     return value + timedelta(seconds=1) if isinstance(value, datetime) else f"{value}x"
 
 
-@pytest.mark.slow
 async def test_every_column_of_every_sample_causes_a_reconcile_or_is_never_read() -> None:
     setup = ["CREATE ROLE R", "GRANT ROLE ACCOUNTADMIN TO ROLE R", "CREATE WAREHOUSE W", *GATEWAY_INTEGRATION]
     rig = ReconcilerRig([*setup, *create_sample_roles()], *sample_accounts())

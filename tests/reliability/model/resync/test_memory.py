@@ -4,14 +4,11 @@ from __future__ import annotations
 
 import gc
 
-import pytest
-
 from freehold.kube.objects import Key
 from tests.reliability.model.resync.controller import started
 from tests.reliability.model.resync.test_inputs import SPECS, create_estate, start_settled
 
 
-@pytest.mark.slow
 async def test_losing_and_gaining_shards_leaves_no_state() -> None:
     rig, counts = await create_estate(), []
     async with started(rig) as controller:

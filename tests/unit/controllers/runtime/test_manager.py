@@ -272,6 +272,7 @@ async def test_list_pauses_after_first_page_only_without_other_replicas(
         second.stop()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("threshold", "message"),
     [

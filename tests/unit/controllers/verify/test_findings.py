@@ -63,6 +63,7 @@ def failure(report: Report) -> tuple[str, str]:
     return list(result.steps)[-1], result.detail
 
 
+@pytest.mark.slow
 async def test_created_on_that_changes_with_alter_fails_the_kind_and_the_assumption() -> None:
     def renew(sent: list[str], row: Row) -> Row:
         altered = any(each.startswith("ALTER TABLE") and f'"{row.get("name")}"' in each for each in sent)
@@ -90,6 +91,7 @@ async def test_created_on_that_survives_a_replacement_fails_the_run_although_the
     assert not report.passed
 
 
+@pytest.mark.slow
 async def test_packages_in_an_unknown_property_do_not_converge() -> None:
     def move(_sent: list[str], row: Row) -> Row:
         return {**row, "property": "wheels"} if row.get("property") == "artifact_repository_packages" else row
@@ -99,11 +101,13 @@ async def test_packages_in_an_unknown_property_do_not_converge() -> None:
     assert any(each.answer.startswith("wheels") for each in report.probes)
 
 
+@pytest.mark.slow
 async def test_field_without_a_column_cannot_be_observed() -> None:
     report = await verify("Sequence", lambda _sent, row: {key: row[key] for key in row if key != "interval"})
     assert failure(report) == ("idle", "cannot observe increment")
 
 
+@pytest.mark.slow
 async def test_feature_that_the_edition_lacks_is_skipped() -> None:
     role = ["CREATE ROLE R", "GRANT CREATE DATABASE, CREATE WAREHOUSE, CREATE ROLE, MANAGE GRANTS ON ACCOUNT TO ROLE R"]
     report = await verify("MaskingPolicyApplication", edition="STANDARD", statements=role)
@@ -111,6 +115,7 @@ async def test_feature_that_the_edition_lacks_is_skipped() -> None:
     assert report.passed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "outcome"), [("ExternalAccessIntegration", "skipped"), ("ProcedurePython", "ok")])
 async def test_trial_account_passes_without_external_access(
     monkeypatch: pytest.MonkeyPatch, kind: str, outcome: str

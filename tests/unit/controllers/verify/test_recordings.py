@@ -25,6 +25,7 @@ RECORDINGS = sorted((ROOT / "tests/recordings").glob("*.jsonl"))
 EMULATED = ROOT / "tests/recordings/emulator.jsonl"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", RECORDINGS, ids=lambda each: each.stem)
 async def test_reconciler_reaches_the_recorded_results(path: Path) -> None:
     recording = Recording.read(path)
@@ -37,6 +38,7 @@ async def test_emulator_gives_the_recorded_answers(path: Path) -> None:
     assert await Recording.read(path).emulator_differences() == [], "see tests/recordings/README.md"
 
 
+@pytest.mark.slow
 async def test_both_replays_notice_a_renamed_column(tmp_path: Path) -> None:
     (path := tmp_path / "changed.jsonl").write_text(EMULATED.read_text().replace('"interval"', '"step"'))
     recording = Recording.read(path)

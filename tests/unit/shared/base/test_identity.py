@@ -69,11 +69,13 @@ def test_split_inverts_qualified(parts: list[str]) -> None:
     assert split(qualified(parts)) == tuple(parts)
 
 
+@pytest.mark.slow
 @given(IDENTITIES)
 def test_identity_round_trips_through_fqn(identity: Identity) -> None:
     assert Identity.parse(identity.account, identity.namespace_class, identity.fqn) == identity
 
 
+@pytest.mark.slow
 @given(IDENTITIES, IDENTITIES)
 def test_hashes_are_equal_exactly_when_identities_are(one: Identity, other: Identity) -> None:
     assert (one.hash == other.hash) is (one == other)

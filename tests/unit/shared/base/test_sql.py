@@ -14,6 +14,7 @@ from freehold.base.identifiers import split
 names = st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\0"), min_size=1, max_size=255)
 
 
+@pytest.mark.slow
 @given(st.lists(names, min_size=1, max_size=3))
 def test_identifiers_round_trip(parts: list[str]) -> None:
     assert split(sql.identifier(*parts).text) == tuple(parts)
@@ -72,6 +73,7 @@ def test_message_is_unchanged_if_statement_has_no_secret() -> None:
     assert sql.literal(SECRET).redact(f"unexpected '{SECRET}'") == f"unexpected '{SECRET}'"
 
 
+@pytest.mark.slow
 @given(st.text("abcdef0123456789", min_size=4, max_size=40), st.data())
 def test_secret_fragment_of_four_or_more_characters_is_redacted(secret: str, data: st.DataObject) -> None:
     begin = data.draw(st.integers(0, len(secret) - 4))

@@ -70,6 +70,7 @@ async def test_script_suffices_from_first_create_to_last_drop(absence: AbsencePr
     assert not rig.claims
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("absence", AbsenceProof)
 async def test_each_absence_option_has_documented_limitations(absence: AbsenceProof) -> None:
     rig = account(absence)

@@ -165,6 +165,7 @@ def test_hostile_names_stay_in_the_folder_and_keep_their_value() -> None:
 _TEXT = st.lists(st.sampled_from([*" \n\t\r#:-'\"\\,[{a_0\x85\u2028\x1b", "on", "word " * 20]), max_size=6).map("".join)
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(
     st.recursive(_TEXT | st.integers(), lambda each: st.lists(each) | st.dictionaries(_TEXT, each), max_leaves=8), _TEXT

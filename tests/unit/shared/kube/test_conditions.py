@@ -49,6 +49,7 @@ def test_has_condition_matches_truncated_message(text: str) -> None:
     assert not has_condition(resource, text + "y", reason="Error")
 
 
+@pytest.mark.slow
 @given(st.text(max_size=2000), st.integers(512, 1024))
 def test_truncated_string_fits_byte_limit(text: str, limit: int) -> None:
     assert len(truncate_middle(text, limit).encode()) <= limit

@@ -266,6 +266,7 @@ async def test_single_object_is_watched_by_field_selector(kube: KubeClient, scri
     assert {each.path for each in script.requests} == {"/api/v1/namespaces/n/secrets"}
 
 
+@pytest.mark.slow
 async def test_throttled_startup_limits_concurrency_and_syncs_all_types(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

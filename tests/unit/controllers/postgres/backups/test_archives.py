@@ -62,6 +62,7 @@ NEW_ARCHIVES: Mapping[str, Callable[[PostgresWorld], Awaitable[None]]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", NEW_ARCHIVES)
 async def test_change_starts_new_archive_with_base_backup(full_cluster: PostgresWorld, change: str) -> None:
     world, before, start = full_cluster, _archive(full_cluster), f"{full_cluster.api.clock:%FT%TZ}"

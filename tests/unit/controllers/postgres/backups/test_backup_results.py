@@ -46,6 +46,7 @@ async def test_first_backup_waits_until_running_instances_have_the_plugin(runnin
     assert _backups(running, "plugin") == ["completed"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("method", "field"), [("plugin", "objectStore"), ("volumeSnapshot", "volumeSnapshot")])
 async def test_failed_backup_is_reported_and_retried(full_cluster: PostgresWorld, method: str, field: str) -> None:
     world = full_cluster

@@ -83,7 +83,7 @@ def _final_state(world: PostgresWorld) -> object:
 
 
 @pytest.mark.smoke
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", ["crash after", pytest.param("conflict", marks=pytest.mark.slow)])
 @pytest.mark.parametrize("scenario", SCENARIOS)
 async def test_fault_at_any_write_does_not_change_final_state(scenario: str, fault: str) -> None:
     baseline = await _start_scenario(scenario)

@@ -84,10 +84,9 @@ async def _run_scenario(scenario: Scenario, crash_at: int | None) -> tuple[int, 
     "scenario",
     [
         created,
-        deleted,
         *(
             pytest.param(each, marks=pytest.mark.slow)
-            for each in (adopted, changed, unlisted, retained, transferred, restored)
+            for each in (adopted, changed, unlisted, deleted, retained, transferred, restored)
         ),
     ],
 )

@@ -98,6 +98,7 @@ def test_spare_workers_are_limited_to_tenants_without_workers() -> None:
     assert take_all(queue) == [key("d")]
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.sampled_from(["add", "take", "back"]), st.sampled_from(GROUPS), st.integers(0, 9))))
 def test_groups_respect_limits_and_no_eligible_key_waits(steps: list[tuple[str, str, int]]) -> None:
     queue = FairQueue(WorkerLimits(reserved=2, pool=4, max_per_group=5))

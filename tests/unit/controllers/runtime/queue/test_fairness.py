@@ -71,6 +71,7 @@ def controller() -> Iterator[SimulatedController]:
         yield SimulatedController(runner)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tenant", "priority"),
     [("other", Priority.CHANGE), ("busy", Priority.CHANGE), ("other", Priority.CREATION)],
@@ -94,6 +95,7 @@ def test_5000_deletions_do_not_delay_other_tenants(controller: SimulatedControll
         assert controller.add("other", priority) <= controller.run(1.0)
 
 
+@pytest.mark.slow
 def test_tenants_get_equal_throughput_regardless_of_backlog(controller: SimulatedController) -> None:
     controller.add("large", Priority.CREATION, 5_000)
     controller.run(10)
@@ -104,6 +106,7 @@ def test_tenants_get_equal_throughput_regardless_of_backlog(controller: Simulate
     assert done.total() * STATEMENTS > 0.9 * 30 * RATE_LIMIT.rate
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("priority", [Priority.DELETION, Priority.RETRY, Priority.RESYNC])
 def test_no_priority_starves_behind_5000_creates(controller: SimulatedController, priority: Priority) -> None:
     controller.add("busy", Priority.CREATION, 5_000)

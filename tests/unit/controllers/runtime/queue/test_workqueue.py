@@ -416,6 +416,7 @@ STEPS = st.lists(
 )
 
 
+@pytest.mark.slow
 @given(STEPS)
 async def test_key_is_never_processed_concurrently_or_lost(
     steps: list[tuple[str, Key, Priority]],

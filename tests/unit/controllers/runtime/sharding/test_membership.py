@@ -52,6 +52,7 @@ def owns_all_shards(replica: SimulatedReplica) -> bool:
     return len(replica.membership.shards.open) == SHARD_COUNT
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [1, 3, 10])
 def test_fresh_replicas_start_without_waiting_and_keep_their_shards(simulation: ShardingSimulation, count: int) -> None:
     simulation.start_balanced(count)
@@ -138,6 +139,7 @@ def test_slow_replica_keeps_working_despite_write_conflicts(simulation: Sharding
     assert (slow.aborted, simulation.is_balanced()) == ([], True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "delays",
     [

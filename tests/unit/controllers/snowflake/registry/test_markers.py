@@ -66,6 +66,7 @@ async def test_each_operation_stays_within_its_statement_budget() -> None:
     assert await cost(cluster, "w") == (["CREATE VIEW", "ALTER VIEW"], 1)
 
 
+@pytest.mark.slow
 async def test_resources_share_one_paged_listing_beyond_ten_thousand_markers(cluster: Cluster) -> None:
     other = cluster.other()
     filler: list[Row] = [{"name": marker_name(digest(str(each))), "comment": ""} for each in range(12_000)]

@@ -130,6 +130,7 @@ async def test_fence_alone_stops_every_write_of_the_old_cluster(old: Cluster) ->
     assert (await old.settle(), old.keys) == ([], [])
 
 
+@pytest.mark.slow
 async def test_plan_and_read_only_mode_show_the_fence(old: Cluster) -> None:
     new = old.other()
     await new.take_over(old)

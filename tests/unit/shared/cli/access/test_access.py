@@ -26,6 +26,7 @@ def names(principals: list[dict[str, Any]]) -> set[str]:
     return {each["name"] for each in principals}
 
 
+@pytest.mark.slow
 def test_each_grant_names_the_resource_that_gives_it() -> None:
     estate = granted_account()
     grant = {"accountRole": "TEAM", **ADOPT}
@@ -60,6 +61,7 @@ def test_privilege_without_the_containers_is_unusable() -> None:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("statements", "table", "readers", "blocked"),
     [

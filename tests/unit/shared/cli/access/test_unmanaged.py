@@ -24,6 +24,7 @@ def report(estate: Estate, *options: str) -> tuple[set[str], set[str]]:
     )
 
 
+@pytest.mark.slow
 def test_claimed_and_built_in_objects_and_grants_are_left_out() -> None:
     estate = granted_account("GRANT CREATE ROLE ON ACCOUNT TO ROLE R", "GRANT SELECT ON TABLE D.S.T1 TO USER JOE")
     before = report(estate)

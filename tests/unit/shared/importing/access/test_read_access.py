@@ -179,6 +179,7 @@ async def test_grant_that_no_kind_manages_is_a_failure() -> None:
     ]
 
 
+@pytest.mark.slow
 async def test_each_role_takes_three_statements() -> None:
     counts = []
     for estate in (granted_account(), granted_account("CREATE ROLE NEW", "GRANT ROLE NEW TO USER JOE")):

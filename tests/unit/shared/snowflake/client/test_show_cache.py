@@ -190,6 +190,7 @@ async def test_read_is_canceled_only_with_its_last_waiter(account: Account, cach
     assert account.aborted == 1
 
 
+@pytest.mark.slow
 async def test_failure_without_waiters_is_not_logged() -> None:
     async def read(*_: object) -> Sequence[Row]:
         try:

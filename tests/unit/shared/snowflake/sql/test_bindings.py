@@ -126,6 +126,7 @@ def test_bulk_grants_distinguish_iceberg_tables_from_tables() -> None:
     assert future_in("ICEBERG TABLES", SCHEMA) != future_in("TABLES", SCHEMA)
 
 
+@pytest.mark.slow
 @given(GRANTS, GRANTS)
 def test_different_grants_are_different_bindings(
     one: tuple[str, BindingPart, BindingPart], other: tuple[str, BindingPart, BindingPart]

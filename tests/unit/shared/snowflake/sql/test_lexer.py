@@ -165,6 +165,7 @@ def test_accepted_expression_does_not_affect_following_clause(text: str) -> None
     assert [each.text for each in combined] == [each.text for each in own] + ["COMMENT", "=", "'c'"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("piece", "end"), [("(", ""), ("'", "'"), ("$", ""), ("/*", ""), ("CASE ", ""), ("a-", "")])
 async def test_long_inputs_are_rejected_with_linear_work(piece: str, end: str) -> None:
     """`tests/unit/test_patterns.py` covers the work inside regular expressions."""

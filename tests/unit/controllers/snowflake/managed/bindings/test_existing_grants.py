@@ -55,6 +55,7 @@ async def test_adopted_grant_is_revoked_on_deletion(tenant: MemoryTenant) -> Non
     assert "LEAD" not in grantees(tenant)
 
 
+@pytest.mark.slow
 async def test_each_privilege_is_granted_and_revoked_separately(tenant: MemoryTenant) -> None:
     await create_schema(tenant)
     tenant.sql(f"GRANT MODIFY ON SCHEMA {SCHEMA} TO ROLE READER")
@@ -72,6 +73,7 @@ async def test_each_privilege_is_granted_and_revoked_separately(tenant: MemoryTe
     assert schema_privileges(tenant) == {"MODIFY"}
 
 
+@pytest.mark.slow
 async def test_conflicting_privilege_does_not_block_others(tenant: MemoryTenant) -> None:
     await create_schema(tenant)
     tenant.sql(f"GRANT MONITOR ON SCHEMA {SCHEMA} TO ROLE READER")

@@ -166,6 +166,7 @@ async def test_ownership_of_all_tables_transfers_only_own_tables(rig: Reconciler
     assert rig.sync_error(key).startswith('ResourceAlreadyExists: grant OWNERSHIP ON TABLE "D"."S"."B"')
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", list(itertools.permutations(range(3))), ids=str)
 async def test_grantee_object_and_grant_can_be_deleted_in_any_order(rig: ReconcilerRig, order: tuple[int, ...]) -> None:
     on = {"all": {**TABLES, "objectTypePlural": "VIEWS"}}

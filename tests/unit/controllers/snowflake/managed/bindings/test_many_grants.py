@@ -78,6 +78,7 @@ async def test_tables_that_cannot_be_granted_on_are_tried_once(rig: ReconcilerRi
     assert "20 of 45 tables cannot be granted" in rig.sync_error(key)
 
 
+@pytest.mark.slow
 async def test_cut_listing_is_replaced_by_reads_of_each_table(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(scope_grants, "SHOW_ROW_LIMIT", 50)
     rig = account(grant_row_limit=50)
@@ -120,6 +121,7 @@ async def test_single_grants_share_the_listing_of_their_grantee(rig: ReconcilerR
     assert (await rig.reconcile(*keys, not_before=0), rig.kube.writes, len(rig.queries)) == ([], [], 2)
 
 
+@pytest.mark.slow
 async def test_grants_on_few_objects_share_the_listings_of_these(rig: ReconcilerRig) -> None:
     keys = []
     for role in range(10):
@@ -144,6 +146,7 @@ async def test_listing_of_the_grantee_tells_objects_of_the_same_name_apart(rig: 
     assert await rig.reconcile(*keys, not_before=0) == ['GRANT USAGE ON SEQUENCE "D"."S"."Y" TO ROLE "READER"']
 
 
+@pytest.mark.slow
 async def test_future_grants_share_the_listings_of_the_schemas(rig: ReconcilerRig) -> None:
     keys, on = [], {"future": {"objectTypePlural": "TABLES", "inDatabase": "D"}}
     for number in range(10):

@@ -159,6 +159,7 @@ async def test_exception_outside_its_pattern_does_not_show_that_an_object_exists
     assert rig.condition(key, "ExceptionUnmatched").startswith("except D.*P matches no schema")
 
 
+@pytest.mark.slow
 async def test_every_list_is_granted_and_revoked(rig: AccessRig) -> None:
     rig.create("DATABASE ROLE D.DR", "FUNCTION D.P.F(N NUMBER) RETURNS NUMBER AS 'N'", "STAGE D.P.FILES")
     spec = {
@@ -200,6 +201,7 @@ async def test_pattern_follows_later_schemas_except_the_excluded(rig: AccessRig)
     assert rig.grants() - S_READ == {"USAGE D.NEW", "SELECT D.NEW.T", "SELECT D.NEW.<TABLE>", "SELECT D.NEW.<VIEW>"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after"),
     [
@@ -737,6 +739,7 @@ async def test_crash_after_each_write_converges(before: Any, after: Any) -> None
         assert (rig.grants(), rig.claims) == ({"SELECT D.S.B"}, [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after"),
     [(None, WRITES_D), (WRITES_D, READS_S), (READS_S, {**WRITES_D, "undeclared": "Revoke"}), (WRITES_D, None)],
@@ -753,6 +756,7 @@ async def test_plan_shows_the_statements_that_are_sent(
     assert sorted(text for each in entries for text in each.statements) == sorted(sent)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("source", ["entry", "undeclared", "shared"])
 async def test_future_grants_on_a_schema_follow_the_revocation_of_those_on_its_database(
     rig: AccessRig, owned: dict[str, Any], source: str
@@ -858,6 +862,7 @@ async def test_resync_shares_listings_and_enqueues_only_what_changed(rig: Access
             assert await controller.reconcile(*expected) == set(expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("is_cut", "listings"), [(False, 2), (True, 5)])
 async def test_resync_of_many_databases_lists_the_account(
     rig: AccessRig, monkeypatch: pytest.MonkeyPatch, is_cut: bool, listings: int
@@ -884,6 +889,7 @@ def future_grant(privilege: str = "SELECT", plural: str = "TABLES", **container:
     return {"accountRole": "READER", "privileges": [privilege], "onSchemaObject": on}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deleted", [False, True])
 @pytest.mark.parametrize("spec", [READS_S, tables("D.S.A*")])
 async def test_removal_waits_for_a_terminating_future_grant(rig: AccessRig, spec: Any, deleted: bool) -> None:

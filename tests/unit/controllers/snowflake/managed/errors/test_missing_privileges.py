@@ -92,6 +92,7 @@ async def test_advised_grants_let_every_sample_be_created_and_dropped(hints: boo
     assert await follow_advice(rig, [rig.delete(key) for key in keys if not KINDS[key.kind].has_bindings])
 
 
+@pytest.mark.slow
 @hints
 @pytest.mark.parametrize(
     ("kind", "spec", "privileges"),

@@ -76,6 +76,7 @@ async def test_it_blocks_the_deletion_of_its_schema(rig: ReconcilerRig, kind: st
     assert '"X"' in rig.sync_error(schema)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", SPECIAL)
 async def test_grants_tags_and_masking_policies_can_name_it(rig: ReconcilerRig, kind: str) -> None:
     await create(rig, kind)

@@ -172,6 +172,7 @@ async def test_public_schema_is_dropped_on_creation_when_requested(tenant: Memor
     assert {row["name"] for row in tenant.sql("SHOW SCHEMAS IN DATABASE D")} == {"INFORMATION_SCHEMA"}
 
 
+@pytest.mark.slow
 async def test_unmanaged_schema_blocks_database_drop_until_forced(tenant: MemoryTenant) -> None:
     database = await tenant.create("Database", "db", {"name": "D"})
     tenant.sql("CREATE SCHEMA D.THEIRS")

@@ -28,6 +28,7 @@ from tests.harness.fakes.reconciler import (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_crash_during_create_leaves_one_owned_object(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
@@ -45,6 +46,7 @@ async def test_crash_during_create_leaves_one_owned_object(done: bool) -> None:
     assert await crash_at_each_request(scenario, done=done) > 10
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_crash_during_create_or_delete_leaves_nothing_behind(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
@@ -74,6 +76,7 @@ async def test_crash_never_takes_ownership_of_foreign_object(done: bool) -> None
     assert await crash_at_each_request(scenario, done=done) > 10
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_ownership_survives_crd_reinstall(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:

@@ -54,6 +54,7 @@ async def test_warehouse_is_resumed_after_crash(done: bool) -> None:
     assert await crash_at_each_request(scenario, done=done) > 15
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_externally_suspended_warehouse_is_never_resumed(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:

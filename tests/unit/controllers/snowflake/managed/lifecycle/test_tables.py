@@ -285,6 +285,7 @@ async def test_column_is_unmasked_only_after_snowflake_refuses_its_drop(rig: Rec
     assert ["UNSET" in each for each in attempted] == [False, True, False]
 
 
+@pytest.mark.slow
 async def test_column_that_another_policy_uses_is_never_unmasked(rig: ReconcilerRig) -> None:
     await converge(rig, columns=[A, B | MASKED])
     rig.sql("ALTER TABLE D.PUBLIC.T ALTER COLUMN A SET MASKING POLICY D.PUBLIC.IFF USING (A, B)", "R")

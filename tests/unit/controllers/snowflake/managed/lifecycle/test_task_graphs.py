@@ -106,6 +106,7 @@ async def test_resource_is_kept_until_root_is_resumed() -> None:
     assert not graph.exists
 
 
+@pytest.mark.slow
 async def test_concurrent_changes_to_one_graph_are_serialized() -> None:
     rig = ReconcilerRig(
         ["CREATE ROLE R", "GRANT CREATE DATABASE, EXECUTE TASK, EXECUTE MANAGED TASK ON ACCOUNT TO ROLE R"]

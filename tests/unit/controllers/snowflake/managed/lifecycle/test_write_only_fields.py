@@ -49,6 +49,7 @@ def set_force_new(rig: ReconcilerRig, key: Key) -> None:
     stored["metadata"]["annotations"] = {FORCE_NEW_ANNOTATION: spec_hash}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "before", "after", "clause"), CHANGES, ids=str)
 async def test_change_is_rejected_until_force_new_is_set(
     rig: ReconcilerRig, kind: str, before: Tree, after: Tree, clause: str

@@ -35,6 +35,7 @@ def apply_grant(rig: ReconcilerRig, table: str) -> Key:
     return rig.apply("GrantPrivilegesToAccountRole", table.lower(), spec)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "spec", "own_queries"), [("Sequence", IN_SCHEMA, 0), ("Table", TABLE, 2), ("Table", WITH_KEY, 2)]
 )

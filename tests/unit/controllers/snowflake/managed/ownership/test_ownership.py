@@ -118,6 +118,7 @@ async def test_transfer_target_deleted_before_first_reconcile_drops_object() -> 
     assert not env.claims
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_crash_during_transfer_keeps_object_and_proof(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:

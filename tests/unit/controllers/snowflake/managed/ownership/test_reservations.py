@@ -184,6 +184,7 @@ async def test_removed_field_is_reserved_until_it_is_reset(pair: Pair) -> None:
     assert (bool(during[0]), reserved(estate)) == (True, [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pair", MOVABLE.values(), ids=MOVABLE)
 async def test_move_to_the_separate_kind_and_back_sends_nothing(pair: Pair) -> None:
     estate = await with_inline(pair)

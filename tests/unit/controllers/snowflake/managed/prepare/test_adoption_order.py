@@ -82,6 +82,7 @@ async def test_adoption_applies_a_change_that_is_confirmed_later(rig: Reconciler
     assert 'ALTER COMPUTE POOL "P" SET INSTANCE_FAMILY = CPU_X64_S' in sent, rig.sync_error(key)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fields", "error", "comment"),
     [({"transient": True}, "ImmutableField", "old"), ({}, "", "new")],

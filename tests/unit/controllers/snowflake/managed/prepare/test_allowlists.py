@@ -29,6 +29,7 @@ async def test_disallowed_role_creates_no_claim_and_sends_nothing(
     assert not [key for key in env.kube.objects if key[0] == "claims"]
 
 
+@pytest.mark.slow
 async def test_object_is_retained_after_its_kind_is_disallowed() -> None:
     env = ReconcilerEnv(CrashPoint(0, done=False))
     await env.settle()

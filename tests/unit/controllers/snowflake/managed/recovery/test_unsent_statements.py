@@ -92,6 +92,7 @@ async def test_foreign_view_with_the_unsent_definition_is_not_owned() -> None:
     assert rig.sync_error(key).startswith("Replaced")
 
 
+@pytest.mark.slow
 async def test_foreign_grant_after_a_failed_check_of_consent_is_not_revoked(
     rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -108,6 +108,7 @@ async def user_with_key(rig: ReconcilerRig, **fields: Any) -> Key:
     return key
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("policy", ["correct", "detect-only"])
 @pytest.mark.parametrize("sent", [None, False, True], ids=["no crash", "crash before", "crash after"])
 async def test_previous_key_is_kept_for_the_grace_period(rig: ReconcilerRig, sent: bool | None, policy: str) -> None:

@@ -76,6 +76,7 @@ async def test_binding_follows_its_column_without_a_statement(kind: str, order: 
     assert 'COLUMN "N" UNSET' in unset
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", ["tb", "bt"])
 @pytest.mark.parametrize("before", ["AB", "BA"])
 async def test_conditional_policy_follows_either_column(before: str, order: str) -> None:
@@ -111,6 +112,7 @@ async def test_deletion_acts_on_the_renamed_column_before_the_spec_is_edited(kin
     assert ('COLUMN "N" UNSET' in unset, claimed_columns(estate)) == (True, [])
 
 
+@pytest.mark.slow
 @every_kind
 async def test_another_existing_column_is_another_identity(kind: str) -> None:
     estate = await protected(kind)

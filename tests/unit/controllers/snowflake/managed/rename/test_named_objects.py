@@ -34,6 +34,7 @@ async def with_source(case: str) -> Estate:
     return estate
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 async def test_renamed_object_needs_no_statement(case: str) -> None:
     estate = await with_source(case)
@@ -46,6 +47,7 @@ async def test_renamed_object_needs_no_statement(case: str) -> None:
         assert (["RENAME TO" in each for each in sent], estate.errors) == ([True], {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 async def test_other_object_requires_force_new(case: str) -> None:
     estate = await with_source(case)
@@ -57,6 +59,7 @@ async def test_other_object_requires_force_new(case: str) -> None:
     assert ("DROP" in (await estate.settle())[0], estate.errors) == (True, {})
 
 
+@pytest.mark.slow
 async def test_reference_to_the_same_stage_needs_no_statement() -> None:
     estate = await with_source("stage")
     key = estate.apply("Streamlit", "app", {**HERE, "name": "APP", "from": "@D.PUBLIC.A/"})
@@ -69,6 +72,7 @@ async def test_reference_to_the_same_stage_needs_no_statement() -> None:
     ]
 
 
+@pytest.mark.slow
 async def test_earlier_stage_of_the_same_name_is_another_object() -> None:
     estate = await with_source("stage")
     estate.delete(estate.key("x"))

@@ -72,6 +72,7 @@ async def by_name(estate: Estate, **spec: Any) -> None:
     await estate.settle()
 
 
+@pytest.mark.slow
 async def test_children_and_grants_follow_a_database(estate: Estate) -> None:
     estate.edit("db", name="B", previousName="A")
     assert (await estate.settle(), estate.errors, claimed(estate)) == ([RENAME], {}, expected_claims("B"))
@@ -108,6 +109,7 @@ async def test_everything_is_renamed_and_reverted_in_one_commit(estate: Estate) 
     assert (len(await estate.settle()), estate.errors, claimed(estate)) == (4, {}, before)
 
 
+@pytest.mark.slow
 async def test_changed_name_without_previous_name_sends_nothing(estate: Estate) -> None:
     estate.edit("db", name="B")
     assert (await estate.settle(), reason(estate, "db")) == ([], "IdentityChanged")
@@ -123,6 +125,7 @@ async def test_warehouse_with_the_name_of_the_database_stays(estate: Estate) -> 
     assert (await estate.settle(), estate.errors) == ([RENAME], {})
 
 
+@pytest.mark.slow
 async def test_old_name_is_reserved_until_all_claims_have_moved(estate: Estate) -> None:
     await estate.reconcile(estate.edit("db", name="B", previousName="A"))
     await estate.follow_pointers()
@@ -132,6 +135,7 @@ async def test_old_name_is_reserved_until_all_claims_have_moved(estate: Estate) 
     assert (estate.errors, databases(estate)) == ({}, {"A", "B"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", ["paused", "released", "missing"])
 async def test_claim_without_an_active_holder_follows(estate: Estate, state: str) -> None:
     key = estate.edit("table", paused=state == "paused", deletionPolicy="Orphan")
@@ -155,6 +159,7 @@ async def test_resource_with_the_old_name_creates_nothing_and_deletes_the_moved_
     assert await estate.settle() == ['DROP SEQUENCE "B"."S"."Q"']
 
 
+@pytest.mark.slow
 async def test_grant_with_the_old_name_is_not_revoked(estate: Estate) -> None:
     estate.edit("grant", accountRoleRef=None, accountRole="READER")
     estate.edit("role", name="VIEWER", previousName="READER")
@@ -164,6 +169,7 @@ async def test_grant_with_the_old_name_is_not_revoked(estate: Estate) -> None:
     assert (await estate.settle(), estate.errors) == ([], {})
 
 
+@pytest.mark.slow
 async def test_child_that_is_edited_before_its_parent_waits(estate: Estate) -> None:
     await by_name(estate)
     assert await estate.reconcile(estate.edit("named", databaseName="B")) == []
@@ -171,6 +177,7 @@ async def test_child_that_is_edited_before_its_parent_waits(estate: Estate) -> N
     assert (await estate.settle(), estate.errors) == ([RENAME], {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deleted", [False, True])
 async def test_rename_during_the_reconcile_of_a_child_is_not_taken_for_a_drop(estate: Estate, deleted: bool) -> None:
     estate.edit("grant", onSchemaObject={"objectType": "TABLE", "objectName": "A.S.T"})
@@ -186,6 +193,7 @@ async def test_rename_during_the_reconcile_of_a_child_is_not_taken_for_a_drop(es
     assert await estate.settle() == ['REVOKE SELECT ON TABLE "B"."S"."T" FROM ROLE "READER"'] * deleted
 
 
+@pytest.mark.slow
 async def test_new_resource_does_not_adopt_an_object_whose_claim_has_not_moved(estate: Estate) -> None:
     await estate.reconcile(estate.edit("db", name="B", previousName="A"))
     spec = {"name": "T", "databaseName": "B", "schemaName": "S", "columns": COLUMNS, "managementPolicies": ADOPT}
@@ -226,6 +234,7 @@ async def test_crash_at_any_request_converges(then: str, done: bool) -> None:
         assert then == "delete" or all("RENAME TO" in each for each in sent), at
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("arrives", ["first", "late", "never"])
 async def test_revert_after_a_lost_response_converges(estate: Estate, arrives: str) -> None:
     def lose(statement: str) -> None:
@@ -277,6 +286,7 @@ async def test_child_names_the_paused_resource_that_it_waits_for(estate: Estate)
     assert "Database n/db is paused" in estate.sync_error(key)
 
 
+@pytest.mark.slow
 async def test_name_in_use_is_not_adopted(estate: Estate) -> None:
     estate.sql("CREATE DATABASE B", "R")
     estate.edit("db", name="B", previousName="A", managementPolicies=ADOPT)
@@ -303,11 +313,13 @@ async def test_new_name_is_created_only_if_the_old_one_provably_does_not_exist(
     assert (databases(estate), claimed(estate)) == (names, {'"B"'})
 
 
+@pytest.mark.slow
 async def test_previous_name_of_another_resource_is_refused(estate: Estate) -> None:
     estate.apply("Database", "other", {"name": "B", "previousName": "A", "managementPolicies": ADOPT})
     assert (await estate.settle(), reason(estate, "other")) == ([], "ConflictDetected")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("resource", ["table", "role"])
 @pytest.mark.parametrize("deleted_first", [False, True])
 async def test_manifest_and_object_are_renamed_in_one_commit(
@@ -386,6 +398,7 @@ async def test_baseline_is_spared_if_a_rename_falls_between_two_listings(estate:
     assert (sent + await estate.settle(), estate.stored(key)) == ([], {})
 
 
+@pytest.mark.slow
 async def test_fields_that_name_a_renamed_object_cause_no_statement(estate: Estate) -> None:
     estate.sql("ALTER TABLE A.S.T SET CHANGE_TRACKING = TRUE", "R")
     spec = {"name": "CHANGES", "databaseRef": {"name": "db"}, "schemaRef": {"name": "schema"}, "tableName": "T"}
@@ -407,6 +420,7 @@ async def test_plan_shows_further_changes_under_the_new_name(estate: Estate) -> 
     assert statements == [RENAME, """ALTER TABLE "B"."S"."T" SET COMMENT = 'c'"""]
 
 
+@pytest.mark.slow
 async def test_child_is_not_stalled_while_its_parent_is_about_to_be_renamed(estate: Estate) -> None:
     await by_name(estate)
     estate.cached_kinds = ("Claim", "Database")
@@ -414,6 +428,7 @@ async def test_child_is_not_stalled_while_its_parent_is_about_to_be_renamed(esta
     assert (await estate.reconcile(estate.edit("named", databaseName="B")), reason(estate, "named")) == ([], "Renaming")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("managed", "action"), [(True, "none"), (False, "deny")])
 async def test_edited_source_schema_is_admitted_only_if_it_can_be_renamed(
     estate: Estate, managed: bool, action: str
@@ -429,6 +444,7 @@ async def test_edited_source_schema_is_admitted_only_if_it_can_be_renamed(
     assert [each.action.value for each in entries if each.resource == stream] == [action]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("renames", [[("schema", "S", "X"), ("schema", "X", "Y")], [("db", "A", "B")]], ids=str)
 async def test_forced_drop_waits_for_a_child_that_has_not_followed(
     estate: Estate, renames: list[tuple[str, str, str]]
@@ -440,6 +456,7 @@ async def test_forced_drop_waits_for_a_child_that_has_not_followed(
     assert (await estate.reconcile(schema), reason(estate, "schema")) == ([], "Renaming")
 
 
+@pytest.mark.slow
 async def test_grant_on_all_spares_a_grant_that_has_not_followed(estate: Estate) -> None:
     on = {"all": {"objectTypePlural": "TABLES", "inDatabase": "A"}}
     on_all = estate.apply(GRANT, "all", {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": on})

@@ -61,6 +61,7 @@ async def test_previous_name_of_a_finished_rename_makes_no_transfer_target(estat
     assert "does not manage the same object" in estate.sync_error(second)
 
 
+@pytest.mark.slow
 async def test_replaced_manifests_keep_their_objects_if_one_has_the_previous_name_of_the_other(estate: Estate) -> None:
     await reuse_name(estate)
     old = [estate.delete(estate.key(each)) for each in ("second", "first")]

@@ -62,6 +62,7 @@ def create(kind: str) -> list[str]:
 
 @pytest.mark.parametrize("kind", TYPES)
 class TestNewResourceWithThePreviousName:
+    @pytest.mark.slow
     async def test_renames_back_if_the_holder_is_deleted_first(self, kind: str) -> None:
         estate = await renamed(kind)
         await estate.reconcile(delete(estate, estate.key("second")))
@@ -70,6 +71,7 @@ class TestNewResourceWithThePreviousName:
         estate.apply(kind, "first", {"name": "OLD"})
         assert (await sync(estate, [key]), estate.errors, len(estate.claims)) == (rename_back(kind), {}, 1)
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("annotations", "seconds"), [({}, 5), (REPLACES, 3600)])
     async def test_renames_back_if_it_is_applied_first(
         self, kind: str, annotations: dict[str, str], seconds: int
@@ -89,6 +91,7 @@ class TestNewResourceWithThePreviousName:
         wait(estate, hours=1)
         assert (await sync(estate, [holder]), estate.errors) == (rename_back(kind), {})
 
+    @pytest.mark.slow
     async def test_creates_if_the_holder_stays(self, kind: str) -> None:
         estate = await renamed(kind)
         estate.apply(kind, "first", {"name": "OLD"})
@@ -118,6 +121,7 @@ class TestNewResourceWithThePreviousName:
         assert (await sync(estate, [estate.key(first)]), estate.errors) == (create(kind), {})
 
 
+@pytest.mark.slow
 async def test_unready_owner_of_the_previous_name_does_not_prevent_the_drop() -> None:
     estate = await renamed("AccountRole")
     estate.apply("AccountRole", "first", {"name": "OLD"})

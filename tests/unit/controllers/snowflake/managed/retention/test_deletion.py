@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.harness.tenants.memory_tenant import MemoryTenant
 
 
@@ -31,6 +33,7 @@ async def test_provider_default_orphan_policy_keeps_objects(tenant: MemoryTenant
     assert not tenant.exists("DATABASE", "D2")
 
 
+@pytest.mark.slow
 async def test_drop_of_role_with_future_ownership_is_blocked(tenant: MemoryTenant) -> None:
     role = await tenant.create("AccountRole", "role", {"name": "OWNER"})
     await tenant.create("Database", "db", {"name": "D"})

@@ -276,6 +276,7 @@ async def test_deleting_all_samples_finishes_and_keeps_data_and_protection(rig: 
 # --- Protective bindings ---
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("table", ["bound", "released", "unmanaged", "of an earlier namespace"])
 @pytest.mark.parametrize("policy", ["D.S.P", "D.S.OTHER"])
 async def test_binding_is_taken_back_only_as_declared_and_on_an_own_object(rig: Rig, table: str, policy: str) -> None:

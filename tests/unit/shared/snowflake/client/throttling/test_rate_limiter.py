@@ -44,6 +44,7 @@ def test_strictest_rate_and_burst_apply(limiter: list[RateLimitSettings | None],
     assert strictest_limits(limiter) == limits
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.floats(0, 0.3), st.sampled_from(["take", "take", "less", "more"])), max_size=60))
 def test_tokens_taken_never_exceed_tokens_added_across_resizes(steps: list[tuple[float, str]]) -> None:
     now, available, rate = 0.0, 0.0, 10.0
@@ -167,6 +168,7 @@ async def test_shared_read_does_not_wait_in_the_queue_of_its_first_tenant(harnes
     assert flight.done()
 
 
+@pytest.mark.slow
 async def test_work_for_each_statement_does_not_grow_with_the_queue(harness: LimiterHarness) -> None:
     async def calls_per_statement(statements: int) -> float:
         with cProfile.Profile() as profile:

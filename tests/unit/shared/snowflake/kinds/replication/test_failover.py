@@ -261,6 +261,7 @@ async def test_replicating_users_needs_confirmation() -> None:
     assert await accounts.change()
 
 
+@pytest.mark.slow
 async def test_confirmation_does_not_cover_a_reference_that_resolves_to_another_object() -> None:
     async def point_reference_to(database: str) -> list[str]:
         if accounts.stored(Key("Database", "n", "d")):

@@ -26,6 +26,7 @@ PYTHON = KINDS["FunctionPython"]
 sources = st.text(st.one_of(st.characters(exclude_categories=["Cs"], exclude_characters="\0"), st.sampled_from("$'\\")))
 
 
+@pytest.mark.slow
 @given(sources)
 @example("$$; DROP DATABASE D; --")
 @example("$")

@@ -34,6 +34,7 @@ def test_parameter_is_rejected(key: str, value: str, error: str) -> None:
     assert error in " ".join(validate_spec(ACCOUNT_PARAMETER, spec))
 
 
+@pytest.mark.slow
 def test_every_parameter_is_read_as_it_was_set() -> None:
     rig, kind = ReconcilerRig(()), ACCOUNT_PARAMETER
     for key, declared in PARAMETERS.items():

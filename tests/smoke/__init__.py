@@ -1,0 +1,1 @@
+"""The lifecycle of every kind on real servers, which `make test` runs."""

@@ -32,7 +32,6 @@ from freehold_devstack.base.ports import free_ports
 from freehold_devstack.cluster.instance import Instance
 from freehold_devstack.pki import CertificatePair, Key, LocalCA
 from tests.harness.permissions import ALLOW_EVERYTHING
-from tests.harness.polling import until
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.fork_server import ForkedProcess
 
@@ -124,7 +123,11 @@ class WebhookProcess:
 
     async def wait_for_exit(self) -> int:
         """Wait for the process to exit and return its exit code."""
-        await until(lambda: self.process.poll() is not None, "the webhook to exit")
+
+        async def has_exited() -> bool:
+            return self.process.poll() is not None
+
+        await eventually(has_exited, "the webhook to exit")
         return self.process.wait()
 
 

@@ -17,7 +17,7 @@ from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.pki import LocalCA
 from tests.harness.processes.chart import NAMESPACE, register_webhook
-from tests.harness.processes.fork_server import ForkedProcess
+from tests.harness.processes.fork_server import ForkedProcess, start_program
 from tests.harness.processes.webhook import WebhookDeployment
 
 BIN = Path(sys.executable).parent
@@ -91,11 +91,8 @@ class ControllerProcess:
         (self._port,) = free_ports(1)
         options = (f"--namespace={self._namespace}", f"--health-port={self._port}", "--log-format=text", *self._options)
         env = {"KUBECONFIG": str(self.kubeconfig()), "SNOWFLAKE_DISABLE_PLATFORM_DETECTION": "true"}
-        program = f"freehold-{self._domain}"
-        if self._programs:
-            self._process = self._control_plane.spawn((str(self._programs / program), *options), env, self.log)
-        else:
-            self._process = ForkedProcess((program, *options), env, self.log, before=self._before)
+        command = (f"freehold-{self._domain}", *options)
+        self._process = start_program(self._control_plane, self._programs, command, env, self.log, self._before)
 
     def new_replica(self, *options: str) -> ControllerProcess:
         """Return another replica with extra options. It is not started."""

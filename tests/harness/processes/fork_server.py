@@ -17,6 +17,10 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from importlib.metadata import distribution
 from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:  # the fork server imports this module, and its forks must not carry the devstack
+    from freehold_devstack.cluster.instance import Instance
 
 _PR_SET_PDEATHSIG = 1
 
@@ -88,6 +92,21 @@ class ForkedProcess:
     def kill(self) -> None:
         """Send SIGKILL."""
         self.send_signal(signal.SIGKILL)
+
+
+def start_program(
+    instance: Instance,
+    programs: Path | None,
+    command: Sequence[str],
+    env: Mapping[str, str],
+    log: Path,
+    before: Callable[[], None] | None = None,
+) -> subprocess.Popen[bytes] | ForkedProcess:
+    """Run a console script from the `bin` folder `programs`, or fork it if that is None. Only a fork runs `before`."""
+    if programs is None:
+        return ForkedProcess(command, env, log, before=before)
+    name, *arguments = command
+    return instance.spawn((str(programs / name), *arguments), env, log)
 
 
 def run_cli(*arguments: str | Path, env: Mapping[str, str]) -> subprocess.CompletedProcess[str]:

@@ -33,7 +33,7 @@ from freehold_devstack.cluster.instance import Instance
 from freehold_devstack.pki import CertificatePair, Key, LocalCA
 from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.harness.processes.chart import NAMESPACE
-from tests.harness.processes.fork_server import ForkedProcess
+from tests.harness.processes.fork_server import ForkedProcess, start_program
 
 DEADLINE = 60.0
 REPLICAS = 3
@@ -90,10 +90,7 @@ class WebhookProcess:
             *self.options,
         )
         env = {"KUBECONFIG": str(self.kubeconfig)}
-        if self.programs:
-            self.process = self.instance.spawn((str(self.programs / PROGRAM), *options), env, self.log)
-        else:
-            self.process = ForkedProcess((PROGRAM, *options), env, self.log)
+        self.process = start_program(self.instance, self.programs, (PROGRAM, *options), env, self.log)
 
     @property
     def log(self) -> Path:

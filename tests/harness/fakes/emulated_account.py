@@ -83,9 +83,14 @@ class InProcessAccount:
     """An account with a dedicated engine. Its clock advances on every read, so creation times are unique."""
 
     def __init__(self) -> None:
-        ticks = (1_800_000_000 + number / 1000 for number in itertools.count())
+        self._start = 1_800_000_000.0
+        ticks = (self._start + number / 1000 for number in itertools.count())
         self._engine = Engine(clock=ticks.__next__)
         self._engine.add_accounts(SEED)
+
+    def advance(self, seconds: int) -> None:
+        """Advance the account's clock, for example past the end of Time Travel."""
+        self._start += seconds
 
     def sql(self, statement: str, role: str = "ACCOUNTADMIN") -> list[Mapping[str, Any]]:
         try:

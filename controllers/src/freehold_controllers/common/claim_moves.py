@@ -36,7 +36,7 @@ async def follow_pointers(store: ClaimStore, index: ClaimIndex, claim: Claim) ->
             claim = await store.replace(claim, spec)
             continue
         existing = await store.read(spec.identity.identity.hash)
-        if existing and existing.spec.ownership and not spec.ownership:
+        if existing and existing.spec.proof and not spec.proof:
             # A rename back leads here. An attempt under the other name must not replace the proof of ownership.
             if await _read_change(store, change.old.hash) == change:
                 await store.delete(claim)

@@ -98,7 +98,7 @@ class ReleasedClaimCollector:
 
     def _may_observe(self, namespace: str, claim: Claim) -> bool:
         """Return True if the ProviderConfigs of a namespace may be used to observe the object of a claim."""
-        provider = (claim.spec.ownership and claim.spec.ownership.provider) or ""
+        provider = (claim.spec.proof and claim.spec.proof.provider) or ""
         return namespace in (claim.spec.holder.namespace, provider.partition("/")[0], *self.deps.platform_namespaces)
 
     def _start_round(self, key: tuple[str, str], configs: Sequence[Object]) -> bool:

@@ -145,7 +145,7 @@ async def previous_name_allowed(subject: SnowflakeSubject, claims: Claims) -> As
     if old and previous == old.kind.previous_name(old.spec) and identities == await claimed_identities(old):
         return
     current, provider = min(identities), resolved.provider
-    if (claim := await claims.store.read(current.hash)) and claim.spec.ownership:
+    if (claim := await claims.store.read(current.hash)) and claim.spec.proof:
         return
     source = current.with_name(previous)
     request = AccessRequest(subject.kind, subject.namespace, (source.name,), subject.spec.use_role)
@@ -169,10 +169,10 @@ async def role_unchanged(new: SnowflakeSubject, old: SnowflakeSubject, claims: C
         return
     claim = await _owned_claim(new, old, claims.store)
     role = new.spec.use_role or resolved.provider.spec.role
-    if claim and claim.spec.ownership and role != claim.spec.ownership.role:
+    if claim and claim.spec.proof and role != claim.spec.proof.role:
         yield warning(
-            f"spec.useRole: {claim.spec.identity.fqn} was {claim.spec.ownership.origin} by role "
-            f"{claim.spec.ownership.role}, and the change transfers no ownership. Grant the new role access to it."
+            f"spec.useRole: {claim.spec.identity.fqn} was {claim.spec.proof.origin} by role "
+            f"{claim.spec.proof.role}, and the change transfers no ownership. Grant the new role access to it."
         )
 
 

@@ -80,7 +80,7 @@ class OwnerLookup:
         later = await self.decide(expected, touched.verb)
         if answer is not Consent.REFUSED:
             # The object may exist already, before its proof of ownership is recorded.
-            creating = next((each for each in claims if each.in_flight and not each.ownership), None)
+            creating = next((each for each in claims if each.in_flight and not each.proof), None)
             if creating and later is Consent.REFUSED:
                 return Answer(Consent.REFUSED, creating, may_follow=True)
             return Answer(answer, contested=later is Consent.REFUSED)

@@ -56,7 +56,7 @@ async def access_denial(
 
 def uses_same_login(namespace: str, spec: SnowflakeSpec, claim: ClaimSpec) -> bool:
     """Return True if a spec has the ProviderConfig and role that created or adopted the claimed object."""
-    provider, proof = f"{spec.provider_ref.namespace or namespace}/{spec.provider_ref.name}", claim.ownership
+    provider, proof = f"{spec.provider_ref.namespace or namespace}/{spec.provider_ref.name}", claim.proof
     return proof is not None and proof.provider == provider and spec.use_role in (None, proof.role)
 
 
@@ -65,10 +65,10 @@ def is_adopted_elsewhere(namespace: str, spec: SnowflakeSpec, claim: ClaimSpec) 
 
     Any role can adopt an object or a binding that it sees. That must not let a stronger role change it.
     """
-    proof, shared = claim.ownership, spec.provider_ref.namespace or namespace
+    proof, shared = claim.proof, spec.provider_ref.namespace or namespace
     if proof is None or proof.origin != "adopted" or shared in (namespace, (proof.provider or "").partition("/")[0]):
         return False
-    return bool(proof.unverified) or isinstance(claim.identity.identity.name, Binding)
+    return not claim.is_verified or isinstance(claim.identity.identity.name, Binding)
 
 
 async def role_refusal(provider: Provider, request: AccessRequest, get: ResourceGetter) -> str | None:

@@ -39,7 +39,7 @@ async def table_holder(store: ClaimStore, identity: Identity) -> Holder | None:
     """Return the resource that owns the table or view of a binding on a column, or None."""
     target = bindings.parse_column(identity.name)
     claim = await store.read(Identity(identity.account, "TABLE", target.name).hash) if target and target.name else None
-    return claim.spec.holder if claim and claim.spec.ownership and claim.spec.held else None
+    return claim.spec.holder if claim and claim.spec.proof and claim.spec.held else None
 
 
 async def declared_rename(store: ClaimStore, identity: Identity) -> str | None:

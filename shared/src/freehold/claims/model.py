@@ -6,7 +6,7 @@ free of races. It has no status subresource, so every transition is a single com
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
@@ -116,15 +116,11 @@ class Redefinition(Model):
     """Hash of the query or body that was sent."""
 
 
-class OwnershipProof(Model):
-    """Proof of ownership. Without it, the object is never altered or dropped."""
+class Proof(Model):
+    """Proof of ownership. Without it, nothing is altered, dropped or revoked."""
 
     origin: Literal["created", "adopted"]
     """Origin of the ownership: Freehold either created the object or adopted an existing one."""
-    created_on: datetime
-    """The object's created_on time in Snowflake. Distinguishes it from other objects that had the same name. It
-    proves nothing for a grant. For a grant on all objects, it is that of the newest object that was granted on.
-    """
     role: str
     """Role that created or adopted the object. For a Kubernetes object, the field manager."""
     time: datetime
@@ -132,6 +128,15 @@ class OwnershipProof(Model):
     provider: str | None = None
     """ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that was made with it can always
     be revoked with it, even if the allow-lists have changed since.
+    """
+
+
+class OwnershipProof(Proof):
+    """Proof of ownership. Without it, the object is never altered or dropped."""
+
+    created_on: datetime
+    """The object's created_on time in Snowflake. Distinguishes it from other objects that had the same name. It
+    proves nothing for a grant. For a grant on all objects, it is that of the newest object that was granted on.
     """
     unverified: bool | None = None
     """True if a namespace adopted the object with its own credentials, whose role does not own it, or if the name
@@ -256,6 +261,55 @@ class Retention(Model):
     """Whether the object is deleted or retained. Unset for the default."""
 
 
+class GrantRecord(Model):
+    """Record of one grant rule."""
+
+    proof: Proof | None = None
+    """Proof that the rule owns the grants that it selects. Written before the first GRANT."""
+    pending: tuple[Literal["GRANT", "REVOKE"], ...] | None = None
+    """Types of the statements that are being sent or have an unknown outcome. Unset if there are none."""
+    applied: bool | None = None
+    """True once all grants of the rule have been observed."""
+    newest: datetime | None = None
+    """The created_on time of the newest matching object when all grants of the rule were last observed."""
+    unlisted: bool | None = None
+    """True if Snowflake accepted a GRANT that SHOW GRANTS does not list."""
+    unsupported_at: datetime | None = None
+    """Time at which the account last rejected the privilege as unsupported."""
+    grant_option: bool | None = None
+    """True if the rule also selects the grant option."""
+    future_since: datetime | None = None
+    """The created_on time of the rule's future grant."""
+    revoked: bool | None = None
+    """True if the rule was removed and its grants were revoked. The claim stays only for dropped objects that can be
+    restored.
+    """
+    created_on: dict[str, str] | None = None
+    """The created_on times of the grantee and of the matching objects, separated by spaces. A key is a type and a
+    quoted name, such as TABLE "DB"."S"."*" or ROLE "R".
+    """
+    moved_from: str | None = None
+    """Identity of the rule before an object that it names was renamed. Unset once the holder's spec has the new name.
+    Until then, the rule does not count as removed.
+    """
+
+    def recorded_objects(self, identity: Identity) -> list[Identity]:
+        """Return the objects in the keys of `created_on`, each after its containers. `identity` is the claim's."""
+        keys = (Identity.parse(identity.account, "", key) for key in self.created_on or ())
+        return [each for key in keys for each in key.named_objects]
+
+    def follow(self, identity: Identity, rename: Callable[[Identity], Identity]) -> GrantRecord:
+        """Return the record after a rename. `identity` is that of the claim before it."""
+        created_on: dict[str, str] = {}
+        for key, times in (self.created_on or {}).items():
+            new_key = rename(Identity.parse(identity.account, "", key)).fqn
+            merged = [*created_on.get(new_key, "").split(), *times.split()]
+            created_on[new_key] = " ".join(dict.fromkeys(merged))
+        original = self.moved_from or identity.fqn
+        moved_from = None if original == rename(identity).fqn else original
+        return self.model_copy(update={"created_on": created_on or None, "moved_from": moved_from})
+
+
 ANY_NAMESPACE_UID = "*"
 
 
@@ -287,6 +341,8 @@ class ClaimSpec(Model):
     """The resource that owns the object."""
     ownership: OwnershipProof | None = None
     """Proof of ownership. Unset until the object is created or adopted."""
+    grant: GrantRecord | None = None
+    """Record of a grant rule."""
     access: AccessRules | None = None
     """Copy of the holder's spec.access. It stays in effect while the claim is Released."""
     create_attempt: CreateAttempt | None = None
@@ -359,6 +415,20 @@ class ClaimSpec(Model):
         return {**self.applied, **(tracked or {})} if self.applied else tracked
 
     @property
+    def proof(self) -> Proof | None:
+        """The proof of ownership in the claim's record, or None if the holder owns nothing yet."""
+        return self.grant.proof if self.grant else self.ownership
+
+    def as_adopted(self) -> ClaimSpec:
+        """Return the spec with the origin `adopted` in its proof of ownership, if it has one."""
+        if self.proof is None:
+            return self
+        proof = self.proof.model_copy(update={"origin": "adopted"})
+        if self.grant:
+            return self.model_copy(update={"grant": self.grant.model_copy(update={"proof": proof})})
+        return self.model_copy(update={"ownership": proof})
+
+    @property
     def held(self) -> bool:
         """True if the claim is in its holder's care. A Released claim or a pointer is only during a rename.
 
@@ -369,12 +439,12 @@ class ClaimSpec(Model):
     @property
     def is_verified(self) -> bool:
         """True if the claim has a verified proof of ownership. Other namespaces need the consent of its holder."""
-        return self.ownership is not None and not self.ownership.unverified
+        return self.proof is not None and not (self.ownership and self.ownership.unverified)
 
     @property
     def protects_container(self) -> bool:
         """True if the claim blocks the DROP of another namespace's container. An unverified adoption does not."""
-        return self.is_verified if self.ownership else self.may_own_object
+        return self.is_verified if self.proof else self.may_own_object
 
     @property
     def phase(self) -> Phase:
@@ -383,11 +453,13 @@ class ClaimSpec(Model):
             return "Renamed"
         if self.holder.reservation:
             return "Reserved"
-        return "Released" if self.released else "Bound" if self.ownership else "Pending"
+        return "Released" if self.released else "Bound" if self.proof else "Pending"
 
     @property
     def in_flight(self) -> bool:
         """True if a statement is in flight or has an unknown outcome."""
+        if self.grant and self.grant.pending:
+            return True
         unknown = self.create_attempt is not None and self.create_attempt.pending_since is not None
         return self.intent is not None or self.progress is not None or self.rename is not None or unknown
 
@@ -399,11 +471,13 @@ class ClaimSpec(Model):
     @property
     def settled(self) -> bool:
         """True if the holder owns the object and no reconcile has left unfinished work."""
-        if self.ownership is None or self.in_flight or self.suspended or self.disabled:
+        if self.proof is None or self.in_flight or self.suspended or self.disabled:
             return False
         if self.released or self.withdrawn_at or self.applied:
             return False
-        return len(self.ownership.value_hashes or ()) <= 1
+        if self.grant:
+            return not self.grant.revoked
+        return self.ownership is None or len(self.ownership.value_hashes or ()) <= 1
 
     @property
     def may_own_object(self) -> bool:
@@ -411,7 +485,7 @@ class ClaimSpec(Model):
 
         Such a claim is never garbage-collected or released as a side effect.
         """
-        return self.ownership is not None or self.in_flight or self.renamed_to is not None
+        return self.proof is not None or self.in_flight or self.renamed_to is not None
 
 
 CLAIM = Resource(

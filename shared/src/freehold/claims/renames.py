@@ -60,6 +60,7 @@ class NameChange:
             "identity": claim.identity.model_copy(update={"fqn": self.apply(identity).fqn}),
             "ownership": claim.ownership and self._values(identity, claim.ownership),
             "create_attempt": claim.create_attempt and self._values(identity, claim.create_attempt),
+            "grant": claim.grant and claim.grant.follow(identity, self.apply),
             "suspended": claim.suspended and tuple(map(self._inside, claim.suspended)),
             "skipped_matches": claim.skipped_matches
             and {key: self._inside(name) for key, name in claim.skipped_matches.items()},
@@ -130,6 +131,8 @@ def _baseline_items(identity: Identity, names: Iterable[str]) -> Iterator[Identi
 
 def followed_objects(claim: ClaimSpec) -> tuple[Identity, ...]:
     """Return the other objects whose rename changes a claim, each after its containers."""
+    if claim.grant:
+        return tuple(dict.fromkeys((*bound_objects(claim), *claim.grant.recorded_objects(claim.identity.identity))))
     if not claim.baseline:
         return bound_objects(claim)
     baseline = with_containers(baseline_objects(claim.identity.identity, claim.baseline))

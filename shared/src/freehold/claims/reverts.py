@@ -59,7 +59,7 @@ async def find_revert(
     found = []
     for claim in sorted(claims, key=lambda each: each.held_since or created, reverse=True):
         spec, holder = claim.spec, claim.spec.holder
-        if spec.ownership is None or not holder.has_kind_of(successor):
+        if spec.proof is None or not holder.has_kind_of(successor):
             continue
         requested = new_claim(spec.identity.identity, spec.identity.account.name, successor)
         allowed = not isinstance(await acquire(store, requested, requester, dry_run=True), ClaimConflict)

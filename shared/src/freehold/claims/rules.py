@@ -39,7 +39,7 @@ def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_r
         return Liveness.UNKNOWN
     if not holder_exists:
         return Liveness.FREE
-    if (claim.spec.ownership is not None and not released) or still_resolves:
+    if (claim.spec.proof is not None and not released) or still_resolves:
         # A holder with proof still owns the object, even while it reports IdentityChanged or has a REVOKE pending.
         return Liveness.LIVE
     return Liveness.UNKNOWN if still_resolves is None else Liveness.FREE

@@ -167,9 +167,9 @@ def bind(claim: Claim, released: Released, successor: Holder, namespace_uid: str
 
     The claim stays Released until the holder has observed the object.
     """
-    spec, proof = pass_on(claim, successor, now, None), claim.spec.ownership
+    spec = pass_on(claim, successor, now, None)
     moved = successor.namespace != claim.spec.holder.namespace
-    if proof and not moved and not released.is_from(namespace_uid):
-        proof = proof.model_copy(update={"origin": "adopted"})
+    if not moved and not released.is_from(namespace_uid):
+        spec = spec.as_adopted()
     changes = {"namespace_uid": namespace_uid, "transfer_to": None if moved else released.transfer_to}
-    return spec.model_copy(update={"ownership": proof, "released": released.model_copy(update=changes)})
+    return spec.model_copy(update={"released": released.model_copy(update=changes)})

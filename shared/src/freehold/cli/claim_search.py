@@ -92,7 +92,7 @@ def _table_row(entry: ClaimEntry, now: datetime) -> tuple[str, ...]:
         spec.identity.namespace_class,
         spec.identity.fqn,
         spec.phase,
-        spec.ownership.origin if spec.ownership else "none",
+        spec.proof.origin if spec.proof else "none",
         _format_age(now - created) if created else "",
         *((entry.liveness.value,) if entry.liveness else ()),
     )

@@ -61,7 +61,7 @@ def list_claims(
     holder_kind = parse_kind(kind).name if kind else None
 
     def matches(spec: ClaimSpec) -> bool:
-        actual_origin = spec.ownership.origin if spec.ownership else OriginFilter.NONE
+        actual_origin = spec.proof.origin if spec.proof else OriginFilter.NONE
         return (
             holder_kind in (None, spec.holder.kind)
             and namespace in (None, spec.holder.namespace)
@@ -283,7 +283,7 @@ def _request_from_arguments(kind: str, qualified_name: str, default_namespace: s
 
 def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
     spec = entry.claim.spec
-    identity, proof, attempt = spec.identity, spec.ownership, spec.create_attempt
+    identity, proof, attempt = spec.identity, spec.proof, spec.create_attempt
     details = [
         ("claim", entry.claim.name),
         ("object", identity.fqn),
@@ -296,8 +296,8 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
         ("liveness", entry.liveness.value if entry.liveness else ""),
         ("ownership", f"{proof.origin} by role {proof.role}, recorded at {proof.time}" if proof else "none"),
     ]
-    if proof:
-        details.append(("object created", str(proof.created_on)))
+    if spec.ownership:
+        details.append(("object created", str(spec.ownership.created_on)))
     if spec.rename:
         details.append(("rename", f"from {spec.rename.old_name} to {spec.rename.new_name}, in progress"))
     if spec.renamed_to:
@@ -332,7 +332,7 @@ def _release_warnings(entry: ClaimEntry) -> Iterator[str]:
     spec = entry.claim.spec
     if entry.liveness is not Liveness.FREE:
         yield f"{spec.holder} will lose ownership and must adopt the object to manage it again"
-    if spec.ownership:
+    if spec.proof:
         yield "the proof of ownership will be deleted; the object is not dropped, and its next owner must adopt it"
     if spec.disabled:
         yield "the user stays disabled until a resource sets spec.disabled to false"

@@ -214,7 +214,7 @@ def _format_claim(
     match outcome:
         case Acquired(mode=AcquireMode.CREATED):
             return f"{description} is not claimed"
-        case Acquired(mode=AcquireMode.KEPT) if _records_ownership(holder) and not outcome.claim.spec.ownership:
+        case Acquired(mode=AcquireMode.KEPT) if _records_ownership(holder) and not outcome.claim.spec.proof:
             return f"the resource has reserved {description}, but has not created or adopted the object"
         case Acquired(mode=AcquireMode.KEPT):
             return f"the resource owns {description}"

@@ -129,12 +129,6 @@ spec:
                     - created
                     - adopted
                     type: string
-                  createdOn:
-                    description: The object's created_on time in Snowflake. Distinguishes it from other objects that had the
-                      same name. It proves nothing for a grant. For a grant on all objects, it is that of the newest object
-                      that was granted on.
-                    format: date-time
-                    type: string
                   role:
                     description: Role that created or adopted the object. For a Kubernetes object, the field manager.
                     type: string
@@ -146,6 +140,12 @@ spec:
                     type: string
                     description: ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that was
                       made with it can always be revoked with it, even if the allow-lists have changed since.
+                  createdOn:
+                    description: The object's created_on time in Snowflake. Distinguishes it from other objects that had the
+                      same name. It proves nothing for a grant. For a grant on all objects, it is that of the newest object
+                      that was granted on.
+                    format: date-time
+                    type: string
                   unverified:
                     type: boolean
                     description: True if a namespace adopted the object with its own credentials, whose role does not own
@@ -197,9 +197,82 @@ spec:
                     description: Hashes of the executed statements, for a SQLStatement.
                 required:
                 - origin
-                - createdOn
                 - role
                 - time
+                - createdOn
+                type: object
+              grant:
+                description: Record of a grant rule.
+                properties:
+                  proof:
+                    description: Proof that the rule owns the grants that it selects. Written before the first GRANT.
+                    properties:
+                      origin:
+                        description: 'Origin of the ownership: Freehold either created the object or adopted an existing one.'
+                        enum:
+                        - created
+                        - adopted
+                        type: string
+                      role:
+                        description: Role that created or adopted the object. For a Kubernetes object, the field manager.
+                        type: string
+                      time:
+                        description: Time of the creation or adoption, on the clock of Snowflake or the API server.
+                        format: date-time
+                        type: string
+                      provider:
+                        type: string
+                        description: ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that
+                          was made with it can always be revoked with it, even if the allow-lists have changed since.
+                    required:
+                    - origin
+                    - role
+                    - time
+                    type: object
+                  pending:
+                    items:
+                      enum:
+                      - GRANT
+                      - REVOKE
+                      type: string
+                    type: array
+                    description: Types of the statements that are being sent or have an unknown outcome. Unset if there are
+                      none.
+                  applied:
+                    type: boolean
+                    description: True once all grants of the rule have been observed.
+                  newest:
+                    format: date-time
+                    type: string
+                    description: The created_on time of the newest matching object when all grants of the rule were last observed.
+                  unlisted:
+                    type: boolean
+                    description: True if Snowflake accepted a GRANT that SHOW GRANTS does not list.
+                  unsupportedAt:
+                    format: date-time
+                    type: string
+                    description: Time at which the account last rejected the privilege as unsupported.
+                  grantOption:
+                    type: boolean
+                    description: True if the rule also selects the grant option.
+                  futureSince:
+                    format: date-time
+                    type: string
+                    description: The created_on time of the rule's future grant.
+                  revoked:
+                    type: boolean
+                    description: True if the rule was removed and its grants were revoked. The claim stays only for dropped
+                      objects that can be restored.
+                  createdOn:
+                    type: object
+                    description: The created_on times of the grantee and of the matching objects, separated by spaces. A key
+                      is a type and a quoted name, such as TABLE "DB"."S"."*" or ROLE "R".
+                    additionalProperties:
+                      type: string
+                  movedFrom:
+                    type: string
+                    description: Identity of the rule before an object that it names was renamed. Unset once the holder's
+                      spec has the new name. Until then, the rule does not count as removed.
                 type: object
               access:
                 items:

@@ -468,7 +468,7 @@ class ProviderConfigReconciler:
         # One live listing serves all of them, however many a tenant creates.
         async for page in self._deps.store.pages():
             for claim in page:
-                proof, holder = claim.spec.ownership, claim.spec.holder.resource_key
+                proof, holder = claim.spec.proof, claim.spec.holder.resource_key
                 used = proof is not None and proof.provider == f"{config.namespace}/{config.name}"
                 if used and claim.spec.held and holder in denied:
                     denied.remove(holder)

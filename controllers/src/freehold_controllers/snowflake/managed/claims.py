@@ -130,7 +130,7 @@ async def acquire_claims(
     }
     missing = [each for each in desired if each.name not in ours]
     stale: Sequence[Claim] = ()
-    if managed.has_bindings or missing or any(claim.spec.ownership is None for claim in ours.values()):
+    if managed.has_bindings or missing or any(claim.spec.proof is None for claim in ours.values()):
         # A claim pins the identity. Before a create or adoption, check that the resource does not already own an object
         # that its references or provider resolved to earlier.
         if listed is None:
@@ -225,7 +225,7 @@ async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource,
         else f"{with_article(holder.kind)} in another namespace"
     )
     declared = f"{object_type.lower()} {target.fqn} is managed by {holder_name}"
-    if claim.spec.ownership is not None:
+    if claim.spec.proof is not None:
         status.warn_owner_mismatch(deps, managed, declared, holder)
         return
     deps.tracker.track(managed.key, holder.resource_key)
@@ -239,12 +239,12 @@ async def read_container_claim(deps: Dependencies, managed: ManagedResource, cla
     Raises:
         ReconcileError: The container is being created.
     """
-    container = None if claim.ownership else managed.kind.created_with(claim.identity.identity)
+    container = None if claim.proof else managed.kind.created_with(claim.identity.identity)
     if container is None:
         return None
     deps.tracker.track(managed.key, Key(CLAIM.kind, "", container.hash))
     held = await deps.store.read(container.hash)
-    if held and held.spec.in_flight and held.spec.ownership is None:
+    if held and held.spec.in_flight and held.spec.proof is None:
         message = f"database {container.fqn} is being created"
         raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True)
     return held.spec if held else None
@@ -298,7 +298,7 @@ async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:
     for claim in held:
         if not claim.spec.in_flight:
             await deps.store.delete(claim)
-            if claim.spec.ownership is not None:
+            if claim.spec.proof is not None:
                 message = f"{claim.spec.identity.fqn} was released because the resource is now observe-only"
                 deps.record_event(managed.object, Reason.RELEASED, message)
     return not any(claim.spec.in_flight for claim in held)

@@ -163,7 +163,7 @@ async def remove_unless_foreign(
         await remove()
     except RegistryRefused as error:
         reason = error.blocked.reason
-        never_owned = reason is Reason.OWNED_BY_ANOTHER_INSTALLATION and claim.spec.ownership is None
+        never_owned = reason is Reason.OWNED_BY_ANOTHER_INSTALLATION and claim.spec.proof is None
         if deps.read_only or not (reason is Reason.FENCED or never_owned):
             raise
         current = await deps.store.read(claim.name)

@@ -29,7 +29,7 @@ class MarkingClaimStore(ClaimStore):
 
     async def create(self, claim: Claim) -> Claim:
         created = await super().create(claim)
-        if created.spec.ownership:
+        if created.spec.proof:
             await self._mirror(created.spec, created.spec)
         return created
 
@@ -41,7 +41,7 @@ class MarkingClaimStore(ClaimStore):
             changed = markers.needs_marker(before)
         else:
             # A marker without a proof of ownership is created just before the statement that it is for.
-            changed = spec.ownership is not None and Marker.of(_ANY, spec) != Marker.of(_ANY, before)
+            changed = spec.proof is not None and Marker.of(_ANY, spec) != Marker.of(_ANY, before)
         if changed:
             await self._mirror(before, spec)
         return replaced
@@ -55,5 +55,5 @@ class MarkingClaimStore(ClaimStore):
     async def _mirror(self, before: ClaimSpec, after: ClaimSpec | None) -> None:
         with suppress(InvalidName):
             if self._guard.declarations and markers.has_marker(identity := before.identity.identity):
-                adopts = before.ownership is None and after is not None
+                adopts = before.proof is None and after is not None
                 await self._guard.mirror(identity, after, follows_statement=before.in_flight or adopts)

@@ -127,7 +127,7 @@ def _is_outdated(state: RegistryState, marker: Marker | None, claim: ClaimSpec) 
     """Return True if a marker differs from a claim that no reconcile is about to change."""
     if claim.in_flight:
         return False
-    if claim.ownership and markers.needs_marker(claim):
+    if claim.proof and markers.needs_marker(claim):
         return marker != Marker.of(state.installation, claim)
     # A marker without a proof of ownership may precede an adoption. It is dropped with its claim.
-    return marker is not None and (marker.claim.ownership is not None or claim.renamed_to is not None)
+    return marker is not None and (marker.claim.proof is not None or claim.renamed_to is not None)

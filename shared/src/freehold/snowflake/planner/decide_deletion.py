@@ -65,7 +65,7 @@ def decide_deletion(
     longer exist. `observed` is None if Snowflake has not been queried yet.
     """
     claim, spec = subject.claim, subject.spec
-    if claim is None or (claim.ownership is None and not has_pending_create(claim)):
+    if claim is None or (claim.proof is None and not has_pending_create(claim)):
         return Release(False, f"{subject} was never managed by Freehold, so nothing was {subject.kind.removal_verb}")
     if subject.in_flight == "DROP":
         return blocked_in_flight(subject)
@@ -98,7 +98,7 @@ def decide_deletion(
 
 def _removes_own_access(subject: ReconcileInput, claim: ClaimSpec) -> bool:
     """Return True if the deletion only revokes a grant or disables a user that the resource has made."""
-    kind, made = subject.kind, claim.ownership is not None and claim.ownership.origin == "created"
+    kind, made = subject.kind, claim.proof is not None and claim.proof.origin == "created"
     revokes = kind.is_grant and kind.can_drop(subject.target)
     return made and (revokes or kind.drop.disable is not None)
 
@@ -315,7 +315,7 @@ def _requested_retention_reason(subject: ReconcileInput) -> str | None:
 
 def _adoption_retention_reason(subject: ReconcileInput) -> str | None:
     claim, spec = subject.claim, subject.spec
-    adopted = claim is not None and claim.ownership is not None and claim.ownership.origin == "adopted"
+    adopted = claim is not None and claim.proof is not None and claim.proof.origin == "adopted"
     if adopted and subject.kind.holds_data and spec.deletion_policy is None:
         return "it was adopted, holds data, and deletionPolicy is not explicitly set to Delete"
     return None

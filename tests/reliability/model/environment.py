@@ -88,7 +88,7 @@ class ModelEnvironment:
 
         Args:
             injector: Faults to inject.
-            resync: Allow cached reads and observations from other reconciles.
+            resync: Allow observations from other reconciles.
         """
         self.run_tasks([self.reconcile_task(key, resync=resync)], injector)
 

@@ -3,7 +3,7 @@
 In each round a replica renews its Lease, lists all Leases in one consistent read, and writes the assignment by
 compare-and-set, even if it is unchanged. Only a complete round extends the replica's right to act. A takeover from an
 apparently expired replica and that replica's return therefore cannot both succeed. The writes also keep the assignment
-Lease changing, which locks out overlapping installations and versions without sharding.
+Lease changing, which locks out overlapping installations.
 
 A replica that renewed in time does not need to win the write, which a slow replica rarely would. No peer can have
 considered it expired, and the winner has already changed the assignment Lease.
@@ -259,12 +259,11 @@ class Replica:
             await lease.delete_lease(self._kube, leases[name])
             return False
         peers = self._peers.snapshot(leases.values(), assignment.replicas, as_of)
-        if peers.unsharded_peer or stored is None or stored.uid != self._assignment_uid:
-            self._drop_shards("the shard assignment was deleted or taken over")
-        if not peers.unsharded_peer:
-            await self._rebalance(stored, replace(assignment, epoch=max(assignment.epoch, self._epoch)), peers)
-            for each in peers.dead:
-                await lease.delete_lease(self._kube, each)
+        if stored is None or stored.uid != self._assignment_uid:
+            self._drop_shards("the shard assignment was deleted")
+        await self._rebalance(stored, replace(assignment, epoch=max(assignment.epoch, self._epoch)), peers)
+        for each in peers.dead:
+            await lease.delete_lease(self._kube, each)
         return True
 
     async def _rebalance(self, stored: Object | None, before: ShardAssignment, peers: PeerSnapshot) -> None:

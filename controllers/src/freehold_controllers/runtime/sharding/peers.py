@@ -21,7 +21,7 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.lease import NEVER, LeaseObserver, lease_duration_seconds
 from freehold.kube.objects import LEASES, Object
-from freehold.kube.sharding import SHARED_HOLDER, is_replica_lease, lease_holder
+from freehold.kube.sharding import is_replica_lease, lease_holder
 
 MAX_TRANSIT_TIME = timedelta(seconds=5)
 """Time that a request is assumed to take, at most, from its sender to the server."""
@@ -36,14 +36,12 @@ class PeerSnapshot:
         accepting: Live replicas that accept shards.
         terminated: Replicas in `alive` whose containers have terminated, and the time at which each expires.
         dead: Leftover Leases of replicas that are no longer alive.
-        unsharded_peer: True if a version without sharding, which reconciles all keys, may be active.
     """
 
     alive: dict[str, Object]
     accepting: frozenset[str]
     terminated: Mapping[str, float]
     dead: Sequence[Object]
-    unsharded_peer: bool
 
     def all_follow(self, assignment: Object) -> bool:
         """Return True if no replica can still be using an earlier, deleted assignment."""
@@ -91,20 +89,16 @@ class PeerTracker:
         """
         replica_leases = [each for each in leases if is_replica_lease(each, self._controller)]
         assignment_leases = [each for each in leases if each.name == self._controller]
-        listed = {
-            lease_holder(each): each
-            for each in (*replica_leases, *assignment_leases)
-            if lease_holder(each) not in ("", SHARED_HOLDER)
-        }
+        listed = {lease_holder(each): each for each in replica_leases if lease_holder(each)}
         for replica, lease in listed.items():
             self._record(replica, lease)
         for assignment in assignment_leases:
             for replica in set(assigned) - self._seen.keys():
                 self._record(replica, self._build_placeholder_lease(replica, assignment))
-        existing = {each.uid for each in assignment_leases} | {each.name for each in replica_leases}
+        existing = {each.name for each in replica_leases}
         for replica in self._seen.keys() - listed.keys():
             last = self._seen[replica].lease
-            self._record_missing(replica, released=last.uid in existing or last.name in existing)
+            self._record_missing(replica, released=last.name in existing)
             if self._seen[replica].expires <= as_of and replica not in assigned:
                 del self._seen[replica]
         self._terminated = {each: at for each, at in self._terminated.items() if each in self._seen or at > as_of}
@@ -115,7 +109,6 @@ class PeerTracker:
             accepting=frozenset((alive.keys() & accepting) - self._terminated.keys()),
             terminated={each: self._expiry(each) for each in alive.keys() & self._terminated.keys()},
             dead=[each for each in replica_leases if lease_holder(each) not in alive],
-            unsharded_peer=any(each.name == self._controller for each in alive.values()),
         )
 
     def _expiry(self, replica: str) -> float:

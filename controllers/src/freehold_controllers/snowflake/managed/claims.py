@@ -26,16 +26,14 @@ from freehold.claims.acquire import (
 )
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder, new_claim
 from freehold.claims.rules import GRACE_PERIOD, find_stale_claims
-from freehold.claims.store import parse_claim
 from freehold.claims.succession import Requester, Succession
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.observer.retained import object_identity
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import status
-from freehold_controllers.snowflake.managed.context import CachedRead, Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 
 
 class Claimant(Protocol):
@@ -65,31 +63,6 @@ class HeldClaims:
 
     handles: tuple[ClaimHandle, ...]
     stale: tuple[Claim, ...] = ()
-
-
-def cached_settled_claims(
-    deps: Dependencies, cached: CachedRead, managed: ManagedResource, identities: Sequence[Identity]
-) -> HeldClaims | None:
-    """Return the resource's claims from the cache, or None if a live read is needed.
-
-    The cache is sufficient if the claims match the sorted `identities` exactly and are all settled. The claims are
-    added to `cached` for later confirmation.
-    """
-    hashes = [each.hash for each in identities]
-    if FINALIZER not in managed.object.finalizers or any(
-        bulk_grants.is_bulk_transfer(each.name) for each in identities
-    ):
-        return None
-    if _cached_claim_names(deps, managed) != frozenset(hashes):
-        return None
-    handles = []
-    for name in hashes:
-        deps.tracker.track(managed.key, Key(CLAIM.kind, "", name))
-        stored = cached.get(CLAIM.path, "", name)
-        if stored is None or not (claim := parse_claim(stored)).spec.settled:
-            return None
-        handles.append(ClaimHandle(deps.store, claim))
-    return HeldClaims(tuple(handles))
 
 
 async def acquire_claims(
@@ -155,15 +128,10 @@ async def acquire_claims(
     )
 
 
-async def record_access(
-    deps: Dependencies, cached: CachedRead, resource: Object, handles: Sequence[ClaimHandle]
-) -> None:
+async def record_access(deps: Dependencies, resource: Object, handles: Sequence[ClaimHandle]) -> None:
     """Copy `spec.access` to the claims of a resource, where the checks of other namespaces read it."""
-    access = declared_access(resource)
     for handle in () if deps.read_only else handles:
-        if handle.spec.access != access:
-            await cached.confirm()
-            await handle.update(access=access)
+        await handle.update(access=declared_access(resource))
 
 
 async def outdated_access(deps: Dependencies, resource: Object) -> list[ClaimHandle]:
@@ -256,11 +224,10 @@ async def release_unused(deps: Dependencies, claims: Iterable[Claim]) -> None:
             await deps.store.delete(claim)
 
 
-async def release_if_denied(deps: Dependencies, cached: CachedRead, resource: Object, blocked: Blocked) -> None:
+async def release_if_denied(deps: Dependencies, resource: Object, blocked: Blocked) -> None:
     """Release the unused claims of a resource that is not permitted. They would keep its names from those who are."""
     holder = Holder.of(KINDS[resource.kind].resource.path, resource)
     if blocked.reason in NOT_PERMITTED and not all(deps.claim_index.holders.get(holder.key, {}).values()):
-        await cached.confirm()
         await release_unused(deps, await deps.store.list_by_holder(holder))
 
 
@@ -304,9 +271,7 @@ async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:
     return not any(claim.spec.in_flight for claim in held)
 
 
-async def acquire_reservations(
-    deps: Dependencies, cached: CachedRead, managed: ManagedResource, wanted: Wanted
-) -> Reserved:
+async def acquire_reservations(deps: Dependencies, managed: ManagedResource, wanted: Wanted) -> Reserved:
     """Acquire the claims on the policies and keys in the fields of a resource. Nothing is read if there are none.
 
     Raises:
@@ -316,10 +281,6 @@ async def acquire_reservations(
         return Reserved()
     for name in names:
         deps.tracker.track(managed.key, Key(CLAIM.kind, "", name))
-    indexed = deps.claim_index.reservations.get(managed.holder.key, frozenset())
-    if not cached.confirmed and names <= indexed and all(cached.get(CLAIM.path, "", name) for name in names):
-        return Reserved()
-    await cached.confirm()
     result = await reservations.reserve(deps.store, wanted, managed.requester, dry_run=deps.read_only)
     if (failure := result.failure) is None:
         return result
@@ -338,7 +299,6 @@ async def release_reservations(
     deps: Dependencies,
     managed: ManagedResource,
     wanted: Wanted | None = None,
-    cached: CachedRead | None = None,
     listed: Iterable[Claim] = (),
 ) -> None:
     """Release the reservations that the spec does not declare, or all without `wanted`.
@@ -351,8 +311,6 @@ async def release_reservations(
         names = (names | wanted.names) - wanted.declared.keys()
     if not names or deps.read_only:
         return
-    if cached:
-        await cached.confirm()
     for claim in (await deps.store.read_all(sorted(names))).values():
         if claim and claim.spec.holder.reservation and claim.spec.holder.is_same(managed.holder):
             await deps.store.delete(claim)

@@ -15,7 +15,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import partial
@@ -23,7 +22,6 @@ from functools import partial
 from freehold.api.annotations import CONFIRM_CHANGE
 from freehold.api.reasons import POLLED, Blocked, Reason
 from freehold.api.resource import ResourceType
-from freehold.base import context
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName, qualified
 from freehold.base.identity import Binding, Identity, Name, is_entry
@@ -83,14 +81,12 @@ from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.common.reconciler import Reconciler
-from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.worker import ReconcileOutcome, Result
 from freehold_controllers.snowflake.managed import drop, prepare, rename
 from freehold_controllers.snowflake.managed.claims import (
     HeldClaims,
     acquire_claims,
     acquire_reservations,
-    cached_settled_claims,
     check_ownership_recorded,
     holds_nothing,
     outdated_access,
@@ -102,10 +98,8 @@ from freehold_controllers.snowflake.managed.claims import (
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import (
-    CachedRead,
     Dependencies,
     ManagedResource,
-    StaleCache,
     reconcile_request,
     recording_reads,
 )
@@ -172,7 +166,6 @@ class ReconcileContext:
     """
 
     deps: Dependencies
-    cached: CachedRead
     writer: ManagedStatusWriter
     depth: Depth
     not_before: float
@@ -194,16 +187,6 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         self._deps = deps
         self._history = ReconcileHistory(deps.connector)
         self.resync = ResyncScheduler(deps, self._history)
-
-    async def __call__(self, key: Key, not_before: float = math.inf) -> ReconcileOutcome:
-        # Most resyncs find nothing to do, so they start from the cache instead of the API server.
-        if context.current_priority().rank == Priority.RESYNC and not self._deps.read_only:
-            cached = CachedRead(self._deps)
-            resource = cached.get(self.resource_type(key), key.namespace, key.name)
-            if resource is not None and not resource.deleting and self._history.choose_depth(resource) == "shallow":
-                with suppress(StaleCache):
-                    return await self._run(resource, self.begin(resource, not_before, cached))
-        return await super().__call__(key, not_before)
 
     async def reconcile(self, ctx: ReconcileContext) -> Result:
         await rename.follow_renames(self._deps, ctx.writer.resource)
@@ -230,14 +213,12 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
     def resource_type(self, key: Key) -> ResourceType:
         return KINDS[key.kind].resource.path
 
-    def begin(self, resource: Object, not_before: float, cached: CachedRead | None = None) -> ReconcileContext:
+    def begin(self, resource: Object, not_before: float) -> ReconcileContext:
         deps, history = self._deps, self._history
         check_shard(resource)
         history.record_start(resource)
-        depth = "shallow" if cached else history.choose_depth(resource)
-        cached = cached or CachedRead(deps)
-        writer = ManagedStatusWriter(deps, resource, cached)
-        return ReconcileContext(deps, cached, writer, depth, not_before, history.non_converging_hash(resource.key))
+        writer, depth = ManagedStatusWriter(deps, resource), history.choose_depth(resource)
+        return ReconcileContext(deps, writer, depth, not_before, history.non_converging_hash(resource.key))
 
     def explain(self, ctx: ReconcileContext, error: Exception) -> Blocked | None:
         if isinstance(error, InvalidName):
@@ -245,19 +226,17 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         return explain_error(error, ctx.writer, ctx.writer.resource)
 
     async def report_blocked(self, ctx: ReconcileContext, blocked: Blocked) -> None:
-        await ctx.cached.confirm()
         self._history.record_blocked(ctx.writer.resource.key, blocked, ctx.writer.applied_hash)
         await ctx.writer.report_blocked(blocked)
 
     async def after_failure(self, ctx: ReconcileContext, blocked: Blocked) -> Blocked:
         deps, resource = self._deps, ctx.writer.resource
         ctx.writer.settled = ctx.writer.resync.record = None
-        await release_if_denied(deps, ctx.cached, resource, blocked)
+        await release_if_denied(deps, resource, blocked)
         if not resource.deleting:
-            await record_access(deps, ctx.cached, resource, await outdated_access(deps, resource))
+            await record_access(deps, resource, await outdated_access(deps, resource))
         if resource.deleting or not await removed.find_removed(deps, resource):
             return blocked
-        await ctx.cached.confirm()
         cause = None
         # An entry whose object is about to be renamed only looks as if it were removed.
         respelled = blocked.reason is Reason.RENAMING and "privileges" not in resource.spec
@@ -294,7 +273,6 @@ async def _settle_rename(ctx: ReconcileContext) -> None:
     deps, resource, kind = ctx.deps, ctx.writer.resource, KINDS[ctx.writer.resource.kind]
     holder = Holder.of(kind.resource.path, resource)
     if deps.claim_index.is_renaming(holder) and not deps.read_only and not resource.spec.get("paused"):
-        await ctx.cached.confirm()
         managed = ManagedResource.parse(resource, kind, for_removal=True)
         await settle_rename(deps, managed, await deps.store.list_by_holder(holder))
 
@@ -303,7 +281,6 @@ async def reconcile(ctx: ReconcileContext) -> None:
     """Bring the Snowflake object, or the bindings, in line with the spec.
 
     Raises:
-        StaleCache: A write is needed, but the cached reads are stale.
         ReconcileError: The reconcile is blocked. Snowflake, configuration and API server errors pass through.
     """
     deps, writer, kind = ctx.deps, ctx.writer, KINDS[ctx.writer.resource.kind]
@@ -340,7 +317,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
         return replace(client, check_consent=check_claims) if relies_on_claims else client
 
     role_access = partial(
-        AccessReconciler.of, deps, managed, ctx.cached, writer, subject, login.account.key, not_before=ctx.not_before
+        AccessReconciler.of, deps, managed, writer, subject, login.account.key, not_before=ctx.not_before
     )
     if managed.spec.management_policies.observe_only:
         names = () if entries else await expand_bulk_grants(resolved.names, client_for)
@@ -358,7 +335,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
     held, expanded = await _claim(ctx, managed, identities, login, client_for)
     raise_if_blocked(check_spelling(held.stale, identities))
     await _confirm_declared(deps, managed, held.handles)
-    await record_access(deps, ctx.cached, managed.object, held.handles)
+    await record_access(deps, managed.object, held.handles)
     if await changes.await_revocations(deps, managed.object, identities):
         ctx.not_before = math.inf
     if inherited := await _inherit_tracked_fields(ctx, held.handles):
@@ -367,7 +344,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
     if kind.reservations:
         spec, tracked = managed.spec, inherited or writer.tracked
         wanted = await without_blocking(partial(Wanted.of, kind, spec, held.handles[0].spec, tracked), spec, tracked)
-        ctx.reserved = await acquire_reservations(deps, ctx.cached, managed, wanted)
+        ctx.reserved = await acquire_reservations(deps, managed, wanted)
 
     # 5. Observe, decide and act for each object or binding. After a crash, its claim leads the next reconcile to the
     # same decision or the following one.
@@ -380,7 +357,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
     if reconciler:
         operations.append(partial(reconciler.reconcile, held.handles))
     if scopes := _held_scopes([each for each in held.handles if not is_skipped(deps, managed, each.spec)], client_for):
-        operations.append(partial(ScopeReconciler(deps, managed, ctx.cached, scopes).reconcile, ctx.not_before))
+        operations.append(partial(ScopeReconciler(deps, managed, scopes).reconcile, ctx.not_before))
     # Revoke stale bindings after adding the new ones, so that access is never interrupted.
     operations += [partial(_remove_stale, ctx, managed, each) for each in held.stale]
     ctx.removal_attempted = True
@@ -396,7 +373,6 @@ async def reconcile(ctx: ReconcileContext) -> None:
 
     # 6. Write the status last, because it reports success. After a crash, the next reconcile finds everything in sync.
     if ctx.observed_deep:
-        await ctx.cached.confirm()
         # All bindings of a resource have the same target, so checking the first is enough.
         requested = reconcile_request(managed.object) != writer.stored.last_handled_reconcile_now
         max_age = 0 if requested else _FUTURE_GRANTS_MAX_AGE_SECONDS
@@ -411,7 +387,7 @@ async def reconcile(ctx: ReconcileContext) -> None:
         writer.settled = settled.never_skipped() if settled and relies_on_claims else settled
     await writer.report_success(managed.spec, login, reported)
     # The status no longer tracks the removed fields, so they have been reset.
-    await release_reservations(deps, managed, wanted, ctx.cached)
+    await release_reservations(deps, managed, wanted)
 
 
 async def _remove_stale(ctx: ReconcileContext, managed: ManagedResource, claim: Claim) -> None:
@@ -502,13 +478,10 @@ async def _observe_only(
     """Release any claims of an observe-only resource, and observe its objects."""
     deps, writer = ctx.deps, ctx.writer
     writer.report_ignored_access(None)
-    await release_reservations(deps, managed, cached=ctx.cached)
-    if not holds_nothing(deps, managed):
-        await ctx.cached.confirm()
-        # Release the claims before the finalizer. After a crash, the next reconcile finds none and continues.
-        if not deps.read_only and await release_claims(deps, managed):
-            path = managed.kind.resource.path
-            writer.resource = await finalizers.remove(deps.kube, path, writer.resource, deps.manager)
+    await release_reservations(deps, managed)
+    # Release the claims before the finalizer. After a crash, the next reconcile finds none and continues.
+    if not deps.read_only and not holds_nothing(deps, managed) and await release_claims(deps, managed):
+        writer.resource = await finalizers.remove(deps.kube, managed.kind.resource.path, writer.resource, deps.manager)
     ctx.observed_deep = ctx.depth == "deep"
 
     async def observe(client: ExternalClient) -> ObjectResult | None:
@@ -532,9 +505,6 @@ async def _claim(
 ) -> tuple[HeldClaims, GrantExpansion]:
     """Add the finalizer and acquire the claims for all objects and bindings of the resource."""
     deps, writer = ctx.deps, ctx.writer
-    if not ctx.cached.confirmed and (held := cached_settled_claims(deps, ctx.cached, managed, declared)):
-        return held, GrantExpansion(tuple(declared))
-    await ctx.cached.confirm()
     # Add the finalizer first, so that a crash cannot leak a claim.
     if not deps.read_only:
         path, shard = managed.kind.resource.path, shard_annotation(writer.resource)
@@ -676,10 +646,9 @@ async def _converge(
         ctx.may_settle &= inputs.spec is managed.spec
         writer.drift[client.target] = await _find_drift(inputs, state)
         state = await with_ownership_details(client, handle.spec, state)
-        inputs = await _record_redefined(ctx, handle, inputs, state)
+        inputs = await _record_redefined(handle, inputs, state)
         decision = await _decide(inputs, state)
         if not isinstance(decision, Observe | InSync):
-            await ctx.cached.confirm()
             await rename.check_decision(deps, managed, handle.spec, decision)
         inputs = await _record_used_promotion(ctx, inputs, decision, state)
         match decision, state:
@@ -747,7 +716,6 @@ async def _verify_adoption(
     if proof and proof.unverified and client.settings.provider.partition("/")[0] == handle.spec.holder.namespace:
         is_due = ctx.observed_deep or observed.owner == client.role
         if is_due and await is_owner(client, observed):
-            await ctx.cached.confirm()
             await handle.update(ownership=proof.model_copy(update={"unverified": None}))
     ctx.writer.report_ignored_access(handle.spec.ownership)
 
@@ -810,14 +778,11 @@ async def _record_used_promotion(
     return replace(inputs, changed=inputs.changed - {name})
 
 
-async def _record_redefined(
-    ctx: ReconcileContext, handle: ClaimHandle, inputs: ReconcileInput, state: ObservedState | None
-) -> ReconcileInput:
+async def _record_redefined(handle: ClaimHandle, inputs: ReconcileInput, state: ObservedState | None) -> ReconcileInput:
     """Record the creation time again if the observation shows the result of our own CREATE OR ALTER."""
     proof = await without_blocking(partial(proof_after_redefinition, inputs.kind, handle.spec.ownership, state), state)
     if proof is None:
         return inputs
-    await ctx.cached.confirm()
     await handle.update(ownership=proof)
     return replace(inputs, claim=handle.spec)
 

@@ -50,7 +50,6 @@ from freehold_controllers.common.status import (
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import (
-    CachedRead,
     Dependencies,
     ManagedResource,
     reconcile_request,
@@ -94,10 +93,9 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
 
     normal_reasons = (Reason.RECONCILE_PAUSED,)
 
-    def __init__(self, deps: Dependencies, resource: Object, cached: CachedRead) -> None:
+    def __init__(self, deps: Dependencies, resource: Object) -> None:
         self._kind = KINDS[resource.key.kind]
         super().__init__(deps, self._kind.resource.path, SnowflakeStatus, resource)
-        self._cached = cached
         # Create the series at 0, because Prometheus sees no increase in a series that starts at 1.
         self._corrections = _DRIFT_CORRECTIONS.labels(self._kind.name)
         self.name = ""
@@ -349,10 +347,9 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
 
     async def _apply(self, new: SnowflakeStatus) -> None:
         settled, self.settled = self.settled, None
-        new = self._with_inputs(new, settled) if settled else new
-        if self._cached.confirmed or not status.is_unchanged(self.resource, new):
-            await self._cached.confirm()
-            await super()._apply(new)
+        if settled:
+            new = self._with_inputs(new, settled)
+        await super()._apply(new)
 
 
 def _merge_rows(rows: Iterable[Row]) -> Row:

@@ -79,7 +79,7 @@ def resolve_container(
     outer = yield from resolve_container(spec, namespace, kinds, depth=depth - 1)
     name = getattr(spec, f"{container_type}_name")
     if name is None:
-        # A stored resource may predate the CRD rule that requires one of the two.
+        # A manifest that the API server has not validated may have neither.
         raise InvalidName(f"one of {container_type}Name and {container_type}Ref must be set")
     return (*outer, validate_name(str(name)))
 
@@ -113,7 +113,7 @@ def resolve_field(
         return (yield from resolve_reference(ref, kinds))
     raw = getattr(spec, attribute)
     if raw is None:
-        # A stored resource may predate the CRD rule that requires one of the two.
+        # A manifest that the API server has not validated may have neither.
         raise InvalidName(f"one of {path}{field.name.removesuffix('Ref')} and {path}{field.name} must be set")
     if not (field.property.reference and field.property.reference.qualified):
         return (validate_name(raw),)

@@ -223,28 +223,7 @@ def test_unreadable_assignment_is_rebuilt_with_later_epochs(
     )
 
 
-@pytest.mark.parametrize("end", ["goodbye", "lost", "deleted"])
-def test_replicas_stay_ready_while_waiting_for_unsharded_version(simulation: ShardingSimulation, end: str) -> None:
-    def hold(holder: str) -> None:
-        spec = {"holderIdentity": holder, "leaseDurationSeconds": LEASE_SECONDS}
-        simulation.kube.put(LEASES, NAME, NAMESPACE, metadata={"uid": "the same"}, spec=spec)
-
-    new = simulation.start()
-    for _ in range(10):
-        hold("old")
-        simulation.wait(LEASE_SECONDS / 5)
-        assert (lease_holder(assignment_lease(simulation)), new.active_shards, new.overlaps.blocker) == (
-            "old",
-            frozenset(),
-            None,
-        )
-    hold("" if end == "goodbye" else "old")
-    if end == "deleted":
-        delete_lease(simulation, NAME)
-    assert (simulation.until(simulation.is_balanced, LEASE_SECONDS + 1) >= LEASE_SECONDS) == (end != "goodbye")
-
-
-def test_lease_stays_held_and_renewed_for_unsharded_version(simulation: ShardingSimulation) -> None:
+def test_lease_stays_held_and_renewed_while_a_replica_drains(simulation: ShardingSimulation) -> None:
     (replica,) = simulation.start_balanced(1)
     replica.start_reconcile(0, SLEEP_FOREVER)
     replica.terminate()

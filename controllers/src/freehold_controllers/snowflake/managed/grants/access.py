@@ -50,7 +50,7 @@ from freehold_controllers.common.status import (
     UNDECLARED_GRANTS,
 )
 from freehold_controllers.snowflake.managed import drop, rename
-from freehold_controllers.snowflake.managed.context import CachedRead, Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.grants import access_changes, changes
 from freehold_controllers.snowflake.managed.grants.access_removal import explain_not_revoked
@@ -82,7 +82,6 @@ class AccessReconciler:
 
     deps: Dependencies
     managed: ManagedResource
-    cached: CachedRead
     writer: ManagedStatusWriter
     client: ExternalClient
     planner: AccessPlanner
@@ -93,7 +92,6 @@ class AccessReconciler:
         cls,
         deps: Dependencies,
         managed: ManagedResource,
-        cached: CachedRead,
         writer: ManagedStatusWriter,
         subject: SnowflakeSubject,
         account: str,
@@ -105,7 +103,7 @@ class AccessReconciler:
         """Return the reconciler. Listings of objects that were read after `not_before` are acceptable."""
         reader, tenant = AccessReader(client, deps.listings, not_before), AccessPermissions(subject, account)
         planner = AccessPlanner(deps.store, reader, managed.spec, account, tenant, takeover)
-        return cls(deps, managed, cached, writer, client, planner)
+        return cls(deps, managed, writer, client, planner)
 
     @property
     def _work(self) -> Work:
@@ -217,9 +215,7 @@ class AccessReconciler:
                 self.writer.record_event(reason, f"{self.writer}: {origin} {count} of {len(held)} entries")
 
     async def _record(self, handle: ClaimHandle, claim: ClaimSpec) -> None:
-        if claim != handle.spec:
-            await self.cached.confirm()
-            await handle.replace(claim)
+        await handle.replace(claim)
 
     async def _converge(self, held: Mapping[Entry, ClaimHandle], state: AccessState) -> AccessPlan:
         work, is_live = self._work, False
@@ -256,7 +252,6 @@ class AccessReconciler:
 
     async def _send(self, held: Mapping[Entry, ClaimHandle], plan: AccessPlan, pending: Collection[Grant]) -> None:
         in_flight, work = self.deps.in_flight, self._work
-        await self.cached.confirm()
         sending = {entry: handle for entry, handle in held.items() if not plan.meant[entry].isdisjoint(pending)}
         for handle in (handle for entry, handle in sending.items() if entry.excluded):
             # Under its new name, an exception would match the pattern.
@@ -297,7 +292,6 @@ class AccessReconciler:
     ) -> tuple[AccessPlan, Blocked | None]:
         """Revoke the grants on objects that were renamed out of a pattern. Also return the reason if some remain."""
         deps, work, role = self.deps, self._work, plan.state.role
-        await self.cached.confirm()
         async with changes.grantee_lock(deps, Identity(self.planner.account, "", Entry(role).binding)):
             state = await self._observe(held, math.inf)
             removals = await self.planner.renamed(_claims(held), state)
@@ -333,7 +327,6 @@ class AccessReconciler:
     ) -> tuple[set[Grant], Blocked | None]:
         """Revoke undeclared grants. Return those that remain, and the reason if there are any."""
         deps, managed, work, account = self.deps, self.managed, self._work, self.planner.account
-        await self.cached.confirm()
         config, role = await deps.store.get(PROVIDER_CONFIG.path, *managed.provider), next(iter(entries)).role
         # The resources that declare the grants may follow in the same apply.
         period = grace_period(config)

@@ -24,7 +24,7 @@ from freehold.snowflake.planner.state import InSync, ReconcileInput, blocked_in_
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed import rename
-from freehold_controllers.snowflake.managed.context import CachedRead, Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.create import UNLISTED_ATTEMPTS, record_ineffective, waits_for_resync
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.grants import changes
@@ -53,7 +53,6 @@ class ScopeReconciler:
 
     deps: Dependencies
     managed: ManagedResource
-    cached: CachedRead
     held: Sequence[HeldScope]
 
     @property
@@ -69,7 +68,6 @@ class ScopeReconciler:
         first = self.held[0]
         state = await (self._dry_run() if self.deps.read_only else self._observe_if_in_sync(not_before))
         if state is None:
-            await self.cached.confirm()
             state = await self._converge(await self._prepare_claims())
         for each in self.held:
             raise_if_blocked(rules.check_drift(each.inputs(self.managed), each.scope, state))

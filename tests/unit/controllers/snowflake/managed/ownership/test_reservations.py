@@ -13,16 +13,13 @@ from freehold.admission.result import Finding, Severity
 from freehold.admission.subject import Subject
 from freehold.admission.validate import admit
 from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
-from freehold.base.context import use_priority
 from freehold.catalog.resolve import claim_store, resolve_holder
 from freehold.claims.acquire import garbage_collect
-from freehold.claims.model import CLAIM
 from freehold.claims.store import ClaimStore
 from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_controllers.runtime.fair_queue import Priority
 from tests.harness.fakes.estate import Estate, crashed_estates
 
 Tree = dict[str, Any]
@@ -274,17 +271,6 @@ def record_requests(estate: Estate) -> list[tuple[str, str]]:
     requests: list[tuple[str, str]] = []
     estate.kube.before_request = lambda verb, plural, _name: requests.append((verb, plural))
     return requests
-
-
-async def test_resync_from_the_cache_makes_no_api_request(monkeypatch: pytest.MonkeyPatch) -> None:
-    # A deep observation is otherwise due for a random tenth of the resources.
-    monkeypatch.setattr("freehold_controllers.snowflake.managed.history.hash", lambda _key: 0, raising=False)
-    estate = await with_inline()
-    estate.cached_kinds, requests = ("Table", "Schema", CLAIM.kind), record_requests(estate)
-    estate.queries.clear()
-    with use_priority(Priority.RESYNC):
-        await estate.reconcile(estate.key("t"))
-    assert (requests, bool(estate.queries), len(reserved(estate))) == ([], True, 1)
 
 
 async def test_table_without_policies_or_keys_makes_no_additional_api_request(monkeypatch: pytest.MonkeyPatch) -> None:

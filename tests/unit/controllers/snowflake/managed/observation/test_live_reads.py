@@ -1,4 +1,4 @@
-"""Tests that a resync reads from informer caches and confirms them with the API server before any write."""
+"""Tests that a reconcile reads its resource and claims from the API server, however stale the caches are."""
 
 from __future__ import annotations
 
@@ -80,24 +80,24 @@ def drop_object(env: ReconcilerEnv) -> None:
     del env.snowflake.rows["W"]
 
 
-async def test_clean_resync_makes_no_api_requests_and_watches_its_claim(env: ReconcilerEnv) -> None:
+async def test_clean_resync_writes_nothing_and_watches_its_claim(env: ReconcilerEnv) -> None:
     controller, observations = StaleController(env), env.snowflake.observations
     before = deepcopy(env.kube.objects)
     await controller.reconcile()
     assert env.kube.objects == before
-    assert (controller.requests, env.snowflake.observations) == ([], observations + 1)
+    assert env.snowflake.observations == observations + 1
     (claim,) = env.stored_claims
     assert [key for key, _ in controller.dependencies.tracker.keys_to_enqueue(claim, None)] == [env.key]
 
 
-@pytest.mark.parametrize("priority", [each for each in Priority if each is not Priority.RESYNC])
-async def test_other_priorities_read_from_api_server(env: ReconcilerEnv, priority: Priority) -> None:
+@pytest.mark.parametrize("priority", Priority)
+async def test_every_priority_reads_from_api_server(env: ReconcilerEnv, priority: Priority) -> None:
     controller = StaleController(env)
     await controller.reconcile(priority)
     assert controller.requests == [("get", "warehouses"), ("get", "claims")]
 
 
-async def test_drift_is_corrected_after_cache_is_confirmed(env: ReconcilerEnv) -> None:
+async def test_drift_is_corrected_after_live_reads(env: ReconcilerEnv) -> None:
     controller = StaleController(env)
     drift(env)
     await controller.reconcile()
@@ -119,7 +119,7 @@ async def test_stale_cache_sends_no_statement(
     assert not env.writes
 
 
-async def test_stale_cache_restarts_reconcile_with_current_spec(env: ReconcilerEnv) -> None:
+async def test_stale_cache_does_not_hide_the_current_spec(env: ReconcilerEnv) -> None:
     controller = StaleController(env)
     edit_spec(env, comment="new")
     drift(env)
@@ -127,7 +127,7 @@ async def test_stale_cache_restarts_reconcile_with_current_spec(env: ReconcilerE
     assert (env.snowflake.rows["W"]["comment"], env.results("ALTER")) == ("new", ["ok"])
 
 
-async def test_no_statement_is_sent_while_cache_cannot_be_confirmed(env: ReconcilerEnv) -> None:
+async def test_no_statement_is_sent_while_api_server_is_unavailable(env: ReconcilerEnv) -> None:
     def down(*_: str) -> None:
         raise Unavailable(503, "", "down")
 
@@ -189,9 +189,9 @@ async def test_status_is_not_written_from_stale_cache(
     assert env.conditions["Synced"]["reason"] == reason
 
 
-async def test_observe_only_resync_makes_no_api_requests(env: ReconcilerEnv) -> None:
+async def test_observe_only_resync_reads_only_the_resource(env: ReconcilerEnv) -> None:
     edit_spec(env, managementPolicies={"observeOnly": True})
     await env.settle()
     controller = StaleController(env)
     await controller.reconcile()
-    assert not controller.requests
+    assert controller.requests == [("get", "warehouses")]

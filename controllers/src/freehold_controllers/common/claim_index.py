@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
-from typing import NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from pydantic import ValidationError
 
@@ -13,6 +13,9 @@ from freehold.base.identity import Identity, containers_of
 from freehold.claims.model import ClaimSpec, Holder
 from freehold.claims.renames import NameChange, followed_objects
 from freehold.kube.objects import Key, Object
+
+_K = TypeVar("_K")
+_E = TypeVar("_E")
 
 _HolderKey = tuple[str, str, str, str]
 """Group, kind, namespace and name."""
@@ -51,7 +54,7 @@ class ClaimIndex:
         self._former: dict[str, Identity] = {}
         self._unverified: set[str] = set()
         self._identities: dict[str, Identity] = {}
-        self._by_selector: defaultdict[_Selector, set[str]] = defaultdict(set)
+        self._by_selector: dict[_Selector, set[str]] = {}
 
     def __contains__(self, name: str) -> bool:
         return name in self._identities
@@ -64,76 +67,50 @@ class ClaimIndex:
         """Update the index from a claim watch event."""
         for claim in filter(None, (before, after)):
             parsed = _parse_claim(claim)
-            self._index_selectors(claim.name, _selectors(*parsed) if parsed else [_UNREADABLE], exists=claim is after)
+            for selector in _selectors(*parsed) if parsed else [_UNREADABLE]:
+                _set_member(self._by_selector, selector, claim.name, exists=claim is after)
             if parsed and self.includes(parsed[1]):
-                identity, spec = parsed
-                container, held = self._by_container[_container_key(identity)], self._by_holder[spec.holder.key]
-                container.pop(claim.name, None)
-                held.pop(claim.name, None)
-                self._remove_follower(claim.name)
-                self._index_identity(claim.name, identity if claim is after else None)
-                self._renames.pop(identity, None)
-                self._former.pop(claim.name, None)
-                self._unverified.discard(claim.name)
-                if claim is after and not spec.protects_container:
-                    self._unverified.add(claim.name)
-                if claim is after and spec.previous_name:
-                    self._former[claim.name] = identity.with_name(spec.previous_name)
-                if claim is after and (spec.rename or spec.renamed_to):
-                    self._renames[identity] = spec
-                if claim is after and not NameChange.of(spec):
-                    if spec.may_own_object and (objects := followed_objects(spec)):
-                        self._add_follower(claim.name, Follower(spec.holder.resource_key, not spec.held, objects))
-                    container[claim.name] = identity, None if spec.released else spec.holder.resource_key
-                if claim is after and spec.held:
-                    held[claim.name] = spec.may_own_object
-                if spec.holder.reservation:
-                    self._index_reservation(claim.name, spec.holder, exists=claim is after)
-                self._index_grant(identity, spec.holder.resource_key if claim is after else None)
-                if not held:
-                    del self._by_holder[spec.holder.key]
-                if not container:
-                    del self._by_container[_container_key(identity)]
+                self._remove(claim.name, *parsed)
+                if claim is after:
+                    self._add(claim.name, *parsed)
 
-    def _index_selectors(self, name: str, selectors: Iterable[_Selector], *, exists: bool) -> None:
-        for each in selectors:
-            names = self._by_selector[each]
-            (names.add if exists else names.discard)(name)
-            if not names:
-                del self._by_selector[each]
-
-    def _index_identity(self, name: str, identity: Identity | None) -> None:
-        if identity:
-            self._identities[name] = identity
-        else:
-            self._identities.pop(name, None)
-
-    def _add_follower(self, name: str, follower: Follower) -> None:
-        self._followers[name] = follower
-        for each in follower.objects:
-            self._by_followed[each][name] = follower
-
-    def _remove_follower(self, name: str) -> None:
-        follower = self._followers.pop(name, None)
-        for each in follower.objects if follower else ():
-            del self._by_followed[each][name]
-            if not self._by_followed[each]:
-                del self._by_followed[each]
-
-    def _index_reservation(self, name: str, holder: Holder, *, exists: bool) -> None:
-        names = self._reservations.setdefault(holder.key, set())
-        (names.add if exists else names.discard)(name)
-        if not names:
-            del self._reservations[holder.key]
-
-    def _index_grant(self, identity: Identity, holder: Key | None) -> None:
+    def _add(self, name: str, identity: Identity, spec: ClaimSpec) -> None:
+        holder = spec.holder
+        self._identities[name] = identity
+        if not spec.protects_container:
+            self._unverified.add(name)
+        if spec.previous_name:
+            self._former[name] = identity.with_name(spec.previous_name)
+        if spec.rename or spec.renamed_to:
+            self._renames[identity] = spec
+        if spec.held:
+            self._by_holder[holder.key][name] = spec.may_own_object
+        if holder.reservation:
+            _set_member(self._reservations, holder.key, name, exists=True)
         if grantee := identity.grantee_hash:
-            grants = self._by_grantee[grantee, identity.is_bulk]
-            grants.pop(identity, None)
-            if holder:
-                grants[identity] = holder
-            elif not grants:
-                del self._by_grantee[grantee, identity.is_bulk]
+            self._by_grantee[grantee, identity.is_bulk][identity] = holder.resource_key
+        if NameChange.of(spec):
+            return
+        self._by_container[_container_key(identity)][name] = identity, None if spec.released else holder.resource_key
+        if spec.may_own_object and (objects := followed_objects(spec)):
+            self._followers[name] = Follower(holder.resource_key, not spec.held, objects)
+            for each in objects:
+                self._by_followed[each][name] = self._followers[name]
+
+    def _remove(self, name: str, identity: Identity, spec: ClaimSpec) -> None:
+        self._identities.pop(name, None)
+        self._unverified.discard(name)
+        self._former.pop(name, None)
+        self._renames.pop(identity, None)
+        _remove_entry(self._by_holder, spec.holder.key, name)
+        if spec.holder.reservation:
+            _set_member(self._reservations, spec.holder.key, name, exists=False)
+        if grantee := identity.grantee_hash:
+            _remove_entry(self._by_grantee, (grantee, identity.is_bulk), identity)
+        _remove_entry(self._by_container, _container_key(identity), name)
+        if follower := self._followers.pop(name, None):
+            for each in follower.objects:
+                _remove_entry(self._by_followed, each, name)
 
     def select_by_grantee(self, grant: Identity, *, bulk_only: bool) -> list[str] | None:
         """Return the names for `ClaimStore.list_by_grantee`, or None if they are unknown."""
@@ -251,6 +228,21 @@ class ClaimIndex:
         for name, (identity, holder) in self._by_container.get(_container_key(container), {}).items():
             if container.contains(identity):
                 yield name, identity, holder
+
+
+def _set_member(index: dict[_K, set[str]], key: _K, name: str, *, exists: bool) -> None:
+    """Add a name to the set of a key, or remove it. No empty set is kept."""
+    names = index.setdefault(key, set())
+    (names.add if exists else names.discard)(name)
+    if not names:
+        del index[key]
+
+
+def _remove_entry(index: defaultdict[_K, dict[_E, Any]], key: _K, entry: _E) -> None:
+    """Remove an entry from the entries of a key, and the key with its last entry."""
+    index[key].pop(entry, None)
+    if not index[key]:
+        del index[key]
 
 
 def _container_key(identity: Identity) -> _ContainerKey:

@@ -56,26 +56,27 @@ async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIt
     added = await _added(subject)
     if isinstance(added, Finding):
         yield added
-    elif added:
-        account, identities = added
-        requested = [new_claim(each, account.name, subject.holder) for each in identities]
-        if claims.time_limited and len(requested) > MAX_ADMITTED_CLAIMS:
-            requested = sorted(requested, key=lambda each: each.name)[:MAX_ADMITTED_CLAIMS]
-            yield warning(_PARTLY_CHECKED)
-        extra, deferred = await _new_reservations(subject, account, claims)
-        if not (requested or extra or deferred):
-            return
-        outcome = await acquire_all(
-            claims.store, [*requested, *extra], requester_of(subject.resource), dry_run=claims.dry_run
-        )
-        # An acquired reservation is not reported, and only the first pending one is.
-        own, reported = {each.name for each in requested}, False
-        for each in outcome if isinstance(outcome, tuple) else (outcome,):
-            if each.claim.name in own or not (isinstance(each, Acquired) or reported):
-                reported = reported or not isinstance(each, Acquired)
-                yield _claim_finding(subject, each)
-        if deferred and not reported:
-            yield warning(_DEFERRED)
+        return
+    if not added:
+        return
+    account, identities = added
+    requested = [new_claim(each, account.name, subject.holder) for each in identities]
+    if claims.time_limited and len(requested) > MAX_ADMITTED_CLAIMS:
+        requested = sorted(requested, key=lambda each: each.name)[:MAX_ADMITTED_CLAIMS]
+        yield warning(_PARTLY_CHECKED)
+    extra, deferred = await _new_reservations(subject, account, claims)
+    if not (requested or extra or deferred):
+        return
+    requester = requester_of(subject.resource)
+    outcome = await acquire_all(claims.store, [*requested, *extra], requester, dry_run=claims.dry_run)
+    # An acquired reservation is not reported, and only the first pending one is.
+    own, reported = {each.name for each in requested}, False
+    for each in outcome if isinstance(outcome, tuple) else (outcome,):
+        if each.claim.name in own or not (isinstance(each, Acquired) or reported):
+            reported = reported or not isinstance(each, Acquired)
+            yield _claim_finding(subject, each)
+    if deferred and not reported:
+        yield warning(_DEFERRED)
 
 
 async def _new_reservations(subject: Subject[Any, Any], account: Account, claims: Claims) -> tuple[list[Claim], bool]:

@@ -72,9 +72,14 @@ async def find_revert(
             deleted = current.deleted
         else:
             continue
-        # A resource that is older than the rename, or than the holder's succession, came with the same commit.
-        is_newer = created > (claim.held_since or created)
-        too_early = deleted is not None and created - deleted > SYNC_DURATION
-        if not too_early and (is_newer or (deleted is not None and deleted - created <= SYNC_DURATION)):
+        if _is_same_sync(created, claim.held_since or created, deleted):
             found.append(Revert(claim, allowed, holder_live=deleted is None))
     return max(found, key=lambda each: each.allowed, default=None)
+
+
+def _is_same_sync(created: datetime, held_since: datetime, deleted: datetime | None) -> bool:
+    """Return True if a resource may have been created in the sync that deletes the holder of a claim."""
+    if deleted is not None and abs(created - deleted) <= SYNC_DURATION:
+        return True
+    # A resource that is older than the rename, or than the holder's succession, came with the same commit.
+    return created > held_since and (deleted is None or deleted > created)

@@ -15,6 +15,7 @@ from freehold.postgres.api.common import SUPERUSER
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition
 from freehold.postgres.api.parameters import disabled_extensions
 from freehold.postgres.cnpg import roles, secrets
+from freehold.postgres.cnpg.database import DatabaseProgress
 from freehold.postgres.cnpg.reserved_roles import reservation_denial
 from freehold.postgres.sql.catalog import Catalog, CatalogObject, CatalogObjects, OwnershipState
 from freehold.postgres.sql.copies import transfer_contents_statements
@@ -307,46 +308,57 @@ async def _restore_roles(database: DatabaseContext, changed: Mapping[str, int]) 
 
 
 async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
-    cnpg_databases, names, owner = database.cluster.cnpg_databases, database.names, database.owner
     _require_extensions_usable(database.cluster, entry)
     observed = database.observed
     if observed is None:
         await _require_template_allowed(database.parent, entry.template)
         await database.claims.record_create_attempt(database.key)
+        progress = await _request_database(database, entry, new=True)
     else:
         await _transfer_new_copy(database, entry, observed)
-        # An owner can drop its database. CloudNativePG would then copy the template again, without any check.
-        entry = entry.model_copy(update={"template": None})
-        if observed.connection_limit == 0 and entry.connection_limit is None:
-            # The CloudNativePG Database that set this limit may be gone.
-            entry = entry.model_copy(update={"connection_limit": -1})
-    closed = observed is not None and not observed.can_connect and entry.allow_connections is False
-    new = observed is None or observed.is_new
-    progress = await cnpg_databases.ensure(
-        entry, names, owner, granted=closed or database.status.database_ref is not None, new=new
-    )
-    # Wait until CloudNativePG has finished. Grant even if it failed, so that a bad extension does not leave the
-    # database open to all roles.
-    if observed is not None and (progress.done or progress.failed):
-        drift = [] if new else _setting_drift(entry, observed, granted=database.status.database_ref is not None)
-        with database.step(PRIVILEGES_READY):
-            contents = None if closed else await _ensure_privileges(database, entry)
-            new = False
-            database.update_status(database_ref=cnpg_databases.reference(names))
-            if contents:
-                drift += _content_drift(entry, contents)
-                _require_own_tables(database, entry, contents)
-        if drift and progress.done:
-            # CloudNativePG reconciles each generation only once, so recreate the Database object.
-            await cnpg_databases.delete_if_owned(names, owner)
-            raise ReconcileError("DriftDetected", f"restoring {', '.join(drift)}", waiting=True)
-        progress = await cnpg_databases.ensure(
-            entry, names, owner, granted=database.status.database_ref is not None, new=new
-        )
+        progress = await _update_database(database, entry, observed)
     if progress.failed:
         raise ReconcileError("DatabaseReconcileFailed", progress.message)
     if observed is None or not progress.done:
         raise ReconcileError(roles.WAITING_FOR_CNPG, progress.message or "it has not been created yet", waiting=True)
+
+
+async def _request_database(
+    database: DatabaseContext, entry: DatabaseDefinition, *, new: bool, closed: bool = False
+) -> DatabaseProgress:
+    granted = closed or database.status.database_ref is not None
+    return await database.cluster.cnpg_databases.ensure(entry, database.names, database.owner, granted=granted, new=new)
+
+
+async def _update_database(
+    database: DatabaseContext, entry: DatabaseDefinition, observed: CatalogObject
+) -> DatabaseProgress:
+    """Correct the settings, privileges and contents of a database that exists."""
+    cnpg_databases, new = database.cluster.cnpg_databases, observed.is_new
+    # An owner can drop its database. CloudNativePG would then copy the template again, without any check.
+    entry = entry.model_copy(update={"template": None})
+    if observed.connection_limit == 0 and entry.connection_limit is None:
+        # The CloudNativePG Database that set this limit may be gone.
+        entry = entry.model_copy(update={"connection_limit": -1})
+    closed = not observed.can_connect and entry.allow_connections is False
+    progress = await _request_database(database, entry, new=new, closed=closed)
+    # Wait until CloudNativePG has finished. Grant even if it failed, so that a bad extension does not leave the
+    # database open to all roles.
+    if not (progress.done or progress.failed):
+        return progress
+    drift = [] if new else _setting_drift(entry, observed, granted=database.status.database_ref is not None)
+    with database.step(PRIVILEGES_READY):
+        contents = None if closed else await _ensure_privileges(database, entry)
+        new = False
+        database.update_status(database_ref=cnpg_databases.reference(database.names))
+        if contents:
+            drift += _content_drift(entry, contents)
+            _require_own_tables(database, entry, contents)
+    if drift and progress.done:
+        # CloudNativePG reconciles each generation only once, so recreate the Database object.
+        await cnpg_databases.delete_if_owned(database.names, database.owner)
+        raise ReconcileError("DriftDetected", f"restoring {', '.join(drift)}", waiting=True)
+    return await _request_database(database, entry, new=new)
 
 
 async def _transfer_new_copy(database: DatabaseContext, entry: DatabaseDefinition, observed: CatalogObject) -> None:

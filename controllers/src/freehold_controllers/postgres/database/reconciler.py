@@ -9,7 +9,7 @@ crash. A failure of one resource or database does not block the others.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import partial
@@ -95,15 +95,7 @@ async def reconcile_databases(
     if isinstance(cluster.state, ReachableServer) and not cluster.paused:
         await create.cancel_forbidden_copies(cluster, list(due))
         await _sync_roles(cluster.state, [_build_requester(each, due=each in due) for each in resources])
-    finished = []
-    for resource in due:
-        with _isolate_errors(resource, failed):
-            if not resource.blocked:
-                await _finish(resource)
-        with _isolate_errors(resource, failed):
-            if resource not in failed:
-                await _write_status_or_finalize(resource)
-                finished.append(resource)
+    finished = await _finish_all(due, failed)
     written = ClusterInputs(cluster)
     for resource in finished:
         obj = due[resource]
@@ -136,6 +128,22 @@ def _start_due(
             schedule.start(obj.key, cluster.key)
             due[resource] = obj
     return due
+
+
+async def _finish_all(
+    resources: Iterable[DatabaseResource], failed: dict[DatabaseResource, ApiError]
+) -> list[DatabaseResource]:
+    """Run the steps that follow the role sync. Return the resources whose status was written or finalizer removed."""
+    finished = []
+    for resource in resources:
+        with _isolate_errors(resource, failed):
+            if not resource.blocked:
+                await _finish(resource)
+        with _isolate_errors(resource, failed):
+            if resource not in failed:
+                await _write_status_or_finalize(resource)
+                finished.append(resource)
+    return finished
 
 
 def _may_skip(resource: DatabaseResource) -> bool:
@@ -400,14 +408,24 @@ def _summarize_status(resource: DatabaseResource) -> None:
     else:
         status.set_true(CONVERGED, "Converged", "the resource is up to date")
         status.update(converged_generation=obj.generation)
-    usable = not (unreachable or obj.deleting) and all(each.status.ready for each in resource.databases)
+    _set_readiness(resource, error, reachable=unreachable is None, paused=paused)
+
+
+def _set_readiness(resource: DatabaseResource, error: ReconcileError | None, *, reachable: bool, paused: bool) -> None:
+    """Set the Ready condition and the phase. A paused resource stays ready while its databases are usable."""
+    status, deleting = resource.status, resource.resource.deleting
+    usable = reachable and not deleting and all(each.status.ready for each in resource.databases)
     if error is None or (paused and usable):
         status.set_true(READY, "DatabasesAvailable", "all databases are available")
         status.update(phase=Phase.READY)
         return
     status.set_error(READY, error)
-    waiting_phase = Phase.PENDING if unreachable or paused else Phase.PROVISIONING
-    status.update(phase="Deleting" if obj.deleting else waiting_phase if error.waiting else Phase.FAILED)
+    if deleting:
+        status.update(phase="Deleting")
+    elif error.waiting:
+        status.update(phase=Phase.PROVISIONING if reachable and not paused else Phase.PENDING)
+    else:
+        status.update(phase=Phase.FAILED)
     if status.before.phase in (None, Phase.READY):
         status.update(last_transition_time=resource.cluster.deps.now.replace(microsecond=0))
 

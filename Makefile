@@ -114,9 +114,10 @@ verify: $(READY) ## Test Freehold against a real Snowflake account: run `freehol
 	@$(BIN)/freehold verify $(OPTIONS)
 
 .PHONY: lint
-lint: $(READY) ## Check style, types, import rules, generated files and CRD compatibility
+lint: $(READY) ## Check style, complexity, types, import rules, generated files and CRD compatibility
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
+	$(BIN)/complexipy
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 	$(BIN)/python -m release.generate --check

@@ -5,7 +5,7 @@ The order matters. A check reveals something about other namespaces only after t
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -180,13 +180,20 @@ async def _foreign_references(subject: Subject[Any, Any]) -> AsyncIterator[tuple
     while pending:
         (kind, name), field = pending.popitem()
         is_inside = KINDS[kind].scope.value > 1 and kind not in subject.policy.disabled_kinds
-        resource = await get(KINDS[kind].resource.path, namespace, name) if is_inside else None
-        for parent in ("Database", "Schema") if resource else ():
-            if reference := resource and resource.spec.get(f"{parent.lower()}Ref"):
-                if (other := reference.get("namespace") or namespace) == namespace:
-                    pending[parent, reference["name"]] = field
-                else:
-                    yield ResourceRef(parent, other, reference["name"], field), None
+        if not (is_inside and (resource := await get(KINDS[kind].resource.path, namespace, name))):
+            continue
+        for parent in _parent_references(resource.spec, namespace, field):
+            if parent.namespace == namespace:
+                pending[parent.kind, parent.name] = field
+            else:
+                yield parent, None
+
+
+def _parent_references(spec: Mapping[str, Any], namespace: str, field: str) -> Iterator[ResourceRef]:
+    """Yield the references of a stored spec to its database and schema, as if `field` had them."""
+    for kind in ("Database", "Schema"):
+        if reference := spec.get(f"{kind.lower()}Ref"):
+            yield ResourceRef(kind, reference.get("namespace") or namespace, reference["name"], field)
 
 
 async def references_allowed(subject: SnowflakeSubject) -> AsyncIterator[Finding]:

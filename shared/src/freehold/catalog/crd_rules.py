@@ -154,23 +154,28 @@ def _check_value(schema: Schema, value: Any, _old: Any, path: str) -> Iterator[s
         hint = "; put the value in quotes" if expected == ["string"] and isinstance(value, int | float) else ""
         yield f"{path}: must be of type {' or '.join(expected)}{hint}"
         return
-    if isinstance(value, int) and abs(value) > _MAX_INTEGER:
-        yield f"{path}: must be at most {_MAX_INTEGER}"
-    if value not in schema.get("enum", (value,)):
-        yield f"{path}: must be one of {', '.join(map(str, schema['enum']))}"
-    is_number = isinstance(value, int | float)
-    for keyword, (holds, message) in _LIMITS.items():
-        applies = keyword in schema and is_number == (keyword in ("minimum", "maximum"))
-        if applies and not holds(value if is_number else len(value), schema[keyword]):
-            yield f"{path}: {message.format(schema[keyword])}"
-    if isinstance(value, str) and "pattern" in schema and not _pattern(schema["pattern"]).isinstance_python(value):
-        yield f"{path}: must match {schema['pattern']}"
+    yield from (f"{path}: {each}" for each in _check_limits(schema, value))
     if isinstance(value, dict):
         yield from (f"{_join(path, each)}: is required" for each in schema.get("required", ()) if each not in value)
         if "properties" in schema and not schema.get("x-kubernetes-preserve-unknown-fields"):
             yield from (f"{_join(path, each)}: unknown field" for each in value if not _field_schema(schema, each))
     if isinstance(value, list) and schema.get("x-kubernetes-list-type") in ("map", "set"):
         yield from _check_unique(schema, value, path)
+
+
+def _check_limits(schema: Schema, value: Any) -> Iterator[str]:
+    """Check the range, length, allowed values and pattern of a value that has the right type."""
+    if isinstance(value, int) and abs(value) > _MAX_INTEGER:
+        yield f"must be at most {_MAX_INTEGER}"
+    if value not in schema.get("enum", (value,)):
+        yield f"must be one of {', '.join(map(str, schema['enum']))}"
+    is_number = isinstance(value, int | float)
+    for keyword, (holds, message) in _LIMITS.items():
+        applies = keyword in schema and is_number == (keyword in ("minimum", "maximum"))
+        if applies and not holds(value if is_number else len(value), schema[keyword]):
+            yield message.format(schema[keyword])
+    if isinstance(value, str) and "pattern" in schema and not _pattern(schema["pattern"]).isinstance_python(value):
+        yield f"must match {schema['pattern']}"
 
 
 def _check_unique(schema: Schema, items: Sequence[Any], path: str) -> Iterator[str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import StrEnum
@@ -141,10 +141,10 @@ async def _explain(store: ClaimStore, subject: AnySubject, stored: Object | None
     if updates:
         findings = await admit(request, store, dry_run=True)
         denied = any(each.blocks for each in findings) and not only_pauses(new, old)
-        for finding in findings:
-            if denied or (finding.severity is Severity.WARNING and not finding.claim):
-                for row in _format(finding, subject.holder, store.now()):
-                    yield row
+        if not denied:
+            findings = [each for each in findings if each.severity is Severity.WARNING and not each.claim]
+        for row in _format(findings, subject.holder, store.now()):
+            yield row
         if denied:
             return
     if message := await _privileged_role_denial(subject):
@@ -152,9 +152,10 @@ async def _explain(store: ClaimStore, subject: AnySubject, stored: Object | None
     findings = await admit(subject if old else request, store, dry_run=True)
     if stored and isinstance(subject.kind, Kind) and not any(each.blocks for each in findings):
         findings += [each async for each in _stale_claims(store, subject)]
-    for finding in findings:
-        for row in _format(finding.tolerated() if updates else finding, subject.holder, store.now()):
-            yield row
+    if updates:
+        findings = [each.tolerated() for each in findings]
+    for row in _format(findings, subject.holder, store.now()):
+        yield row
 
 
 async def _privileged_role_denial(subject: AnySubject) -> str:
@@ -186,16 +187,17 @@ async def _stale_claims(store: ClaimStore, subject: SnowflakeSubject) -> AsyncIt
         yield Finding(Severity.WARNING, (f"{each.spec.identity.fqn} is no longer in the spec and {outcome}",))
 
 
-def _format(finding: Finding, requester: Holder, now: datetime) -> Iterator[AdmissionFinding]:
-    result, messages = _RESULTS[finding.severity], finding.messages
-    stalls = finding.severity is Severity.TOLERATED
-    if finding.claim:
-        messages = (_format_claim(finding, finding.claim, requester, now),)
-        if isinstance(finding.claim, TransferPending) and finding.claim.after is Succession.DELETION:
-            result = CheckResult.OK
-    for each in messages:
-        message = f"the update is admitted, but the resource will not be reconciled: {each}" if stalls else each
-        yield AdmissionFinding(result, message, stalls)
+def _format(findings: Iterable[Finding], requester: Holder, now: datetime) -> Iterator[AdmissionFinding]:
+    for finding in findings:
+        result, messages = _RESULTS[finding.severity], finding.messages
+        stalls = finding.severity is Severity.TOLERATED
+        if finding.claim:
+            messages = (_format_claim(finding, finding.claim, requester, now),)
+            if isinstance(finding.claim, TransferPending) and finding.claim.after is Succession.DELETION:
+                result = CheckResult.OK
+        for each in messages:
+            message = f"the update is admitted, but the resource will not be reconciled: {each}" if stalls else each
+            yield AdmissionFinding(result, message, stalls)
 
 
 def _records_ownership(holder: Holder) -> bool:

@@ -71,15 +71,20 @@ def read_path(path: Path, *, recursive: bool = False) -> Iterator[Document]:
     elif str(path) == "-" or not path.is_dir():
         yield from _read_file(path)
     else:
-        for each in sorted(path.iterdir()):
-            if not each.is_dir():
-                yield from _read_file(each) if each.suffix in _SUFFIXES else ()
-            elif each.is_symlink() or (each.name.startswith(".") and not recursive):
-                continue
-            elif recursive:
-                yield from read_path(each, recursive=True)
-            elif any(inner.suffix in _SUFFIXES for inner in each.rglob("*")):
-                console.warning(f"{each} is skipped; use --recursive to read subdirectories")
+        yield from _read_directory(path, recursive=recursive)
+
+
+def _read_directory(directory: Path, *, recursive: bool) -> Iterator[Document]:
+    for each in sorted(directory.iterdir()):
+        if not each.is_dir():
+            if each.suffix in _SUFFIXES:
+                yield from _read_file(each)
+        elif each.is_symlink() or (each.name.startswith(".") and not recursive):
+            continue
+        elif recursive:
+            yield from read_path(each, recursive=True)
+        elif any(inner.suffix in _SUFFIXES for inner in each.rglob("*")):
+            console.warning(f"{each} is skipped; use --recursive to read subdirectories")
 
 
 def build_kustomization(directory: Path) -> list[Document]:
@@ -122,14 +127,7 @@ def _build_plain(directory: Path, parents: tuple[Path, ...]) -> Iterator[Documen
         raise ManifestError(f"{directory}: kustomization.yaml not found")
     if (root := directory.resolve()) in parents:
         raise ManifestError(f"{file} includes itself; remove the cycle from resources")
-    fields = next(iter(_load(file)), None)
-    if not isinstance(fields, dict):
-        raise ManifestError(f"{file}: expected a kustomization")
-    if other := sorted(fields.keys() - _PLAIN_FIELDS):
-        raise _NeedsKustomize(f"{file}: the field {other[0]}")
-    resources, namespace = fields.get("resources") or [], fields.get("namespace") or ""
-    if not (isinstance(resources, list) and all(isinstance(each, str) for each in (*resources, namespace))):
-        raise ManifestError(f"{file}: resources must be a list of paths, and namespace must be a string")
+    resources, namespace = _read_plain_kustomization(file)
     for each in resources:
         path = directory / each
         if path.is_dir():
@@ -141,6 +139,19 @@ def _build_plain(directory: Path, parents: tuple[Path, ...]) -> Iterator[Documen
         for source, one in documents:
             if not _is_local_config(one):
                 yield source, _in_namespace(one, namespace) if namespace else one
+
+
+def _read_plain_kustomization(file: Path) -> tuple[list[str], str]:
+    """Return the `resources` and the `namespace`, which may be empty. Raise _NeedsKustomize for any other feature."""
+    fields = next(iter(_load(file)), None)
+    if not isinstance(fields, dict):
+        raise ManifestError(f"{file}: expected a kustomization")
+    if other := sorted(fields.keys() - _PLAIN_FIELDS):
+        raise _NeedsKustomize(f"{file}: the field {other[0]}")
+    resources, namespace = fields.get("resources") or [], fields.get("namespace") or ""
+    if not (isinstance(resources, list) and all(isinstance(each, str) for each in (*resources, namespace))):
+        raise ManifestError(f"{file}: resources must be a list of paths, and namespace must be a string")
+    return resources, namespace
 
 
 def _is_local_config(manifest: Mapping[str, Any]) -> bool:

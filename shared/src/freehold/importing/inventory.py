@@ -123,16 +123,12 @@ class Inventory:
             if not is_innermost:
                 return await self._list_each_container(listed, within)
             self._fail(listed, within, f"SHOW returned only the first {SHOW_ROW_LIMIT:,} rows")
-        objects = {}
-        for row in (row for row in rows if row.get("is_builtin") != "Y"):
-            if (name := _parse_name(listed, within, row)) is None:
-                if not is_innermost:
-                    return await self._list_each_container(listed, within)
-                self._fail(listed, within, "a row is not recognized")
-            elif not _is_in_system_container(name.parts):
-                # Inbound and outbound shares can have the same name, and a page can repeat the last row.
-                objects[name.parts, name.arguments or (), "" if listed.scope.value > 1 else repr(row)] = name, row
-        return [ListedObject(*objects[key]) for key in sorted(objects)]
+        objects, all_recognized = _parse_rows(listed, within, rows)
+        if not all_recognized:
+            if not is_innermost:
+                return await self._list_each_container(listed, within)
+            self._fail(listed, within, "a row is not recognized")
+        return objects
 
     async def _needs_database(self, listed: ListedType, within: tuple[str, ...]) -> bool:
         """Return True if a type that cannot be listed for the account can be listed for a database."""
@@ -183,6 +179,18 @@ def _build_show(listed: ListedType, within: tuple[str, ...]) -> Sql:
         return show
     container = [sql.identifier(*within)] if within else []
     return sql.join((show, sql.keywords(f"IN {Scope(len(within) + 1).name}"), *container))
+
+
+def _parse_rows(listed: ListedType, within: tuple[str, ...], rows: Sequence[Row]) -> tuple[list[ListedObject], bool]:
+    """Return the objects of a listing sorted by name, and whether every row was recognized."""
+    objects, all_recognized = {}, True
+    for row in (row for row in rows if row.get("is_builtin") != "Y"):
+        if (name := _parse_name(listed, within, row)) is None:
+            all_recognized = False
+        elif not _is_in_system_container(name.parts):
+            # Inbound and outbound shares can have the same name, and a page can repeat the last row.
+            objects[name.parts, name.arguments or (), "" if listed.scope.value > 1 else repr(row)] = name, row
+    return [ListedObject(*objects[key]) for key in sorted(objects)], all_recognized
 
 
 def _parse_name(listed: ListedType, within: tuple[str, ...], row: Row) -> Name | None:

@@ -49,13 +49,19 @@ class Linker:
         return self._link(node, spec, spec, values)
 
     def _link(self, node: Node, spec: Model, model: Model, values: Mapping[str, Any]) -> dict[str, Any]:
-        fields, linked = type(model).model_fields, dict(values)
-        for attribute, info in fields.items():
+        linked = dict(values)
+        for attribute, info in type(model).model_fields.items():
             inner, key = getattr(model, attribute), info.alias or attribute
             if key in values and isinstance(inner, Model):
                 linked[key] = self._link(node, spec, inner, values[key])
             elif key in values and isinstance(inner, list) and inner and isinstance(inner[0], Model):
                 linked[key] = [self._link(node, spec, *each) for each in zip(inner, values[key], strict=True)]
+        self._replace_names(node, spec, model, linked)
+        return linked
+
+    def _replace_names(self, node: Node, spec: Model, model: Model, linked: dict[str, Any]) -> None:
+        """Replace the names in `linked`, the values of one model, by references. Nested models are not visited."""
+        fields = type(model).model_fields
         for attribute, plain, target in _reference_fields(node.kind, type(model)):
             if fields[plain].alias not in linked:
                 continue
@@ -71,7 +77,6 @@ class Linker:
             linked[fields[attribute].alias or attribute] = references if isinstance(value, list) else references[0]
             for replaced in (plain, *target.container_fields):
                 linked.pop(fields[replaced].alias or replaced, None)
-        return linked
 
     def _find(self, spec: Model, model: Model, attribute: str, text: str, target: ReferenceTarget) -> Node | None:
         """Return the only resource to which a reference would mean exactly the same as the text, or None."""

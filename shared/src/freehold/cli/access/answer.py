@@ -149,11 +149,13 @@ def _reach_tree(reach: Reach, sources: _Sources, *, expand: bool) -> Node:
         for label in _privilege_labels((each for each in grants if not each.granted_role), reach, sources, expand):
             node.add(*label)
         for held in grants:
-            if role := held.granted_role:
-                child = node.add((str(role), "bold"), sources.label(held), *([_SEE_ABOVE] if role in seen else []))
-                if role not in seen:
-                    seen.add(role)
-                    queue.append((role, child))
+            if not (role := held.granted_role):
+                continue
+            if role in seen:
+                node.add((str(role), "bold"), sources.label(held), _SEE_ABOVE)
+            else:
+                seen.add(role)
+                queue.append((role, node.add((str(role), "bold"), sources.label(held))))
     return root
 
 

@@ -110,16 +110,22 @@ async def open_login(
         )
         limiter.set_limits(session.key, RateLimits(per_account=configured.per_account))
         reader = AccountReader(client, replace(settings, account_key=session.key), session)
-        # After a login with a connection, the ProviderConfig of that account will still apply the manifests.
-        status = config.status if config else {}
-        verified = status if provider or status.get("account", {}).get("key") == session.key else {}
-        user = session.user if provider and USER_VARIABLE not in os.environ else None
-        is_default_role = user and not (options.login_role or os.environ.get(ROLE_VARIABLE))
-        role = (provider and provider.role) or verified.get("role") or (session.role if is_default_role else None)
         # Without a namespace in providerRef, the manifests are in that of the ProviderConfig.
         shared_with = resource_namespace if own_namespace else None
-        permissions = _permissions(config, shared_with, role) if config and (provider or verified) else None
-        yield Login(reader, provider, cluster, role, user or verified.get("user"), permissions)
+        yield _with_provider_details(Login(reader, provider, cluster), config, options, shared_with)
+
+
+def _with_provider_details(login: Login, config: Object | None, options: LoginOptions, namespace: str | None) -> Login:
+    """Add the role, the user and the permissions of the ProviderConfig that will apply the manifests, if known."""
+    provider, session = login.provider, login.reader.session
+    # After a login with a connection, the ProviderConfig of that account will still apply the manifests.
+    status = config.status if config else {}
+    verified = status if provider or status.get("account", {}).get("key") == session.key else {}
+    user = session.user if provider and USER_VARIABLE not in os.environ else None
+    is_default_role = user and not (options.login_role or os.environ.get(ROLE_VARIABLE))
+    role = (provider and provider.role) or verified.get("role") or (session.role if is_default_role else None)
+    permissions = _permissions(config, namespace, role) if config and (provider or verified) else None
+    return replace(login, provider_role=role, provider_user=user or verified.get("user"), permissions=permissions)
 
 
 def _permissions(config: Object, namespace: str | None, role: str | None) -> Permissions | None:

@@ -185,15 +185,25 @@ def plan_manifests(
         from freehold.cli.plan.online import plan_online  # noqa: PLC0415  # An offline plan needs no Kubernetes client.
 
         entries = plan_online(manifests, context, allowed_hosts, prune=prune, selector=selector, namespace=namespace)
+    _print_plan(entries, warnings, output, offline=offline)
+    raise typer.Exit(_exit_code(entries, offline=offline))
+
+
+def _exit_code(entries: Sequence[PlanEntry], *, offline: bool) -> int:
+    if any(each.action is PlanAction.DENY for each in entries):
+        return EXIT_FAILURE
+    return EXIT_CHANGES if not offline and any(each.action.is_change for each in entries) else 0
+
+
+def _print_plan(entries: Sequence[PlanEntry], warnings: Sequence[str], output: PlanFormat, *, offline: bool) -> None:
     if output is PlanFormat.JSON:
         console.print_json([each.to_json() for each in entries])
     elif output is PlanFormat.MARKDOWN:
         typer.echo(format_markdown(entries, warnings))
+    elif offline:
+        _print_script(entries)
     else:
-        (_print_script if offline else print_text)(entries)
-    if any(each.action is PlanAction.DENY for each in entries):
-        raise typer.Exit(EXIT_FAILURE)
-    raise typer.Exit(EXIT_CHANGES if not offline and any(each.action.is_change for each in entries) else 0)
+        print_text(entries)
 
 
 def _without_repetitions(manifests: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:

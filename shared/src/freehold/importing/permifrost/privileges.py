@@ -45,6 +45,13 @@ def convert_privileges(file: PermifrostFile, definitions: Sequence[Definition[Ro
             yield "schemas", {"name": join_exact(parts), "level": _LEVEL_NAMES[level]}
         if (own := schemas.get(parts, _NONE)) > level:
             yield "schemas", {"name": join_exact(parts), "privileges": list(LEVELS["SCHEMA"][_LEVEL_NAMES[own]])}
+    yield from _table_entries(tables, combined)
+    for name in _defined_names(file, definitions, "integrations"):
+        yield "objects", {"type": "INTEGRATION", "name": join_exact([name]), "privileges": ["USAGE"]}
+
+
+def _table_entries(tables: Mapping[Parts, int], combined: Mapping[Parts, int]) -> Iterator[Item]:
+    """Yield the entries for tables and views, except where the `combined` level of the schema has the privileges."""
     for parts, level in tables.items():
         is_all = parts[2] == WILDCARD
         given = combined[parts[:2]] if is_all else _NONE
@@ -53,8 +60,6 @@ def convert_privileges(file: PermifrostFile, definitions: Sequence[Definition[Ro
             by_level = LEVELS[object_type]
             if not given or (level > given and by_level[_LEVEL_NAMES[level]] != by_level[_LEVEL_NAMES[given]]):
                 yield "objects", {"type": object_type, "name": join_exact(parts), "level": _LEVEL_NAMES[level]}
-    for name in _defined_names(file, definitions, "integrations"):
-        yield "objects", {"type": "INTEGRATION", "name": join_exact([name]), "privileges": ["USAGE"]}
 
 
 def _defined_names(file: PermifrostFile, definitions: Sequence[Definition[Role]], section: str) -> list[str]:

@@ -311,13 +311,7 @@ class SnowflakeClient:
         Raises:
             LoginFailed, OutcomeUnknown: Snowflake is unavailable.
         """
-        started, queries = self._clock(), [kind.list_query(each) for each in targets]
-        sides = [(each, each.alternative) if each.complete and each.alternative else (each,) for each in queries]
-        served = Counter(each.query.text for side in sides for each in side)
-        groups: dict[str, list[tuple[Target, ListQuery]]] = {}
-        for target, side in zip(targets, sides, strict=True):
-            listing = max(side, key=lambda each: served[each.query.text])
-            groups.setdefault(listing.query.text, []).append((target, listing))
+        started = self._clock()
 
         async def finish(target: Target, row: Row | None) -> None:
             if row is not None and not kind.unreadable_reason(row):
@@ -347,7 +341,7 @@ class SnowflakeClient:
                 if count % _ROWS_PER_YIELD == 0:
                     await asyncio.sleep(0)
 
-        await run_concurrently([partial(read_group, each) for each in groups.values()])
+        await run_concurrently([partial(read_group, each) for each in _group_by_listing(kind, targets)])
 
     async def _cached_row(
         self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, not_before: float
@@ -579,3 +573,15 @@ class SnowflakeClient:
         # A replica that takes over from a failed process waits only as long as that process's statements may run.
         longest = max(timeout, self._statement_timeout)
         return min((longest, *filter(None, (settings.statement_timeout, settings.context.statement_timeout))))
+
+
+def _group_by_listing(kind: Kind, targets: Sequence[Target]) -> Iterable[list[tuple[Target, ListQuery]]]:
+    """Group the targets by their listing. A target that has two uses the one that serves more targets."""
+    queries = [kind.list_query(each) for each in targets]
+    sides = [(each, each.alternative) if each.complete and each.alternative else (each,) for each in queries]
+    served = Counter(each.query.text for side in sides for each in side)
+    groups: dict[str, list[tuple[Target, ListQuery]]] = {}
+    for target, side in zip(targets, sides, strict=True):
+        listing = max(side, key=lambda each: served[each.query.text])
+        groups.setdefault(listing.query.text, []).append((target, listing))
+    return groups.values()

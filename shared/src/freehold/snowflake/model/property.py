@@ -570,7 +570,12 @@ def tracked_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
         for attribute in spec_fields(type(value)):
             if attribute.property.item and (part := getattr(value, attribute.attribute)) is not None:
                 yield f"{field.name}.{attribute.name}", part
-    for item in value if items else ():
+    if items:
+        yield from _tracked_items(field, value)
+
+
+def _tracked_items(field: SpecField, items: Iterable[Any]) -> Iterator[tuple[str, Any]]:
+    for item in items:
         name = item if isinstance(item, str) else item.name
         yield tracked_item_name(field.name, name), item
         for attribute in item_attributes(field):

@@ -22,7 +22,7 @@ from freehold.base.identifiers import (
     validate_name,
 )
 from freehold.base.identity import Binding, Name
-from freehold.snowflake.model.property import Property, spec_fields
+from freehold.snowflake.model.property import Property, ReferenceTarget, spec_fields
 from freehold.snowflake.model.secrets import SecretInput
 from freehold.snowflake.model.spec import SnowflakeSpec
 
@@ -159,16 +159,8 @@ def with_resolved_names(model: M, names: Mapping[str, tuple[str, ...]], path: st
     """
     updates: dict[str, Any] = {}
     for attribute, field, value, prop in _iter_nested_fields(path, model):
-        if prop and prop.resolves_to and (target := prop.reference):
-            paths = [item_path for item_path, _ in iter_items(field, value)]
-            if names.keys() >= set(paths):
-                resolved = [
-                    qualified(names[item_path]) if target.qualified else names[item_path][-1] for item_path in paths
-                ]
-                updates[prop.resolves_to] = resolved if isinstance(value, list) else resolved[0]
-                updates |= zip(
-                    target.container_fields, names[paths[0]] if target.container_fields else (), strict=False
-                )
+        if prop and prop.resolves_to and prop.reference:
+            updates |= _name_fields(prop.resolves_to, prop.reference, field, value, names)
         elif isinstance(value, Model):
             updates[attribute] = with_resolved_names(value, names, f"{field}.")
         elif isinstance(value, list):
@@ -178,6 +170,18 @@ def with_resolved_names(model: M, names: Mapping[str, tuple[str, ...]], path: st
                 for item_path, each in items
             ]
     return model.model_copy(update=updates)
+
+
+def _name_fields(
+    attribute: str, target: ReferenceTarget, field: str, value: Any, names: Mapping[str, tuple[str, ...]]
+) -> dict[str, Any]:
+    """Return the name `attribute` and the container fields that a reference field sets, if it is fully resolved."""
+    paths = [path for path, _ in iter_items(field, value)]
+    if any(path not in names for path in paths):
+        return {}
+    resolved = [qualified(names[path]) if target.qualified else names[path][-1] for path in paths]
+    containers = zip(target.container_fields, names[paths[0]], strict=False) if target.container_fields else ()
+    return {attribute: resolved if isinstance(value, list) else resolved[0], **dict(containers)}
 
 
 def find_secret_references(spec: Model) -> tuple[SecretKeyReference, ...]:

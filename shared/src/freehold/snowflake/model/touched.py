@@ -115,12 +115,17 @@ def written_names(
                 yield from written_names(value, f"{path}.")
                 continue
             for text_path, text, declared in _strings(cls, attribute, path, value):
-                if declared in (Content.OWN_NAME, Content.PART_NAME):
-                    yield (cls, attribute), text_path, text, (text,)
-                elif isinstance(declared, Names) and declared.type_in(model):
-                    with suppress(ValueError):
-                        for parts in replace(declared, within=None).names_in(text, model):
-                            yield (cls, attribute), text_path, text, parts
+                for parts in _written_parts(model, text, declared):
+                    yield (cls, attribute), text_path, text, parts
+
+
+def _written_parts(model: Model, text: str, declared: Declaration | None) -> Iterator[tuple[str, ...]]:
+    """Yield the parts of each name in a string of a model, without the containers that other fields add."""
+    if declared in (Content.OWN_NAME, Content.PART_NAME):
+        yield (text,)
+    elif isinstance(declared, Names) and declared.type_in(model):
+        with suppress(ValueError):
+            yield from replace(declared, within=None).names_in(text, model)
 
 
 @cache
@@ -188,12 +193,15 @@ def _in_model(
             elif isinstance(value, Model):
                 yield from _in_model(value, f"{path}.", spec, names)
             elif spec is not None:
-                for text_path, text, declared in _strings(cls, attribute, path, value):
-                    if isinstance(declared, Names) and (object_type := declared.type_in(model)):
-                        for name in declared.names_in(text, spec):
-                            yield TouchedObject(
-                                object_type, name, declared.verb, text_path, declared, declared.arguments
-                            )
+                yield from _in_strings(model, attribute, path, value, spec)
+
+
+def _in_strings(model: Model, attribute: str, path: str, value: Any, spec: Model) -> Iterator[TouchedObject]:
+    """Yield the objects that a string or a map of a model names."""
+    for text_path, text, declared in _strings(type(model), attribute, path, value):
+        if isinstance(declared, Names) and (object_type := declared.type_in(model)):
+            for name in declared.names_in(text, spec):
+                yield TouchedObject(object_type, name, declared.verb, text_path, declared, declared.arguments)
 
 
 def _strings(

@@ -87,23 +87,8 @@ async def permission_remedy(
         return await _owner_remedy(observer)
     if noun == "account":
         return await _account_remedy(observer, hint, error, needed, creating=verb == "CREATE")
-    # MODIFY cannot be granted on every object for which a hint names it, such as a shared database.
-    # A hint for READ or WRITE calls a repository STAGE, which GRANT rejects.
-    needs_owner = hint is None or hint.privilege in ("OWNERSHIP", "MODIFY", "READ", "WRITE")
-    is_target = needs_owner and _is_target(observer, noun, name)
-    # The error has no qualifiers. A container is refused for the privilege to create in it, and not for USAGE.
-    used = None if noun in ("database", "schema") else _find_used(touched, noun, name)
-    is_ambiguous = used and is_target and verb != "CREATE" and used.type == kind.securable
-    if used and (not is_ambiguous or await _owns_target(observer)):
-        # A hint calls every policy POLICY, and asks for OWNERSHIP where the owner need only prepare the object.
-        if hint is None or used.type.endswith(" POLICY") or (used.declared and used.declared.preparation):
-            return f"Run {_grant_to_use(used, observer.role)}."
-    elif is_target:
-        # A hint calls a view TABLE and a masking policy POLICY, so name the object as its kind does.
-        return (
-            f"Run GRANT OWNERSHIP ON {kind.securable} {observer.target.name} TO ROLE {sql.identifier(observer.role)} "
-            "COPY CURRENT GRANTS."
-        )
+    if remedy := await _object_remedy(observer, verb, hint, noun, name, touched):
+        return remedy
     if noun.endswith("policy") and (policy := _POLICY_TYPE.search(statement.text)):
         return _run_account_grant([f"APPLY {policy[0]}"], observer.role)
     if kind.has_bindings and refused and needed:
@@ -112,6 +97,28 @@ async def permission_remedy(
     if hint is None and noun in _USED_BY_NAME:
         return f"Run GRANT USAGE ON {noun.upper()} {name} TO ROLE {sql.identifier(observer.role)}."
     return kind.permission_hint(observer.target, observer.role, error.message) if not hint and verb == "CREATE" else ""
+
+
+async def _object_remedy(
+    observer: Observer, verb: str, hint: PrivilegeHint | None, noun: str, name: str, touched: Collection[TouchedObject]
+) -> str:
+    """Return the GRANT for an error that names the target or an object that the spec uses, or an empty string."""
+    # MODIFY cannot be granted on every object for which a hint names it, such as a shared database.
+    # A hint for READ or WRITE calls a repository STAGE, which GRANT rejects.
+    needs_owner = hint is None or hint.privilege in ("OWNERSHIP", "MODIFY", "READ", "WRITE")
+    is_target = needs_owner and _is_target(observer, noun, name)
+    # The error has no qualifiers. A container is refused for the privilege to create in it, and not for USAGE.
+    used = None if noun in ("database", "schema") else _find_used(touched, noun, name)
+    is_ambiguous = used and is_target and verb != "CREATE" and used.type == observer.kind.securable
+    if used and (not is_ambiguous or await _owns_target(observer)):
+        # A hint calls every policy POLICY, and asks for OWNERSHIP where the owner need only prepare the object.
+        if hint is None or used.type.endswith(" POLICY") or (used.declared and used.declared.preparation):
+            return f"Run {_grant_to_use(used, observer.role)}."
+    elif is_target:
+        # A hint calls a view TABLE and a masking policy POLICY, so name the object as its kind does.
+        target, role = f"{observer.kind.securable} {observer.target.name}", sql.identifier(observer.role)
+        return f"Run GRANT OWNERSHIP ON {target} TO ROLE {role} COPY CURRENT GRANTS."
+    return ""
 
 
 def _find_used(touched: Collection[TouchedObject], noun: str, name: str) -> TouchedObject | None:

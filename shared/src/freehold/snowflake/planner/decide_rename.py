@@ -57,6 +57,13 @@ def decide_rename(
         return blocked_in_flight(subject) if subject.in_flight else SendRename()
     if is_owned(subject, new):
         return MoveProof()
+    return _decide_without_object(subject, old, new, name)
+
+
+def _decide_without_object(
+    subject: ReconcileInput, old: Observation | Absence, new: Observation | Absence, name: str
+) -> RenameDecision:
+    """Decide a rename if neither name shows an object that the claim owns."""
     claim = subject.claim
     proof = claim.ownership if claim else None
     if isinstance(new, Observation) and not (proof or (claim and has_pending_create(claim))):

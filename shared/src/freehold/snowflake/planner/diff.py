@@ -192,28 +192,14 @@ def diff_fields(
                 items = (FieldDiff.from_item(field, item) for item in prop.diff(spec, observed, tracked))
                 diffs.extend(each for each in items if not each.on_change or each.name in unsent)
         elif value is not None:
-            desired = prop.codec.canonical(value)
-            # A shallow observation does not show whether a value can be observed.
-            skipped = observed is UNKNOWN and observation.details is None and not prop.sent_on_change
-            if not skipped and _differs(field, value, observed, tracked, unsent):
-                relevant = observed if isinstance(observed, Unknown) else prop.codec.relevant_part(desired, observed)
-                diff = FieldDiff("", desired, relevant, prop.change_between(observed, desired), field=field)
-                diffs.append(_report_only_if_foreign(diff, tracked))
-            elif _is_only_inherited(kind, prop, desired, observation):
-                diffs.append(FieldDiff("", desired, observed, message=INHERITED, restored="was set again", field=field))
-            elif prop.default_from in unsent and any(each.name == prop.default_from for each in diffs):
-                message = f"would follow {prop.default_from}"
-                diffs.append(
-                    FieldDiff("", desired, observed, message=message, causes=(prop.default_from,), field=field)
-                )
+            diffs += _diff_value(kind, field, value, observed, observation, tracked, unsent, diffs)
         elif (
             field.name in tracked
             and field.name not in kind.alter.inapplicable(spec)
             and _needs_reset(field, spec, observed, tracked)
         ):
-            diffs.append(
-                FieldDiff("", None, observed, prop.change_between(observed, prop.effective_value(None)), field=field)
-            )
+            change = prop.change_between(observed, prop.effective_value(None))
+            diffs.append(FieldDiff("", None, observed, change, field=field))
     if needs := kind.alter.needs_create_or_alter:
         diffs = [
             replace(each, change=Change.CREATE_OR_ALTER) if each.change is Change.ALTER and needs(spec, each) else each
@@ -224,6 +210,33 @@ def diff_fields(
 
 INHERITED = "is inherited instead of set on the object"
 """Message of the diff for a parameter that has the declared value only by inheritance."""
+
+
+def _diff_value(
+    kind: Kind,
+    field: SpecField,
+    value: Any,
+    observed: Any,
+    observation: Observation,
+    tracked: Collection[str],
+    unsent: Collection[str],
+    earlier: Collection[FieldDiff],
+) -> list[FieldDiff]:
+    """Return the diff of a field that the spec sets, if it has one. `earlier` has the diffs of the preceding fields."""
+    prop = field.property
+    desired = prop.codec.canonical(value)
+    # A shallow observation does not show whether a value can be observed.
+    skipped = observed is UNKNOWN and observation.details is None and not prop.sent_on_change
+    if not skipped and _differs(field, value, observed, tracked, unsent):
+        relevant = observed if isinstance(observed, Unknown) else prop.codec.relevant_part(desired, observed)
+        diff = FieldDiff("", desired, relevant, prop.change_between(observed, desired), field=field)
+        return [_report_only_if_foreign(diff, tracked)]
+    if _is_only_inherited(kind, prop, desired, observation):
+        return [FieldDiff("", desired, observed, message=INHERITED, restored="was set again", field=field)]
+    if prop.default_from in unsent and any(each.name == prop.default_from for each in earlier):
+        message = f"would follow {prop.default_from}"
+        return [FieldDiff("", desired, observed, message=message, causes=(prop.default_from,), field=field)]
+    return []
 
 
 def _is_only_inherited(kind: Kind, prop: Property, desired: Any, observation: Observation) -> bool:

@@ -45,45 +45,10 @@ def build_alter(
             # GRANT cannot replace the owner of future objects (error 003504), the only owner that can be revoked.
             return (Step(kind.build_drop(target, observation.row)), Step(rebind, creates=True))
         return (Step(rebind),)
-    assignments: list[Sql] = []
-    resets: list[Sql] = []
-    separate: list[tuple[_StatementOrder, Step]] = []
-    for _, group in groupby(_with_companions(kind, spec, diffs), key=lambda diff: diff.field.name):
-        field_diffs = tuple(group)
-        diff, prop = field_diffs[0], field_diffs[0].field.property
-        rank = (
-            _StatementOrder.DISCRIMINATOR
-            if diff.name == kind.alter.discriminator
-            else _StatementOrder.RESET
-            if diff.reset
-            else _StatementOrder.SET
-        )
-        if prop.diff is not None:
-            separate.extend((rank, step) for step in build_item_steps(target, field_diffs, Phase.MAIN))
-        elif prop.alter is not None:
-            statements = prop.alter(target, diff.field.value(spec), diff.observed)
-            separate.extend((rank, Step(statement, prop.ignored_error)) for statement in statements)
-        elif diff.reset and prop.reset.value_for(spec) is None:
-            keyword = sql.keywords(prop.sql)
-            if prop.separate_statement:
-                separate.append((rank, Step(target.alter(_unset_clause([keyword])), prop.reset.ignored_error)))
-            else:
-                resets.append(keyword)
-        else:
-            assignment = prop.assignment(prop.reset.value_for(spec) if diff.reset else diff.desired)
-            if prop.separate_statement:
-                ignored_error = prop.reset.ignored_error if diff.reset else prop.ignored_error
-                separate.append((rank, Step(target.alter(_set_clause(kind, [assignment])), ignored_error)))
-            else:
-                assignments.append(assignment)
-    ranked = [(_StatementOrder.SET, Step(target.alter(_set_clause(kind, assignments))))] if assignments else []
-    ranked += [(_StatementOrder.RESET, Step(target.alter(_unset_clause(resets))))] if resets else []
-    ranked += separate
-    if any(diff.name == kind.alter.discriminator for diff in diffs):
-        ranked.sort(key=lambda pair: pair[0])
+    main = _main_steps(kind, target, spec, diffs)
     first, last = (build_item_steps(target, diffs, phase) for phase in (Phase.FIRST, Phase.LAST))
     # Several fields may produce the same statement.
-    steps = tuple(dict.fromkeys((*first, *(step for _, step in ranked), *last)))
+    steps = tuple(dict.fromkeys((*first, *main, *last)))
     if steps and kind.alter.rewrite:
         steps = kind.alter.rewrite(target, observation, diffs, steps)
     return kind.suspension.around_update(target, observation, diffs, steps) if steps and kind.suspension else steps
@@ -95,6 +60,53 @@ class _StatementOrder(IntEnum):
     RESET = 0
     DISCRIMINATOR = 1
     SET = 2
+
+
+def _main_steps(kind: Kind, target: Target, spec: SnowflakeSpec, diffs: tuple[FieldDiff, ...]) -> list[Step]:
+    """Build the steps between the first and the last item actions, in the order in which they must be sent."""
+    assignments: list[Sql] = []
+    resets: list[Sql] = []
+    separate: list[tuple[_StatementOrder, Step]] = []
+    for _, group in groupby(_with_companions(kind, spec, diffs), key=lambda diff: diff.field.name):
+        field_diffs = tuple(group)
+        diff, prop = field_diffs[0], field_diffs[0].field.property
+        if _uses_separate_statements(prop):
+            separate += ((_rank(kind, diff), step) for step in _separate_steps(kind, target, spec, field_diffs))
+        elif (assignment := _assignment(spec, diff)) is None:
+            resets.append(sql.keywords(prop.sql))
+        else:
+            assignments.append(assignment)
+    ranked = [(_StatementOrder.SET, Step(target.alter(_set_clause(kind, assignments))))] if assignments else []
+    ranked += [(_StatementOrder.RESET, Step(target.alter(_unset_clause(resets))))] if resets else []
+    ranked += separate
+    if any(diff.name == kind.alter.discriminator for diff in diffs):
+        ranked.sort(key=lambda pair: pair[0])
+    return [step for _, step in ranked]
+
+
+def _rank(kind: Kind, diff: FieldDiff) -> _StatementOrder:
+    if diff.name == kind.alter.discriminator:
+        return _StatementOrder.DISCRIMINATOR
+    return _StatementOrder.RESET if diff.reset else _StatementOrder.SET
+
+
+def _separate_steps(kind: Kind, target: Target, spec: SnowflakeSpec, diffs: Sequence[FieldDiff]) -> Iterable[Step]:
+    """Build the steps for the diffs of one field that does not share a statement with other fields."""
+    diff, prop = diffs[0], diffs[0].field.property
+    if prop.diff is not None:
+        return build_item_steps(target, diffs, Phase.MAIN)
+    if prop.alter is not None:
+        return [Step(each, prop.ignored_error) for each in prop.alter(target, diff.field.value(spec), diff.observed)]
+    assignment = _assignment(spec, diff)
+    clause = _unset_clause([sql.keywords(prop.sql)]) if assignment is None else _set_clause(kind, [assignment])
+    return [Step(target.alter(clause), prop.reset.ignored_error if diff.reset else prop.ignored_error)]
+
+
+def _assignment(spec: SnowflakeSpec, diff: FieldDiff) -> Sql | None:
+    """Return the assignment that corrects a diff, or None if it needs UNSET."""
+    prop = diff.field.property
+    value = prop.reset.value_for(spec) if diff.reset else diff.desired
+    return None if diff.reset and value is None else prop.assignment(value)
 
 
 def _with_companions(kind: Kind, spec: SnowflakeSpec, diffs: tuple[FieldDiff, ...]) -> Iterable[FieldDiff]:

@@ -8,9 +8,22 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from contextvars import Context, ContextVar
 from dataclasses import dataclass, field
+from typing import TypeVar
+
+_T = TypeVar("_T")
+
+
+@contextmanager
+def use_value(variable: ContextVar[_T], value: _T) -> Iterator[None]:
+    """Set a context variable for the duration of the context."""
+    token = variable.set(value)
+    try:
+        yield
+    finally:
+        variable.reset(token)
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,14 +42,9 @@ def current_fencing_token() -> FencingToken | None:
     return _fencing_token.get()
 
 
-@contextmanager
-def use_fencing_token(fencing_token: FencingToken | None) -> Iterator[None]:
+def use_fencing_token(fencing_token: FencingToken | None) -> AbstractContextManager[None]:
     """Set the fencing token of the current task for the duration of the context."""
-    token = _fencing_token.set(fencing_token)
-    try:
-        yield
-    finally:
-        _fencing_token.reset(token)
+    return use_value(_fencing_token, fencing_token)
 
 
 @dataclass(slots=True, eq=False)
@@ -72,14 +80,9 @@ def current_priority() -> PriorityContext:
     return _priority.get(_DEFAULT_PRIORITY)
 
 
-@contextmanager
-def use_priority(rank: float, tenant: str = "") -> Iterator[None]:
+def use_priority(rank: float, tenant: str = "") -> AbstractContextManager[None]:
     """Set the rank and tenant of the current task for the duration of the context."""
-    token = _priority.set(PriorityContext(rank, tenant))
-    try:
-        yield
-    finally:
-        _priority.reset(token)
+    return use_value(_priority, PriorityContext(rank, tenant))
 
 
 _release_worker: ContextVar[Callable[[], None]] = ContextVar("freehold_release_worker", default=lambda: None)
@@ -90,14 +93,9 @@ def release_worker() -> None:
     _release_worker.get()()
 
 
-@contextmanager
-def use_worker(release: Callable[[], None]) -> Iterator[None]:
+def use_worker(release: Callable[[], None]) -> AbstractContextManager[None]:
     """Set the function that `release_worker` calls for the duration of the context."""
-    token = _release_worker.set(release)
-    try:
-        yield
-    finally:
-        _release_worker.reset(token)
+    return use_value(_release_worker, release)
 
 
 def new_shared_priority() -> tuple[PriorityContext, Context]:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import logging
 import sys
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from datetime import UTC, datetime
 from enum import StrEnum
@@ -14,6 +14,8 @@ from typing import Any, TextIO
 
 from pythonjsonlogger.core import RESERVED_ATTRS
 from pythonjsonlogger.orjson import OrjsonFormatter
+
+from freehold.base.context import use_value
 
 
 class Format(StrEnum):
@@ -26,14 +28,9 @@ class Format(StrEnum):
 _context_fields: ContextVar[Mapping[str, str]] = ContextVar("freehold_log_fields", default=MappingProxyType({}))
 
 
-@contextmanager
-def with_fields(**fields: str) -> Iterator[None]:
+def with_fields(**fields: str) -> AbstractContextManager[None]:
     """Add fields to the task's log records within the context. Avoid names of LogRecord attributes, such as `name`."""
-    token = _context_fields.set({**_context_fields.get(), **fields})
-    try:
-        yield
-    finally:
-        _context_fields.reset(token)
+    return use_value(_context_fields, {**_context_fields.get(), **fields})
 
 
 def configure(level: str = "info", log_format: Format = Format.JSON, stream: TextIO = sys.stderr) -> None:

@@ -18,7 +18,7 @@ from pydantic import BaseModel, Field
 
 from freehold.api.common import ReferenceWithKind
 from freehold.base import sql
-from freehold.base.identifiers import split_in_database
+from freehold.base.identifiers import split_in_database, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Boolean, Codec, Comment
 from freehold.snowflake.model.observation import (
@@ -228,6 +228,11 @@ def checked(check: Callable[[Any], object], **constraints: Unpack[Constraints]) 
     """Declare a validated string that is not a property itself. It is required unless it has a `default`."""
     constraints.setdefault("default", ...)
     return declare(Property(check=check), constraints)
+
+
+def name_in_schema() -> Any:
+    """Declare the optional name of another object, as DATABASE.SCHEMA.NAME. It is not a property itself."""
+    return checked(split_in_schema, default=None, min_length=1, max_length=1024)
 
 
 def ref(

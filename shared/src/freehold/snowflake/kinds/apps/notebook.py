@@ -16,7 +16,7 @@ from freehold.api.model import Model
 from freehold.api.resource import Domain, at_most_one, exactly_one, only_when, with_cel_rules
 from freehold.api.text import Names, Text
 from freehold.base import sql
-from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.base.identifiers import split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.kinds.common import handlers
@@ -27,7 +27,7 @@ from freehold.snowflake.model.capabilities import (
     StatusOptions,
 )
 from freehold.snowflake.model.codecs import Choice, Comment, Identifier
-from freehold.snowflake.model.fields import checked, comment, prop, ref
+from freehold.snowflake.model.fields import comment, name_in_schema, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import (
     column,
@@ -55,9 +55,7 @@ class NotebookSource(Model):
 
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("stage", "stageRef")))
 
-    stage: Annotated[str, Names("STAGE", "use", split_exact)] | None = checked(
-        split_in_schema, default=None, min_length=1, max_length=1024
-    )
+    stage: Annotated[str, Names("STAGE", "use", split_exact)] | None = name_in_schema()
     """Fully qualified name of the stage or Git repository."""
     stage_ref: SourceReference | None = ref(SourceReference, resolves_to="stage", qualified=True)
     """Reference to an InternalStage or GitRepository resource. Alternative to stage."""

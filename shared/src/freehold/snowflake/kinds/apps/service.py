@@ -37,7 +37,7 @@ from freehold.snowflake.model.capabilities import (
     StatusOptions,
 )
 from freehold.snowflake.model.codecs import Identifier
-from freehold.snowflake.model.fields import checked, clause, comment, custom, prop, ref
+from freehold.snowflake.model.fields import checked, clause, comment, custom, name_in_schema, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import (
     Observation,
@@ -171,9 +171,7 @@ class ServiceSpec(InSchemaSpec):
     """Specification with variables such as {{ tag }}, whose values are in using."""
     specification_template_file: _StagedFile | None = checked(_stage_of, default=None, min_length=1, max_length=2048)
     """Staged specification template, in the form of specificationReference."""
-    specification_stage: Annotated[str, Names("STAGE", "use", split_exact)] | None = checked(
-        split_in_schema, default=None, min_length=1, max_length=1024
-    )
+    specification_stage: Annotated[str, Names("STAGE", "use", split_exact)] | None = name_in_schema()
     """Fully qualified name of the stage that has the staged specification or template."""
     specification_stage_ref: Reference | None = ref("InternalStage", resolves_to="specification_stage", qualified=True)
     """Reference to an InternalStage resource. Alternative to specificationStage."""

@@ -27,7 +27,7 @@ from freehold.base.identifiers import (
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.references import SecretReference
 from freehold.snowflake.model.codecs import Codec, StringSet
-from freehold.snowflake.model.fields import checked, ref
+from freehold.snowflake.model.fields import name_in_schema, ref
 from freehold.snowflake.model.observation import (
     UNKNOWN,
 )
@@ -131,9 +131,7 @@ class SecretUse(Model):
 
     variable_name: Annotated[Text, Field(min_length=1, max_length=256)]
     """Name that the handler code uses to access the secret."""
-    secret_name: Annotated[str, Names("SECRET", "use", split_exact)] | None = checked(
-        split_in_schema, default=None, min_length=1, max_length=1024
-    )
+    secret_name: Annotated[str, Names("SECRET", "use", split_exact)] | None = name_in_schema()
     """Fully qualified name of the secret."""
     secret_ref: SecretReference | None = ref(SecretReference, resolves_to="secret_name", qualified=True)
     """Reference to the resource of the secret. Alternative to secretName."""

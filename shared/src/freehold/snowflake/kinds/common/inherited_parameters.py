@@ -20,6 +20,16 @@ from freehold.snowflake.sql import datatypes, securables
 
 LogLevel = Literal["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"]
 
+default_collation = partial(
+    parameter,
+    "DEFAULT_DDL_COLLATION",
+    codec=Collation(),
+    check=datatypes.check_collation,
+    alias="defaultDDLCollation",
+    max_length=256,
+)
+"""Declare the default collation of the columns in a database, schema or table."""
+
 
 class ContainerSpec(RenamableSpec, ObjectSpec):
     """Parameters of a database or schema. An unset parameter is inherited and not managed."""
@@ -40,13 +50,7 @@ class ContainerSpec(RenamableSpec, ObjectSpec):
     """Reference to a CatalogIntegration. Alternative to catalog."""
     replace_invalid_characters: bool | None = parameter("REPLACE_INVALID_CHARACTERS")
     """Replaces invalid UTF-8 characters instead of rejecting them in Iceberg tables that use an external catalog."""
-    default_ddl_collation: Text | None = parameter(
-        "DEFAULT_DDL_COLLATION",
-        codec=Collation(),
-        check=datatypes.check_collation,
-        alias="defaultDDLCollation",
-        max_length=256,
-    )
+    default_ddl_collation: Text | None = default_collation()
     """Default collation for new columns. An empty string means no collation and overrides an inherited value."""
     default_notebook_compute_pool_cpu: Annotated[Name, Names("COMPUTE POOL", "use")] | None = parameter(
         "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU", codec=IdentifierLiteral(), alias="defaultNotebookComputePoolCPU"

@@ -7,6 +7,7 @@ Sources: "CREATE WAREHOUSE", "CREATE ADAPTIVE WAREHOUSE", "CREATE INTERACTIVE WA
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from typing import Annotated, Any, Literal
 
 from pydantic import Field
@@ -239,6 +240,9 @@ _RESET_GENERATION = Reset(
 )
 
 
+_cluster_count = partial(prop, missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS, initial=1)
+
+
 class WarehouseSpec(RenamableSpec, ObjectSpec):
     """A Snowflake virtual warehouse: a cluster of compute resources that runs queries."""
 
@@ -257,25 +261,9 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
     """
     warehouse_size: Size | None = prop("WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP)
     """Size of the warehouse. Removing the field keeps the current size."""
-    max_cluster_count: int | None = prop(
-        "MAX_CLUSTER_COUNT",
-        show="max_cluster_count",
-        missing=1,
-        reset=_RESET_CLUSTER_COUNT,
-        ge=1,
-        le=MAX_CLUSTERS,
-        initial=1,
-    )
+    max_cluster_count: int | None = _cluster_count("MAX_CLUSTER_COUNT", show="max_cluster_count")
     """Maximum number of clusters. Larger sizes allow fewer clusters. Requires Enterprise Edition."""
-    min_cluster_count: int | None = prop(
-        "MIN_CLUSTER_COUNT",
-        show="min_cluster_count",
-        missing=1,
-        reset=_RESET_CLUSTER_COUNT,
-        ge=1,
-        le=MAX_CLUSTERS,
-        initial=1,
-    )
+    min_cluster_count: int | None = _cluster_count("MIN_CLUSTER_COUNT", show="min_cluster_count")
     """Minimum number of clusters while the warehouse is running. Requires Enterprise Edition."""
     scaling_policy: Literal["STANDARD", "ECONOMY"] | None = prop(
         "SCALING_POLICY", show="scaling_policy", initial="STANDARD"

@@ -15,13 +15,13 @@ from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names
 from freehold.base import sql
-from freehold.base.identifiers import InvalidName, qualified_as_needed, split, split_exact, split_in_schema
+from freehold.base.identifiers import InvalidName, qualified_as_needed, split, split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.loading import _format_options
 from freehold.snowflake.kinds.loading._format_options import FORMAT_RULES, FormatOptions, unescape_described
 from freehold.snowflake.model.capabilities import ObjectType
 from freehold.snowflake.model.composite_fields import PropertyGroup
-from freehold.snowflake.model.fields import checked, custom, prop, ref
+from freehold.snowflake.model.fields import custom, name_in_schema, prop, ref
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, describe_group
 from freehold.snowflake.model.property import Reset, Target, spec_fields
 from freehold.snowflake.model.references import Scope
@@ -59,9 +59,7 @@ class FileFormatUse(Model):
 
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("formatName", "formatRef", "options")))
 
-    format_name: Annotated[str, Names("FILE FORMAT", "use", split_exact)] | None = checked(
-        split_in_schema, default=None, min_length=1, max_length=1024
-    )
+    format_name: Annotated[str, Names("FILE FORMAT", "use", split_exact)] | None = name_in_schema()
     """Fully qualified name of a file format, as DATABASE.SCHEMA.NAME. Case-sensitive."""
     format_ref: Reference | None = ref("FileFormat", resolves_to="format_name", qualified=True)
     """Reference to a FileFormat resource. Alternative to formatName."""

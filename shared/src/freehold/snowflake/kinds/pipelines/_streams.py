@@ -25,7 +25,7 @@ from freehold.snowflake.model.capabilities import (
     manifest_names,
 )
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import Options, checked, clause, comment, prop, ref
+from freehold.snowflake.model.fields import Options, checked, clause, comment, name_in_schema, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Target, any_change, toggled
@@ -48,9 +48,7 @@ class TimeTravelPoint(Model):
     """Offset from the current time, in seconds. Must be 0 or negative."""
     statement: Text | None = Field(default=None, min_length=1, max_length=64, pattern="^[0-9A-Za-z-]+$")
     """Query ID of a statement."""
-    stream: Annotated[str, Names("STREAM", "use", split_exact)] | None = checked(
-        split_in_schema, default=None, min_length=1, max_length=1024
-    )
+    stream: Annotated[str, Names("STREAM", "use", split_exact)] | None = name_in_schema()
     """Fully qualified name of another stream whose current offset is used."""
 
 

@@ -106,6 +106,18 @@ def _namespace_type(spec: UserSpec) -> str:
     return "DATABASE" if len(split_exact(spec.default_namespace or "")) == 1 else "SCHEMA"
 
 
+def _public_key(keyword: str) -> Any:
+    return prop(
+        keyword,
+        observe=null_as(None, describe_property(keyword)),
+        codec=PublicKeyCodec(),
+        check=check_public_key,
+        details=(DESCRIBE_QUERY,),
+        secret=True,
+        max_length=16_384,
+    )
+
+
 class UserSpec(RenamableSpec, ObjectSpec):
     """A Snowflake user: a person or service that logs in. Use AccountRoleAssignment resources to grant it roles."""
 
@@ -195,28 +207,12 @@ class UserSpec(RenamableSpec, ObjectSpec):
     """
     rsa_public_key: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key_value")
     """Secret key that contains the public key for key-pair authentication."""
-    rsa_public_key_value: Text | None = prop(
-        "RSA_PUBLIC_KEY",
-        observe=null_as(None, describe_property("RSA_PUBLIC_KEY")),
-        codec=PublicKeyCodec(),
-        check=check_public_key,
-        details=(DESCRIBE_QUERY,),
-        secret=True,
-        max_length=16_384,
-    )
+    rsa_public_key_value: Text | None = _public_key("RSA_PUBLIC_KEY")
     """Public key in PEM form or as a bare base64 body. Alternative to rsaPublicKey. A public key is not confidential.
     """
     rsa_public_key2: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key2_value")
     """Secret key that contains a second public key, which is valid alongside the first during key rotation."""
-    rsa_public_key2_value: Text | None = prop(
-        "RSA_PUBLIC_KEY_2",
-        observe=null_as(None, describe_property("RSA_PUBLIC_KEY_2")),
-        codec=PublicKeyCodec(),
-        check=check_public_key,
-        details=(DESCRIBE_QUERY,),
-        secret=True,
-        max_length=16_384,
-    )
+    rsa_public_key2_value: Text | None = _public_key("RSA_PUBLIC_KEY_2")
     """Second public key in PEM form or as a bare base64 body. Alternative to rsaPublicKey2."""
     rsa_public_key_grace_period: Duration | None = None
     """Time for which the previous public key stays valid after rsaPublicKey or rsaPublicKeyValue changes, such as 1h.

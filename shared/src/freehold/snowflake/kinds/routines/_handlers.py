@@ -27,7 +27,7 @@ from freehold.snowflake.kinds.routines._common import (
     described_clause,
 )
 from freehold.snowflake.model.codecs import OptionalString, QualifiedName, StringSet
-from freehold.snowflake.model.fields import checked, clause, declare, described, ref
+from freehold.snowflake.model.fields import checked, clause, declare, described, name_in_schema, ref
 from freehold.snowflake.model.observation import (
     UNKNOWN,
     FieldReader,
@@ -153,9 +153,7 @@ class StagedImport(Model):
 
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("stageName", "stageRef")))
 
-    stage_name: Annotated[str, Names("STAGE", "use", split_exact)] | None = checked(
-        split_in_schema, default=None, min_length=1, max_length=1024
-    )
+    stage_name: Annotated[str, Names("STAGE", "use", split_exact)] | None = name_in_schema()
     """Fully qualified name of the stage."""
     stage_ref: StageReference | None = ref(StageReference, resolves_to="stage_name", qualified=True)
     """Reference to the resource of the stage. Alternative to stageName."""

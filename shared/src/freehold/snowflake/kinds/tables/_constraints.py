@@ -22,13 +22,13 @@ from freehold.api.model import Model
 from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names, SqlText
 from freehold.base import sql
-from freehold.base.identifiers import duplicate_names, qualified_as_needed, repeated, split_exact, split_in_schema
+from freehold.base.identifiers import duplicate_names, qualified_as_needed, repeated, split_exact
 from freehold.base.identity import Binding, digest
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables.table_columns import expression_hash
 from freehold.snowflake.model.capabilities import DetailListing, Query, Reservation
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.fields import checked, ref
+from freehold.snowflake.model.fields import checked, name_in_schema, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import AlterAction, Change, IgnoredError, ItemDiff, Phase, Target
 from freehold.snowflake.model.steps import Step
@@ -78,9 +78,7 @@ class ForeignKey(Model):
 
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("table", "tableRef")))
 
-    table: Annotated[str, Names("TABLE", "use", split_exact, privilege="REFERENCES")] | None = checked(
-        split_in_schema, default=None, min_length=1, max_length=1024
-    )
+    table: Annotated[str, Names("TABLE", "use", split_exact, privilege="REFERENCES")] | None = name_in_schema()
     """Fully qualified name of the referenced table, as DATABASE.SCHEMA.NAME. Case-sensitive."""
     table_ref: Reference | None = ref("Table", resolves_to="table", qualified=True, deferrable=True)
     """Reference to a Table resource. Alternative to table."""

@@ -20,7 +20,7 @@ from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse, StorageLifecyclePolicyUse
-from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION, LogLevel
+from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION, LogLevel, default_collation
 from freehold.snowflake.kinds.tables import _view_columns, column_diff, special_tables, table_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
 from freehold.snowflake.kinds.tables.clustering import ClusteringKey, clustering_key
@@ -35,7 +35,7 @@ from freehold.snowflake.model.capabilities import (
     ShowOptions,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Choice, Collation, Identifier, TargetLag, parse_lag
+from freehold.snowflake.model.codecs import Choice, Identifier, TargetLag, parse_lag
 from freehold.snowflake.model.fields import (
     checked,
     comment,
@@ -233,13 +233,7 @@ class DynamicTableSpec(RenamableSpec, InSchemaSpec):
     """Time Travel retention period in days. At most 1 on Standard Edition and for transient tables."""
     max_data_extension_time_in_days: int | None = parameter("MAX_DATA_EXTENSION_TIME_IN_DAYS", ge=0, le=90)
     """Maximum number of days by which Snowflake can extend data retention to keep streams from becoming stale."""
-    default_ddl_collation: Text | None = parameter(
-        "DEFAULT_DDL_COLLATION",
-        codec=Collation(),
-        check=datatypes.check_collation,
-        alias="defaultDDLCollation",
-        max_length=256,
-    )
+    default_ddl_collation: Text | None = default_collation()
     """Default collation for new columns."""
     log_level: LogLevel | None = parameter("LOG_LEVEL", create=False, or_alter=True)
     """Minimum severity of the refresh events to capture. Requires an event table."""

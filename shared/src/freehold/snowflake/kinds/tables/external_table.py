@@ -47,6 +47,7 @@ from freehold.snowflake.model.fields import (
     clause,
     custom,
     items,
+    name_in_schema,
     prop,
     ref,
 )
@@ -322,9 +323,7 @@ class ExternalTableSpec(InSchemaSpec):
         )
     )
     """External stage and optional path, as @DATABASE.SCHEMA.STAGE/path/. Case-sensitive."""
-    stage_name: Annotated[str, Names("STAGE", "use", split_exact, privilege="USAGE")] | None = checked(
-        split_in_schema, default=None, min_length=1, max_length=1024
-    )
+    stage_name: Annotated[str, Names("STAGE", "use", split_exact, privilege="USAGE")] | None = name_in_schema()
     """Fully qualified name of the external stage. Alternative to location."""
     stage_ref: Reference | None = ref("ExternalStage", resolves_to="stage_name", qualified=True, warn_on_drop=True)
     """Reference to an ExternalStage resource. Alternative to location."""

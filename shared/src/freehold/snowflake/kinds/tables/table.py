@@ -20,7 +20,7 @@ from freehold.snowflake.kinds.common.column_policies import (
     RowAccessPolicyUse,
     StorageLifecyclePolicyUse,
 )
-from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION
+from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION, default_collation
 from freehold.snowflake.kinds.tables import _constraints, _search_optimization, column_diff, table_columns
 from freehold.snowflake.kinds.tables._constraints import Constraint
 from freehold.snowflake.kinds.tables.clustering import ClusteringKey, alter_clustering, clustering_key
@@ -37,7 +37,6 @@ from freehold.snowflake.model.capabilities import (
     ShowOptions,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Collation
 from freehold.snowflake.model.fields import (
     comment,
     diffed,
@@ -52,7 +51,7 @@ from freehold.snowflake.model.property import ClausePosition, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff, Step
-from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql import lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
 
 
@@ -127,13 +126,7 @@ class TableSpec(RenamableSpec, InSchemaSpec):
     """Maximum number of days by which Snowflake can extend data retention to keep streams from becoming stale."""
     change_tracking: bool | None = prop("CHANGE_TRACKING", show="change_tracking")
     """Enables change tracking. Creating a stream on the table enables it automatically."""
-    default_ddl_collation: Text | None = parameter(
-        "DEFAULT_DDL_COLLATION",
-        codec=Collation(),
-        check=datatypes.check_collation,
-        alias="defaultDDLCollation",
-        max_length=256,
-    )
+    default_ddl_collation: Text | None = default_collation()
     """Default collation for new columns. An empty string means no collation and overrides an inherited value."""
     row_access_policy: RowAccessPolicyUse | None = column_policies.ROW_ACCESS.field()
     """Row access policy that controls who can see which rows."""

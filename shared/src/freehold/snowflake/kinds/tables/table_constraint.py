@@ -32,9 +32,9 @@ from freehold.snowflake.model.capabilities import (
 from freehold.snowflake.model.codecs import Boolean, Codec, Comment
 from freehold.snowflake.model.fields import (
     attribute,
-    checked,
     diffed,
     identifying,
+    name_in_schema,
     object_name,
     prop,
     qualified_name,
@@ -65,8 +65,8 @@ class ForeignKeyProperties(Model):
         json_schema_extra=with_cel_rules(exactly_one("referencesTableName", "referencesTableRef"))
     )
 
-    references_table_name: Annotated[str, Names("TABLE", "use", split_exact, privilege="REFERENCES")] | None = checked(
-        split_in_schema, default=None, min_length=1, max_length=1024
+    references_table_name: Annotated[str, Names("TABLE", "use", split_exact, privilege="REFERENCES")] | None = (
+        name_in_schema()
     )
     """Fully qualified name of the referenced table, as DATABASE.SCHEMA.NAME. Case-sensitive."""
     references_table_ref: Reference | None = ref("Table", resolves_to="references_table_name", qualified=True)

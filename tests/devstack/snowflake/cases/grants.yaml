@@ -407,3 +407,28 @@ Standard edition refuses the privileges of features that it lacks:
   - {sql: SHOW GRANTS TO ROLE r2, rows: []}
   - GRANT ALL ON SCHEMA d.public TO ROLE r2
   - GRANT ALL ON FUTURE SCHEMAS IN DATABASE d TO ROLE r2
+
+# https://docs.snowflake.com/en/sql-reference/sql/grant-application-role, grant-service-role
+application roles and service roles are listed as usage:
+  - {provided: {APPLICATION: [APP], SERVICE: [D.S.API]}}
+  - {sql: GRANT APPLICATION ROLE app.viewer TO ROLE supplier, error: '002003', sqlstate: '02000'}
+  - {as: SECURITYADMIN, sql: GRANT APPLICATION ROLE app.viewer TO ROLE supplier}
+  - GRANT SERVICE ROLE d.s.api!all_endpoints_usage TO ROLE supplier
+  - {sql: GRANT APPLICATION ROLE other.viewer TO ROLE supplier, error: '002003', sqlstate: '02000'}
+  - sql: SHOW GRANTS TO ROLE supplier
+    rows:
+      - {privilege: USAGE, granted_on: APPLICATION_ROLE, name: APP.VIEWER, grantee_name: SUPPLIER}
+      - {privilege: USAGE, granted_on: SERVICE_ROLE, name: D.S.API!ALL_ENDPOINTS_USAGE}
+  - REVOKE APPLICATION ROLE app.viewer FROM ROLE supplier
+  - {sql: SHOW GRANTS TO ROLE supplier, rows: [{granted_on: SERVICE_ROLE}]}
+
+# seen: littleK0i/SnowDDL abc_role_resolver.py
+search optimization adds a grant on a materialized view that cannot be revoked:
+  - CREATE DATABASE d
+  - CREATE TABLE d.public.t (n INT)
+  - ALTER TABLE d.public.t ADD SEARCH OPTIMIZATION
+  - GRANT SELECT ON TABLE d.public.t TO ROLE supplier
+  - REVOKE SELECT ON ALL MATERIALIZED VIEWS IN DATABASE d FROM ROLE supplier
+  - {as: SECURITYADMIN, sql: SHOW GRANTS TO ROLE supplier, rows: [{granted_on: MATERIALIZED_VIEW}, {granted_on: TABLE}]}
+  - REVOKE SELECT ON TABLE d.public.t FROM ROLE supplier
+  - {sql: SHOW GRANTS TO ROLE supplier, rows: []}

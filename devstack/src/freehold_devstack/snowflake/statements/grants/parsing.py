@@ -9,6 +9,7 @@ from freehold_devstack.snowflake.statements.grants.future import GrantFuture, Re
 from freehold_devstack.snowflake.statements.grants.inherited import parse_inherited
 from freehold_devstack.snowflake.statements.grants.ownership import GrantOwnership, RevokeOwnership
 from freehold_devstack.snowflake.statements.grants.privileges import IMPORTED, check_kind, parse_privileges
+from freehold_devstack.snowflake.statements.grants.provided_roles import parse_provided_role
 from freehold_devstack.snowflake.statements.grants.roles import GrantRole, RevokeRole
 from freehold_devstack.snowflake.statements.grants.targets import (
     DATABASE_ROLE,
@@ -26,6 +27,8 @@ def parse_grant(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse the rest of a GRANT statement."""
     if parser.accept("INHERITED"):
         return parse_inherited("GRANT", parser, types)
+    if provided := parse_provided_role("GRANT", parser):
+        return provided
     if role := _parse_role(parser):
         parser.expect("TO")
         grantee = _parse_role_grantee(parser, role)
@@ -49,6 +52,8 @@ def parse_revoke(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse the rest of a REVOKE statement."""
     if parser.accept("INHERITED"):
         return parse_inherited("REVOKE", parser, types)
+    if provided := parse_provided_role("REVOKE", parser):
+        return provided
     option_only = parser.accept("GRANT", "OPTION", "FOR")
     if role := _parse_role(parser):
         parser.expect("FROM")

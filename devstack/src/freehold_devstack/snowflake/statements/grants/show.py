@@ -7,10 +7,12 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import filterfalse
+from operator import itemgetter
 
 from freehold_devstack.snowflake.catalog.access import INHERITED, OWNERSHIP, is_system_database
 from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm, TypeRegistry
 from freehold_devstack.snowflake.catalog.store import OWNED_SINCE, ROLE_KINDS, CatalogObject, Grant
+from freehold_devstack.snowflake.objects.relations import search_optimization
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, format_name
 from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, text, timestamp
@@ -22,6 +24,7 @@ from freehold_devstack.snowflake.statements.grants.privileges import (
     managed_schema,
     manages_grants,
 )
+from freehold_devstack.snowflake.statements.grants.provided_roles import provided_role_cells
 from freehold_devstack.snowflake.statements.grants.shares import ORIGIN
 from freehold_devstack.snowflake.statements.grants.targets import (
     DATABASE_ROLE,
@@ -266,9 +269,25 @@ def _show_grants_to(context: Context, grantee: CatalogObject) -> ResultSet:
         if inherited_grants_enabled(context)
         else _COMMON_COLUMNS
     )
-    return _result_from_grants(
-        context, _TO_USER_COLUMNS if grantee.kind == USER else columns, grants, _by_kind_and_name
-    )
+    rows = _sorted_rows(context, grants, _by_kind_and_name)
+    cells = [row.cells() for row in rows]
+    cells += [_search_access_path_cells(row) for row in rows if _has_search_access_path(row)]
+    cells += [_NOT_INHERITED | each for each in provided_role_cells(grantee)]
+    cells.sort(key=itemgetter("granted_on"))
+    return _result_from_cells(_TO_USER_COLUMNS if grantee.kind == USER else columns, cells)
+
+
+def _has_search_access_path(row: _GrantRow) -> bool:
+    return row.grant.privilege == "SELECT" and bool(search_optimization.targets(row.obj))
+
+
+def _search_access_path_cells(row: _GrantRow) -> dict[str, Scalar]:
+    """Return the row that Snowflake adds for a table with search optimization. No statement can name its view.
+
+    Seen in littleK0i/SnowDDL, abc_role_resolver.py: the type, and the end of the quoted name. The rest is assumed.
+    """
+    name = (*row.context.catalog.path(row.obj)[:-1], f"{row.obj.id}_IDX_MV_")
+    return row.cells() | {"granted_on": "MATERIALIZED_VIEW", "name": format_name(name)}
 
 
 def _show_grants_to_session_user(context: Context) -> ResultSet:

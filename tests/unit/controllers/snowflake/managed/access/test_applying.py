@@ -1,0 +1,165 @@
+"""Tests that a rule owns all that it selects, and therefore needs adoption if the grantee already has some of it."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.harness.fakes.clock import VirtualClock
+from tests.harness.fakes.estate import crashed_estates
+from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
+
+READS_DATABASE = {"roleName": "READER", "schemas": [{"name": "D.*", "level": "Read"}]}
+
+
+@spellings(without=["future"])
+async def test_existing_grant_needs_adoption_and_stays_without_it(rig: AccessEstate, spelling: Spelling) -> None:
+    rig.run(spelling.grant_statement)
+    key = rig.apply(spelling.kind, "x", spelling.spec)
+    assert await rig.settle() == []
+    assert rig.not_ready_reason(key) == "ResourceAlreadyExists"
+    assert spelling.shown.split()[1] in rig.condition(key, "Ready")
+    assert "adoptionPolicy" in rig.condition(key, "Ready")
+    assert await rig.remove(key) == []
+    assert (rig.grants(spelling.grantee), rig.revocation_events) == ({spelling.shown}, [])
+
+
+@spellings(without=["future"])
+async def test_existing_grant_is_revoked_after_adoption(rig: AccessEstate, spelling: Spelling) -> None:
+    rig.run(spelling.grant_statement)
+    await rig.settle([key := rig.apply(spelling.kind, "x", spelling.spec)])
+    await rig.settle([rig.edit(key, **ADOPT)])
+    assert rig.errors == {}
+    await rig.settle([rig.edit(key, managementPolicies=None)])
+    await rig.remove(key)
+    assert (rig.grants(spelling.grantee), rig.claims) == (set(), [])
+
+
+async def test_adopted_member_loses_the_role_when_removed_from_the_list(rig: AccessEstate) -> None:
+    rig.run("GRANT ROLE ANALYST TO USER BOB")
+    key = await rig.declare(SPELLINGS["member-user"], **ADOPT)
+    assert await rig.settle([rig.edit(key, members={})]) == ['REVOKE ROLE "ANALYST" FROM USER "BOB"']
+
+
+@spellings("future", "pattern")
+async def test_existing_future_grant_needs_adoption(rig: AccessEstate, spelling: Spelling) -> None:
+    rig.run("GRANT SELECT ON FUTURE TABLES IN SCHEMA D.S TO ROLE READER")
+    key = rig.apply(spelling.kind, "x", spelling.spec)
+    assert (await rig.settle(), rig.not_ready_reason(key)) == ([], "ResourceAlreadyExists")
+
+
+@spellings("all", "pattern", "prefix", "share-all")
+async def test_rule_that_needs_adoption_grants_on_no_other_object(rig: AccessEstate, spelling: Spelling) -> None:
+    rig.run("CREATE TABLE D.S.A2 (N INT)", spelling.grant_statement)
+    assert await rig.settle([rig.apply(spelling.kind, "x", spelling.spec)]) == []
+
+
+async def test_other_entries_proceed_while_one_needs_adoption(rig: AccessEstate) -> None:
+    rig.run("GRANT ROLE ANALYST TO USER BOB", "CREATE USER JANE")
+    key = rig.apply("RoleAccess", "x", {"roleName": "ANALYST", "members": {"users": ["BOB", "JANE"]}})
+    assert await rig.settle() == ['GRANT ROLE "ANALYST" TO USER "JANE"']
+    assert rig.not_ready_reason(key) == "ResourceAlreadyExists"
+
+
+@spellings("single", "all", "future", argument="first")
+@spellings("pattern", "entry", argument="second")
+async def test_grant_that_another_rule_selects_needs_no_adoption(
+    rig: AccessEstate, first: Spelling, second: Spelling
+) -> None:
+    keys = await rig.declare(first, "first"), await rig.declare(second, "second")
+    await rig.remove(keys[0])
+    assert "SELECT D.S.A" in rig.grants()
+    await rig.remove(keys[1])
+    assert rig.grants() == set()
+
+
+@spellings("all", "pattern", "prefix", "share-all")
+async def test_selected_grant_is_revoked_whoever_made_it(rig: AccessEstate, spelling: Spelling) -> None:
+    key = await rig.declare(spelling)
+    rig.run("CREATE TABLE D.S.A2 (N INT)")
+    rig.sql(f"GRANT SELECT ON TABLE D.S.A2 TO {spelling.grantee}")
+    await rig.remove(key)
+    assert rig.grants(spelling.grantee) == set()
+
+
+async def test_future_rule_selects_its_privilege_only_on_later_objects(rig: AccessEstate) -> None:
+    rig.run("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+    key = await rig.create(SPELLINGS["future"].kind, "x", SPELLINGS["future"].spec)
+    rig.run("CREATE TABLE D.S.LATER (N INT)", "GRANT INSERT ON TABLE D.S.LATER TO ROLE READER")
+    await rig.remove(key)
+    assert rig.grants() == {"SELECT D.S.A", "INSERT D.S.LATER"}
+
+
+async def test_adopted_future_rule_selects_the_objects_created_since_the_future_grant(rig: AccessEstate) -> None:
+    rig.run("GRANT SELECT ON TABLE D.S.A TO ROLE READER", "GRANT SELECT ON FUTURE TABLES IN SCHEMA D.S TO ROLE READER")
+    rig.run("CREATE TABLE D.S.LATER (N INT)")
+    await rig.remove(await rig.create(SPELLINGS["future"].kind, "x", {**SPELLINGS["future"].spec, **ADOPT}))
+    assert rig.grants() == {"SELECT D.S.A"}
+
+
+@pytest.mark.slow
+@spellings(*ON_TABLE, "user-assignment", "member-user", "share")
+async def test_grant_that_was_sent_before_a_crash_is_revoked(virtual_clock: VirtualClock, spelling: Spelling) -> None:
+    async def prepare() -> AccessEstate:
+        rig = AccessEstate(virtual_clock)
+        rig.apply(spelling.kind, "x", spelling.spec)
+        return rig
+
+    async for rig, _ in crashed_estates(prepare):
+        rig.advance(minutes=5)
+        await rig.settle([rig.delete(rig.key("x"))])
+        assert rig.grants(spelling.grantee) == set()
+
+
+@pytest.mark.parametrize("option", [False, True])
+@pytest.mark.parametrize("privileges", [{"allPrivileges": True}, {"privileges": ["USAGE", "MONITOR"]}], ids=str)
+async def test_built_in_usage_of_a_database_role_needs_no_adoption_and_stays(
+    rig: AccessEstate, privileges: dict[str, object], option: bool
+) -> None:
+    spec = {"databaseRole": "D.DR", "onDatabase": "D", "withGrantOption": option, **privileges}
+    key = await rig.create("GrantPrivilegesToDatabaseRole", "x", spec)
+    assert rig.not_ready_reason(key) == ""
+    assert ({"USAGE D*", "MONITOR D*"} if option else {"MONITOR D"}) <= rig.grants("DATABASE ROLE D.DR")
+    assert await rig.reconcile(key) == []
+    await rig.remove(key)
+    rows = rig.sql("SHOW GRANTS TO DATABASE ROLE D.DR")
+    assert [(row["privilege"], row["grant_option"]) for row in rows] == [("USAGE", "false")]
+
+
+@pytest.mark.parametrize(
+    ("kind", "grantee"),
+    [
+        ("DatabaseRoleAssignment", {"toUser": "BOB"}),
+        ("DatabaseRoleAssignment", {"toUserRef": {"name": "bob"}}),
+        ("RoleAccess", {"members": {"users": ["BOB"]}}),
+    ],
+    ids=str,
+)
+async def test_database_role_is_granted_to_a_user(rig: AccessEstate, kind: str, grantee: dict[str, object]) -> None:
+    await rig.create("User", "bob", {"name": "BOB", **ADOPT})
+    key = await rig.create(kind, "x", {"databaseRole": "D.DR", **grantee})
+    assert (rig.grants("USER BOB"), await rig.reconcile(key)) == ({"USAGE D.DR"}, [])
+    await rig.remove(key)
+    assert rig.grants("USER BOB") == set()
+
+
+async def test_exception_moves_the_future_grants_to_the_schemas_at_once(rig: AccessEstate) -> None:
+    key = await rig.create("RoleAccess", "x", READS_DATABASE)
+    await rig.reconcile(rig.edit(key, schemas=[{"name": "D.*", "except": ["D.P"], "level": "Read"}]))
+    assert {each for each in rig.grants() if "<" in each} == {"SELECT D.S.<TABLE>", "SELECT D.S.<VIEW>"}
+    assert (rig.condition(key, "FutureGrantsSkipped"), await rig.reconcile(key)) == ("", [])
+
+
+@pytest.mark.parametrize(
+    ("types", "left"), [(("TABLES", "VIEWS"), set()), (("TABLES",), {"SELECT D.S.<VIEW>"})], ids=str
+)
+async def test_exception_that_leaves_a_schema_without_future_grants_is_reported_at_once(
+    rig: AccessEstate, types: tuple[str, ...], left: set[str]
+) -> None:
+    rig.run(*(f"GRANT SELECT ON FUTURE {each} IN DATABASE D TO ROLE OTHER" for each in types))
+    key = await rig.create("RoleAccess", "x", READS_DATABASE)
+    await rig.reconcile(rig.edit(key, schemas=[{"name": "D.*", "except": ["D.P"], "level": "Read"}]))
+    assert "D.S" in rig.condition(key, "FutureGrantsSkipped")
+    assert {each for each in rig.grants() if "<" in each} == left
+    assert await rig.reconcile(key) == []
+    rig.run("CREATE TABLE D.S.LATER (N INT)")
+    assert "SELECT D.S.LATER" in rig.grants("ROLE OTHER")

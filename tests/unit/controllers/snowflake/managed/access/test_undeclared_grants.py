@@ -1,0 +1,233 @@
+"""Tests that a role reports, and on request revokes, the grants that no rule selects."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.api.annotations import FORCE_DESTROY
+from freehold.kube.objects import Key
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
+from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
+
+CONDITION = "UndeclaredGrants"
+REVOKE = {"privileges": "Revoke", "members": "Revoke"}
+ROLES = {
+    "ROLE READER": ("AccountRole", {"name": "READER"}),
+    "ROLE ANALYST": ("AccountRole", {"name": "ANALYST"}),
+    "DATABASE ROLE D.DR": ("DatabaseRole", {"name": "DR", "databaseName": "D"}),
+}
+both_kinds = pytest.mark.parametrize("role", ["ROLE READER", "DATABASE ROLE D.DR"])
+
+
+async def adopt(rig: AccessEstate, role: str = "ROLE READER", **undeclared: str) -> Key:
+    """Adopt a role with these values of `undeclared`, and reconcile it."""
+    kind, spec = ROLES[role]
+    key = rig.apply(kind, "role", {**spec, **ADOPT, **({"undeclared": undeclared} if undeclared else {})})
+    await rig.settle([key])
+    assert rig.not_ready_reason(key) == ""
+    return key
+
+
+async def resync_after(rig: AccessEstate, key: Key, **duration: float) -> list[str]:
+    rig.advance(**duration)
+    return await rig.reconcile(key)
+
+
+def count(rig: AccessEstate, key: Key) -> int:
+    return int(rig.stored(key)["status"]["showOutput"]["undeclared"])
+
+
+@both_kinds
+async def test_grants_by_hand_are_reported_by_default(rig: AccessEstate, role: str) -> None:
+    key = await adopt(rig, role)
+    assert (rig.condition(key, CONDITION), count(rig, key)) == ("", 0)
+    rig.run(f"GRANT INSERT ON TABLE D.S.A TO {role}", f"GRANT {role} TO ROLE OTHER")
+    rig.run(f"GRANT SELECT ON FUTURE VIEWS IN SCHEMA D.P TO {role}")
+    assert [*await rig.reconcile(key), *await resync_after(rig, key, days=2)] == []
+    assert all(each in rig.condition(key, CONDITION) for each in ("D.S.A", "OTHER", "D.P"))
+    assert (count(rig, key), rig.not_ready_reason(key)) == (3, "")
+
+
+@pytest.mark.parametrize(("ignored", "reported"), [("privileges", "BOB"), ("members", "D.S.A")])
+async def test_privileges_and_members_are_ignored_separately(rig: AccessEstate, ignored: str, reported: str) -> None:
+    rig.run("GRANT INSERT ON TABLE D.S.A TO ROLE READER", "GRANT ROLE READER TO USER BOB")
+    key = await adopt(rig, **{ignored: "Ignore"})
+    assert (reported in rig.condition(key, CONDITION), count(rig, key)) == (True, 1)
+
+
+async def test_observe_only_role_ignores_undeclared_grants_by_default(rig: AccessEstate) -> None:
+    rig.run("GRANT INSERT ON TABLE D.S.A TO ROLE READER")
+    key = await rig.create("AccountRole", "role", {"name": "READER", "managementPolicies": {"observeOnly": True}})
+    assert rig.condition(key, CONDITION) == ""
+    await rig.settle([rig.edit(key, undeclared={"privileges": "Report"})])
+    assert "D.S.A" in rig.condition(key, CONDITION)
+
+
+@spellings(*ON_TABLE, "role-assignment", "member-role", "member-of", "database-role-assignment")
+@pytest.mark.parametrize("paused", [False, pytest.param(True, marks=pytest.mark.slow)])
+async def test_selected_grant_is_not_undeclared(rig: AccessEstate, spelling: Spelling, paused: bool) -> None:
+    rig.edit(await rig.declare(spelling), paused=paused)
+    key = await adopt(rig, **REVOKE)
+    assert (await resync_after(rig, key, days=2), rig.condition(key, CONDITION)) == ([], "")
+
+
+async def test_grants_that_a_clone_copied_are_reported_after_the_rule_is_gone(rig: AccessEstate) -> None:
+    key, rule = await adopt(rig), await rig.declare(SPELLINGS["all"])
+    rig.run("CREATE DATABASE COPY CLONE D")
+    await rig.remove(rule)
+    await rig.reconcile(key)
+    assert "COPY.S.A" in rig.condition(key, CONDITION)
+
+
+async def test_grant_option_by_hand_is_undeclared(rig: AccessEstate) -> None:
+    await rig.declare(SPELLINGS["entry"])
+    rig.run("GRANT SELECT ON TABLE D.S.A TO ROLE READER WITH GRANT OPTION")
+    key = await adopt(rig, **REVOKE)
+    assert count(rig, key) == 1
+    await resync_after(rig, key, minutes=11)
+    assert rig.grants() == {"SELECT D.S.A"}
+
+
+@pytest.mark.parametrize("value", ["Report", "Revoke"])
+@pytest.mark.parametrize(
+    ("granted", "name"),
+    [
+        ("APPLICATION ROLE APP.VIEWER", "APP.VIEWER"),
+        ("SERVICE ROLE D.S.API!CALLER", "D.S.API!CALLER"),
+        ("USAGE ON BACKUP SET D.S.NIGHTLY", "D.S.NIGHTLY"),
+    ],
+)
+async def test_grant_on_an_unknown_type_is_counted_and_named(
+    rig: AccessEstate, granted: str, name: str, value: str
+) -> None:
+    rig.run("CREATE BACKUP SET D.S.NIGHTLY", f"GRANT {granted} TO ROLE READER")
+    key = await adopt(rig, privileges=value)
+    assert (name in rig.condition(key, CONDITION), count(rig, key)) == (True, 1)
+    await resync_after(rig, key, minutes=11)
+    assert (name in rig.condition(key, CONDITION)) == bool(rig.grants())
+
+
+@both_kinds
+async def test_ownership_and_built_in_grants_are_spared(rig: AccessEstate, role: str) -> None:
+    rig.run("CREATE TABLE D.P.A (N INT)", f"GRANT OWNERSHIP ON TABLE D.P.A TO {role}")
+    rig.run(f"GRANT OWNERSHIP ON FUTURE VIEWS IN SCHEMA D.P TO {role}")
+    key = await adopt(rig, role, **REVOKE)
+    assert (await resync_after(rig, key, days=2), count(rig, key)) == ([], 0)
+
+
+@spellings("single", "all", "pattern")
+async def test_grant_that_search_optimization_adds_is_spared(rig: AccessEstate, spelling: Spelling) -> None:
+    rig.run("ALTER TABLE D.S.A ADD SEARCH OPTIMIZATION")
+    await rig.declare(spelling)
+    key = await adopt(rig, **REVOKE)
+    assert any("IDX_MV_" in each for each in rig.grants())
+    assert (await resync_after(rig, key, days=2), rig.errors, count(rig, key)) == ([], {}, 0)
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec"),
+    [
+        (
+            "GrantPrivilegesToAccountRole",
+            {
+                "accountRole": "READER",
+                "privileges": ["SELECT"],
+                "onSchemaObject": {"all": {"objectTypePlural": "MATERIALIZED VIEWS", "inSchema": "D.S"}},
+            },
+        ),
+        (
+            "RoleAccess",
+            {
+                "roleName": "READER",
+                "objects": [{"type": "MATERIALIZED VIEW", "name": "D.S.*", "privileges": ["SELECT"]}],
+            },
+        ),
+    ],
+    ids=["all", "pattern"],
+)
+async def test_rule_on_materialized_views_does_not_select_the_grant_of_search_optimization(
+    rig: AccessEstate, kind: str, spec: dict[str, Any]
+) -> None:
+    rig.run("ALTER TABLE D.S.A ADD SEARCH OPTIMIZATION", "GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+    assert not any("IDX_MV_" in each for each in await rig.remove(await rig.create(kind, "x", spec)))
+
+
+@both_kinds
+async def test_revoke_acts_ten_minutes_after_the_first_sighting(rig: AccessEstate, role: str) -> None:
+    key = await adopt(rig, role, **REVOKE)
+    rig.run(f"GRANT INSERT ON TABLE D.S.A TO {role}", f"GRANT {role} TO ROLE OTHER")
+    assert await resync_after(rig, key, hours=1) == []
+    rig.run(f"GRANT DELETE ON TABLE D.S.A TO {role}")
+    assert await resync_after(rig, key, minutes=9) == []
+    await resync_after(rig, key, minutes=2)
+    assert (rig.grants(role), rig.grants("ROLE OTHER")) == ({"DELETE D.S.A"}, set())
+    await resync_after(rig, key, minutes=11)
+    assert (rig.grants(role), rig.condition(key, CONDITION)) == (set(), "")
+
+
+@spellings("user-assignment", "member-user", "member-of")
+async def test_membership_whose_manifest_arrives_later_is_not_revoked(rig: AccessEstate, spelling: Spelling) -> None:
+    rig.run(spelling.grant_statement)
+    key = await adopt(rig, "ROLE ANALYST", **REVOKE)
+    assert rig.grants(spelling.grantee) == {spelling.shown}
+    rig.advance(seconds=15)
+    sent = await rig.settle([key, rig.apply(spelling.kind, "x", {**spelling.spec, **ADOPT})])
+    assert ([*sent, *await resync_after(rig, key, days=2)], rig.errors) == ([], {})
+
+
+async def test_revoke_counts_against_the_hourly_limit(rig: AccessEstate) -> None:
+    rig.apply_provider_config(deletion={"maxPerHour": 2})
+    rig.run("GRANT SELECT ON TABLE D.S.A TO ROLE READER", "GRANT USAGE ON WAREHOUSE W TO ROLE READER")
+    rig.run("GRANT USAGE ON SCHEMA D.P TO ROLE READER")
+    key = await adopt(rig, **REVOKE)
+    await resync_after(rig, key, minutes=11)
+    await rig.reconcile(key)
+    assert len(rig.grants()) == 1
+    assert "maxPerHour" in rig.sync_error(key)
+
+
+async def test_revoke_spares_a_role_that_replaced_the_owned_one(rig: AccessEstate) -> None:
+    key = await adopt(rig, **REVOKE)
+    await rig.settle([rig.edit(key, managementPolicies=None)])
+    rig.run("CREATE OR REPLACE ROLE READER", "GRANT USAGE ON WAREHOUSE W TO ROLE READER")
+    assert [*await rig.reconcile(key), *await resync_after(rig, key, days=2)] == []
+
+
+@pytest.mark.parametrize("failure", ["timeout", pytest.param("cut", marks=pytest.mark.slow)])
+async def test_revoke_needs_a_complete_listing(rig: AccessEstate, failure: str) -> None:
+    rig.run("GRANT USAGE ON WAREHOUSE W TO ROLE READER")
+    key, listing = await adopt(rig, **REVOKE), 'SHOW GRANTS TO ROLE "READER"'
+    if failure == "timeout":
+        rig.time_out(listing)
+    else:
+        rig.rewrite_rows = lambda query, rows: [*rows] * SHOW_ROW_LIMIT if query == listing else rows
+    assert await resync_after(rig, key, minutes=11) == []
+    assert rig.condition(key, CONDITION)
+
+
+@both_kinds
+@pytest.mark.parametrize(("grant", "name"), [("{} TO USER BOB", "BOB"), ("SELECT ON TABLE D.S.A TO {}", "D.S.A")])
+@pytest.mark.parametrize("deletion", [{"maxPerHour": 0}, {}], ids=str)
+async def test_role_with_undeclared_grants_is_not_dropped(
+    rig: AccessEstate, role: str, grant: str, name: str, deletion: dict[str, int]
+) -> None:
+    rig.apply_provider_config(deletion={"default": "Delete", **deletion})
+    key = rig.edit(await adopt(rig, role), deletionPolicy="Delete")
+    rig.run(f"GRANT {grant.format(role)}")
+    assert await rig.settle([rig.delete(key)]) == []
+    assert rig.sync_error(key).startswith("DeleteBlocked")
+    assert all(each in rig.condition(key, "Synced") for each in (name, FORCE_DESTROY))
+
+
+@pytest.mark.parametrize("way", ["force-destroy", "Ignore", "role of the ProviderConfig"])
+async def test_role_is_dropped_if_its_undeclared_grants_do_not_count(rig: AccessEstate, way: str) -> None:
+    key = await rig.create("AccountRole", "team", {"name": "TEAM"})
+    rig.run(f"GRANT ROLE TEAM TO ROLE {'R' if way == 'role of the ProviderConfig' else 'OTHER'}")
+    if way == "force-destroy":
+        rig.stored(key)["metadata"]["annotations"] = {FORCE_DESTROY: "true"}
+    elif way == "Ignore":
+        rig.edit(key, undeclared={"members": "Ignore"})
+    await rig.remove(key)
+    assert rig.sql("SHOW ROLES LIKE 'TEAM'") == []

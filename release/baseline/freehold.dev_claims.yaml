@@ -102,6 +102,35 @@ spec:
                 required: [names, holderUID, appliedHash]
                 type: object
               disabled: {type: boolean}
+              grant:
+                properties:
+                  applied: {type: boolean}
+                  createdOn:
+                    additionalProperties: {type: string}
+                    type: object
+                  futureSince: {format: date-time, type: string}
+                  grantOption: {type: boolean}
+                  movedFrom: {type: string}
+                  newest: {format: date-time, type: string}
+                  pending:
+                    items:
+                      enum: [GRANT, REVOKE]
+                      type: string
+                    type: array
+                  proof:
+                    properties:
+                      origin:
+                        enum: [created, adopted]
+                        type: string
+                      provider: {type: string}
+                      role: {type: string}
+                      time: {format: date-time, type: string}
+                    required: [origin, role, time]
+                    type: object
+                  revoked: {type: boolean}
+                  unlisted: {type: boolean}
+                  unsupportedAt: {format: date-time, type: string}
+                type: object
               grantOptionBaseline:
                 items: {type: string}
                 type: array
@@ -111,7 +140,6 @@ spec:
                   kind: {type: string}
                   name: {type: string}
                   namespace: {type: string}
-                  reservation: {type: boolean}
                   since: {format: date-time, type: string}
                   uid: {type: string}
                 required: [group, kind, namespace, name, uid]
@@ -157,32 +185,44 @@ spec:
                     required: [since, deadline, owner, definitionHash]
                     type: object
                   role: {type: string}
-                  statements:
-                    items: {type: string}
-                    type: array
                   time: {format: date-time, type: string}
-                  uid: {type: string}
                   unverified: {type: boolean}
                   valueHashes:
                     items: {type: string}
                     type: array
-                required: [origin, createdOn, role, time]
+                required: [origin, role, time, createdOn]
+                type: object
+              pointer:
+                properties:
+                  newName: {type: string}
+                required: [newName]
+                type: object
+              postgres:
+                properties:
+                  creatingSince: {format: date-time, type: string}
+                  dropping: {type: boolean}
+                  proof:
+                    properties:
+                      origin:
+                        enum: [created, adopted]
+                        type: string
+                      provider: {type: string}
+                      role: {type: string}
+                      time: {format: date-time, type: string}
+                      uid: {type: string}
+                    required: [origin, role, time, uid]
+                    type: object
+                  retention:
+                    properties:
+                      deletionPolicy:
+                        enum: [Delete, Retain]
+                        type: string
+                      generation: {format: int64, type: integer}
+                      uid: {type: string}
+                    required: [uid]
+                    type: object
                 type: object
               previousName: {type: string}
-              progress:
-                properties:
-                  completed:
-                    default: []
-                    items: {type: string}
-                    type: array
-                  inFlight: {type: string}
-                  purpose:
-                    enum: [execute, update, revert]
-                    type: string
-                  since: {format: date-time, type: string}
-                  verifiable: {default: false, type: boolean}
-                required: [purpose]
-                type: object
               released:
                 properties:
                   holderUID: {type: string}
@@ -197,15 +237,38 @@ spec:
                   oldName: {type: string}
                 required: [oldName, newName]
                 type: object
-              renamedTo: {type: string}
-              retention:
+              reservation: {type: object}
+              script:
                 properties:
-                  deletionPolicy:
-                    enum: [Delete, Retain]
-                    type: string
-                  generation: {format: int64, type: integer}
-                  uid: {type: string}
-                required: [uid]
+                  progress:
+                    properties:
+                      completed:
+                        default: []
+                        items: {type: string}
+                        type: array
+                      inFlight: {type: string}
+                      purpose:
+                        enum: [execute, update, revert]
+                        type: string
+                      since: {format: date-time, type: string}
+                      verifiable: {default: false, type: boolean}
+                    required: [purpose]
+                    type: object
+                  proof:
+                    properties:
+                      forceNew: {type: string}
+                      origin:
+                        enum: [created, adopted]
+                        type: string
+                      provider: {type: string}
+                      role: {type: string}
+                      statements:
+                        items: {type: string}
+                        type: array
+                      time: {format: date-time, type: string}
+                    required: [origin, role, time]
+                    type: object
+                  rerun: {type: boolean}
                 type: object
               skippedMatches:
                 additionalProperties: {type: string}
@@ -218,6 +281,7 @@ spec:
             type: object
             x-kubernetes-validations:
             - {rule: self.identity == oldSelf.identity}
+            - {rule: '(has(self.grant) ? 1 : 0) + (has(self.script) ? 1 : 0) + (has(self.postgres) ? 1 : 0) + (has(self.pointer) ? 1 : 0) + (has(self.reservation) ? 1 : 0) <= 1'}
         required: [spec]
         type: object
     served: true

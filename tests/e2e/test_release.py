@@ -165,7 +165,7 @@ def old_release_creates_objects(lifecycle: ReleaseLifecycle) -> None:
     demo.run(f"kubectl label namespace {SYSTEM_NAMESPACE} pod-security.kubernetes.io/enforce=restricted")
     demo.run(f"helm install freehold early-chart {HELM} {lifecycle.values} --set disabledKinds={{Share}}")
     assert _crd_count(lifecycle) == DEFAULT_CRD_COUNT - 1
-    assert "progress" not in _claim_fields(lifecycle.demo.kubectl_json("get", "crd/claims.freehold.dev"))
+    assert "script" not in _claim_fields(lifecycle.demo.kubectl_json("get", "crd/claims.freehold.dev"))
     assert "violates PodSecurity" in demo.run(
         f"kubectl run lax --image=lax --namespace {SYSTEM_NAMESPACE}", exit_code=1
     )
@@ -187,7 +187,7 @@ def upgrade_updates_crds_and_only_reads(lifecycle: ReleaseLifecycle) -> None:
     lifecycle.demo.run(f"helm upgrade freehold charts/freehold {HELM} {lifecycle.values}")
     lifecycle.assert_unchanged()
     assert _crd_count(lifecycle) == DEFAULT_CRD_COUNT
-    assert "progress" in _claim_fields(lifecycle.demo.kubectl_json("get", "crd/claims.freehold.dev"))
+    assert "script" in _claim_fields(lifecycle.demo.kubectl_json("get", "crd/claims.freehold.dev"))
 
 
 def helm_release_record_is_well_below_secret_size_limit(lifecycle: ReleaseLifecycle) -> None:
@@ -345,14 +345,14 @@ def _claim_fields(definition: Any) -> Any:
 
 
 def _write_old_chart(chart: Path) -> None:
-    """Copy the chart with the version OLD_VERSION, without the kind Share and the Claim's field `progress`."""
+    """Copy the chart with the version OLD_VERSION, without the kind Share and the Claim's field `script`."""
     shutil.copytree(REPOSITORY / "charts/freehold", chart)
     for file in chart.rglob("Chart.yaml"):
         file.write_text(file.read_text().replace(f"ersion: {version.current()}", f"ersion: {OLD_VERSION}"))
     (shares,), (claims,) = chart.rglob("*_shares.yaml"), chart.rglob("*_claims.yaml")
     shares.unlink()
     definition = yaml.safe_load(claims.read_text())
-    del _claim_fields(definition)["progress"]
+    del _claim_fields(definition)["script"]
     claims.write_text(yaml.safe_dump(definition))
 
 

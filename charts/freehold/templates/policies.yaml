@@ -44,7 +44,9 @@ spec:
       expression: "request.operation == 'DELETE' ? oldObject : object"
     # Only controllers write any other field. Of those, retention and suspended outlast a change of holder.
     - name: blank
-      expression: "dyn(variables.claim.spec).all(field, field in ['identity', 'holder', 'retention', 'suspended'])"
+      expression: >-
+        dyn(variables.claim.spec).all(field, field in ['identity', 'holder', 'reservation', 'suspended']
+          || (field == 'postgres' && dyn(variables.claim.spec)[field].map(part, part) == ['retention']))
     - name: kept
       expression: >-
         dyn(object.spec).all(field, field == 'holder' || dyn(object.spec)[?field] == dyn(oldObject.spec)[?field])
@@ -52,8 +54,9 @@ spec:
     - name: carriedOver
       expression: >-
         request.operation == 'CREATE'
-        ? !has(object.spec.retention) && !has(object.spec.suspended)
-        : object.spec.?retention == oldObject.spec.?retention && object.spec.?suspended == oldObject.spec.?suspended
+        ? !has(object.spec.postgres) && !has(object.spec.suspended)
+        : object.spec.?postgres.?retention == oldObject.spec.?postgres.?retention
+          && object.spec.?suspended == oldObject.spec.?suspended
     - name: released
       expression: request.operation == 'UPDATE' && has(oldObject.spec.released)
     # `freehold claims transfer`. A user who may delete the claim can already let another namespace adopt the object.
@@ -78,7 +81,9 @@ spec:
       expression: request.userInfo.username == '{{ $user }}account'
     - name: mayOwnObject
       expression: >-
-        ['ownership', 'intent', 'progress', 'rename', 'renamedTo'].exists(field, field in dyn(oldObject.spec))
+        ['ownership', 'intent', 'script', 'rename', 'pointer'].exists(field, field in dyn(oldObject.spec))
+        || ['grant', 'postgres'].exists(field, field in dyn(oldObject.spec)
+          && ['proof', 'pending', 'creatingSince', 'dropping'].exists(part, part in dyn(oldObject.spec)[field]))
         || oldObject.spec.?createAttempt.?pendingSince.hasValue()
     # The account controller garbage-collects unused claims, and the Released claims of Snowflake objects that are gone.
     - name: collected

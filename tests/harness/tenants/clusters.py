@@ -110,7 +110,7 @@ class Cluster(Estate):
     @property
     def expected_markers(self) -> dict[str, Marker]:
         """The markers that the claims of this cluster call for."""
-        owning = (each for each in self.claim_specs if each.ownership and each.identity.identity.parts)
+        owning = (each for each in self.claim_specs if each.proof and each.identity.identity.parts)
         return {each.identity.fqn: Marker.of(self.installation, each) for each in owning}
 
     async def sync(self, polls: int = 1) -> list[str]:

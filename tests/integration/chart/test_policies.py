@@ -41,9 +41,12 @@ PROTECTED_FIELDS = {
     "ownership": OWNERSHIP_PROOF,
     "createAttempt": {"attempt": 1, "outcome": "unknown", "pendingSince": "2026-01-01T00:00:00Z"},
     "intent": {"statement": "DROP", "createdOn": "2026-01-01T00:00:00.000Z"},
-    "progress": {"purpose": "execute"},
+    "script": {"progress": {"purpose": "execute"}},
 }
-CARRIED_OVER_FIELDS = {"retention": {"uid": "1", "deletionPolicy": "Delete"}, "suspended": ['"D"."S"."T"']}
+CARRIED_OVER_FIELDS = {
+    "postgres": {"retention": {"uid": "1", "deletionPolicy": "Delete"}},
+    "suspended": ['"D"."S"."T"'],
+}
 ACCESS = [{"namespaces": ["b"], "verbs": ["use"]}]
 RELEASED_RECORD = {"namespaceUID": "1", "holderUID": "1", "time": "2026-01-01T00:00:00Z"}
 HOLDER = {"group": "snowflake.freehold.dev", "kind": "Database", "namespace": "a", "name": "raw", "uid": "1"}
@@ -237,7 +240,7 @@ def test_controller_can_set_and_clear_protected_fields(release: Release, control
     assert not try_create(release, controller, claim(holder=HOLDERS[controller]))
     assert not try_replace(release, controller, PROTECTED_FIELDS)
     assert not try_replace(release, controller, dict.fromkeys(PROTECTED_FIELDS))
-    assert not try_replace(release, controller, {"renamedTo": "NEW"})
+    assert not try_replace(release, controller, {"pointer": {"newName": "NEW"}})
 
 
 @pytest.mark.usefixtures("clean")
@@ -279,7 +282,10 @@ def test_only_postgres_controller_claims_postgres_objects_and_no_others(
         (POSTGRES, {"createAttempt": {"attempt": 1, "outcome": "rejected"}}, True),
         (SCHEMA, {"ownership": OWNERSHIP_PROOF, "released": RELEASED_RECORD}, True),
         (POSTGRES, {"ownership": OWNERSHIP_PROOF, "released": RELEASED_RECORD}, False),
-        (SCHEMA, {"renamedTo": "NEW"}, False),
+        (POSTGRES, {"postgres": {"retention": {"uid": "1"}}}, True),
+        (POSTGRES, {"postgres": {"creatingSince": "2026-01-01T00:00:00Z"}}, False),
+        (SCHEMA, {"grant": {"pending": ["GRANT"]}}, False),
+        (SCHEMA, {"pointer": {"newName": "NEW"}}, False),
         (SCHEMA, {"rename": {"oldName": "OLD", "newName": "NEW"}}, False),
         *((SCHEMA, {part: value}, False) for part, value in PROTECTED_FIELDS.items()),
     ],
@@ -372,11 +378,11 @@ def test_webhook_cannot_write_fields_that_outlast_the_holder(release: Release, p
 @pytest.mark.usefixtures("clean")
 def test_webhook_cannot_write_any_other_field(release: Release) -> None:
     values = {"applied": {"comment": "x"}, "withdrawnAt": "2026-01-01T00:00:00Z", "disabled": True}
-    values |= {"baseline": ["T"], "grantOptionBaseline": ["T"], "renamedTo": "NEW", "previousName": "OLD"}
+    values |= {"baseline": ["T"], "grantOptionBaseline": ["T"], "pointer": {"newName": "NEW"}, "previousName": "OLD"}
     values |= {"rename": {"oldName": "OLD", "newName": "NEW"}, "released": RELEASED_RECORD, "movedFrom": "OLD"}
     values |= {"access": ACCESS, "createdFields": {"names": ["comment"], "holderUID": "1", "appliedHash": "x"}}
-    values |= {"matches": {"T": "T"}, "skippedMatches": {"T": "T"}}
-    known = {"identity", "holder", *values, *PROTECTED_FIELDS, *CARRIED_OVER_FIELDS}
+    values |= {"matches": {"T": "T"}, "skippedMatches": {"T": "T"}, "grant": {"applied": True}}
+    known = {"identity", "holder", "reservation", *values, *PROTECTED_FIELDS, *CARRIED_OVER_FIELDS}
     assert known == {each.alias for each in ClaimSpec.model_fields.values()}
     assert not try_create(release, WEBHOOK, claim())
     for part, value in values.items():
@@ -401,8 +407,9 @@ def test_webhook_can_only_reserve_a_released_claim(release: Release) -> None:
     assert not try_replace(release, WEBHOOK, {"holder": HOLDER | {"name": "next", "uid": "2"}})
 
 
-def test_webhook_can_delete_unmodified_claim(release: Release) -> None:
-    assert not try_create(release, WEBHOOK, claim())
+@pytest.mark.parametrize("parts", [{}, {"reservation": {}}])
+def test_webhook_can_delete_unmodified_claim(release: Release, parts: dict[str, Any]) -> None:
+    assert not try_create(release, WEBHOOK, claim(**parts))
     assert not try_delete(release, WEBHOOK)
 
 

@@ -11,7 +11,19 @@ from freehold.api.annotations import HOLDER_LABEL
 from freehold.base.identity import Binding, Identity, Name
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import Acquired, acquire, acquire_all
-from freehold.claims.model import CLAIM, Claim, Holder, OwnershipProof, new_claim
+from freehold.claims.model import (
+    CLAIM,
+    RECORD_FIELDS,
+    Claim,
+    GrantRecord,
+    Holder,
+    OwnershipProof,
+    PointerRecord,
+    PostgresRecord,
+    ReservationRecord,
+    ScriptRecord,
+    new_claim,
+)
 from freehold.claims.store import ClaimStore
 from freehold.kube import errors
 from freehold.kube.client import KubeClient
@@ -25,6 +37,7 @@ from freehold_controllers.snowflake import current_claims
 from freehold_devstack.cluster.controlplane import ControlPlane
 
 LONG = "\U0001f9ca" * 255
+RECORDS = (GrantRecord(), ScriptRecord(), PostgresRecord(), PointerRecord(new_name="B"), ReservationRecord())
 
 
 def holder(namespace: str) -> Holder:
@@ -75,6 +88,20 @@ async def test_claim_identity_is_immutable(kube: KubeClient, namespace: str) -> 
     )
     with pytest.raises(errors.ApiError, match="identity is immutable"):
         await store.replace(acquired.claim, moved)
+
+
+async def test_claim_has_at_most_one_record(kube: KubeClient, namespace: str) -> None:
+    store = ClaimStore(kube, resolve_holder)
+    claim = await store.create(new_claim(Identity(f"R.{namespace}", "X", Name(("A",))), "ACME.PROD", holder(namespace)))
+    records = {each.field: each for each in RECORDS}
+    assert tuple(records) == RECORD_FIELDS
+    for field, record in records.items():
+        blank = claim.spec.model_copy(update=dict.fromkeys(records))
+        claim = await store.replace(claim, blank.model_copy(update={field: record}))
+        assert claim.spec.record == record
+        for other in records.keys() - {field}:
+            with pytest.raises(errors.ApiError, match="at most one of"):
+                await store.replace(claim, claim.spec.model_copy(update={other: records[other]}))
 
 
 async def test_cache_has_the_claims_that_precede_a_write(

@@ -239,7 +239,7 @@ def _summarize_claim(spec: Mapping[str, Any]) -> dict[str, object]:
         "unknown": "pendingSince" in attempt,
         # Of overlapping grants, only the first may need a statement.
         "outcome": attempt.get("outcome", "succeeded"),
-        "unfinished": [each for each in ("intent", "suspended", "rename", "renamedTo", "withdrawnAt") if each in spec],
+        "unfinished": [each for each in ("intent", "suspended", "rename", "pointer", "withdrawnAt") if each in spec],
         **{each: spec.get(each) for each in ("access", "baseline", "disabled", "previousName")},
     }
 

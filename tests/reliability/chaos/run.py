@@ -174,7 +174,7 @@ class CrashRun:
 
         def has_surplus() -> bool:
             return any(
-                each.spec["holder"].get("reservation") and case.normalize(each.spec["identity"]["fqn"]) not in expected
+                "reservation" in each.spec and case.normalize(each.spec["identity"]["fqn"]) not in expected
                 for each in case.claims()
             )
 

@@ -243,7 +243,7 @@ class PropertyEnvironment:
         A reservation counts only if its resource is gone.
         """
         specs = (ClaimSpec.model_validate(each.spec) for each in self._claims())
-        kept = (each for each in specs if not (each.holder.reservation and self.get(each.holder.resource_key)))
+        kept = (each for each in specs if not (each.reservation and self.get(each.holder.resource_key)))
         return [kind.target_for(each.identity.identity.name) for each in kept]
 
     async def observe(self, kind: Kind, target: Target) -> Observation | None:

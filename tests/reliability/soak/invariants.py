@@ -96,7 +96,7 @@ def claim_problems(resources: Iterable[SoakResource], claims: Iterable[ClaimSpec
         entry = (holder, tuple(claim.identity.identity.parts))
         if entry not in unmatched:
             yield f"leftover claim: {claim}"
-        elif claim.ownership is None or claim.in_flight:
+        elif claim.proof is None or claim.in_flight:
             yield f"claim with a pending operation: {claim}"
         unmatched.discard(entry)
     yield from (f"{key} holds no claim" for key, _ in unmatched)

@@ -203,9 +203,9 @@ class PostgresWorkload:
             if each.spec["holder"]["group"] == CLUSTERS.group:
                 claim = ClaimSpec.model_validate(each.spec)
                 key = (claim.holder.name, claim.identity.identity.parts[-1])
-                if key in unmatched and claim.ownership and not claim.in_flight:
+                if key in unmatched and claim.proof and not claim.in_flight:
                     unmatched.remove(key)
-                elif claim.holder.name not in waiting or claim.ownership:
+                elif claim.holder.name not in waiting or claim.proof:
                     yield f"leftover or pending claim: {claim}"
         for holder, name in unmatched:
             yield f"{holder} has no completed claim for {name}"

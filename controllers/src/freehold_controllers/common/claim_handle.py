@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
-from typing import Literal
+from typing import Any, Literal
 
 from freehold.api.access import AccessRule
 from freehold.base.identity import Identity, Name
@@ -21,15 +21,18 @@ from freehold.claims.model import (
     Holder,
     Intent,
     OwnershipProof,
+    OwningRecord,
+    PostgresProof,
+    PostgresRecord,
     Rename,
-    Retention,
     ScriptProgress,
+    ScriptRecord,
     new_claim,
 )
 from freehold.claims.store import ClaimStore
 from freehold.kube.objects import NAMESPACES
 
-_Record = OwnershipProof | CreateAttempt | CreatedFields | Intent | Rename | ScriptProgress | Retention
+_Record = OwnershipProof | CreateAttempt | CreatedFields | Intent | Rename
 _FieldValue = _Record | list[AccessRule] | bool | tuple[str, ...] | datetime | None
 
 
@@ -144,16 +147,10 @@ class ClaimHandle:
             disabled=None,
         )
 
-    async def record_instance(
-        self, origin: Literal["created", "adopted"], uid: str, manager: str, created_on: datetime | None = None
-    ) -> None:
-        """Record proof of ownership of a Kubernetes or PostgreSQL object, which is identified by a UID.
-
-        `created_on` defaults to the current time, because PostgreSQL has no creation time.
-        """
-        now = self._store.now()
-        proof = OwnershipProof(origin=origin, created_on=created_on or now, role=manager, time=now, uid=uid)
-        await self.update(ownership=proof, create_attempt=None, intent=None)
+    async def record_instance(self, origin: Literal["created", "adopted"], uid: str, manager: str) -> None:
+        """Record proof of ownership of a Kubernetes or PostgreSQL object, which is identified by a UID."""
+        proof = PostgresProof(origin=origin, role=manager, time=self._store.now(), uid=uid)
+        await self.update_record(PostgresRecord, proof=proof, creating_since=None, dropping=None)
 
     async def begin_rebind(self, current_hash: str | None, new_hash: str | None) -> None:
         """Record that both the current and the new value of a binding are ours, before the value is replaced."""
@@ -195,15 +192,7 @@ class ClaimHandle:
 
     async def record_progress(self, progress: ScriptProgress | None) -> None:
         """Record the progress of a SQL script."""
-        await self._write(progress=progress)
-
-    async def record_run(self, proof: OwnershipProof) -> None:
-        """Record that all statements of a script have run, or that their existing effect was adopted."""
-        await self._write(ownership=proof, progress=None)
-
-    async def reset(self) -> None:
-        """Record that the script was reverted, so that it runs again from the first statement."""
-        await self._write(ownership=None, intent=None, progress=ScriptProgress(purpose="execute"))
+        self._claim = await self._store.replace(self._claim, self.spec.with_record(ScriptRecord, progress=progress))
 
     async def transfer(self, new_holder: Holder, applied: Mapping[str, str] | None = None) -> None:
         """Transfer the claim to another resource, with its proof of ownership and the fields that were applied."""
@@ -235,6 +224,10 @@ class ClaimHandle:
     async def update(self, **changes: _FieldValue) -> None:
         """Set fields of the claim. Nothing is written if they already have these values."""
         await self.replace(self.spec.model_copy(update=changes))
+
+    async def update_record(self, record_type: type[OwningRecord], **changes: Any) -> None:
+        """Set fields of the claim's record. Nothing is written if they already have these values."""
+        await self.replace(self.spec.with_record(record_type, **changes))
 
     async def _write(self, **changes: _FieldValue) -> None:
         self._claim = await self._store.replace(self._claim, self.spec.model_copy(update=changes))

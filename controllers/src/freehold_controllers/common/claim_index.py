@@ -81,11 +81,11 @@ class ClaimIndex:
             self._unverified.add(name)
         if spec.previous_name:
             self._former[name] = identity.with_name(spec.previous_name)
-        if spec.rename or spec.renamed_to:
+        if spec.rename or spec.pointer:
             self._renames[identity] = spec
         if spec.held:
             self._by_holder[holder.key][name] = spec.may_own_object
-        if holder.reservation:
+        if spec.reservation:
             _set_member(self._reservations, holder.key, name, exists=True)
         if grantee := identity.grantee_hash:
             self._by_grantee[grantee, identity.is_bulk][identity] = holder.resource_key
@@ -103,7 +103,7 @@ class ClaimIndex:
         self._former.pop(name, None)
         self._renames.pop(identity, None)
         _remove_entry(self._by_holder, spec.holder.key, name)
-        if spec.holder.reservation:
+        if spec.reservation:
             _set_member(self._reservations, spec.holder.key, name, exists=False)
         if grantee := identity.grantee_hash:
             _remove_entry(self._by_grantee, (grantee, identity.is_bulk), identity)
@@ -198,7 +198,7 @@ class ClaimIndex:
         """Return the resources that must move a claim because of a claim that was just indexed."""
         if self._must_move(claim.name):
             return {self._followers[claim.name].holder}
-        parsed = _parse_claim(claim) if "renamedTo" in claim.spec else None
+        parsed = _parse_claim(claim) if "pointer" in claim.spec else None
         return (
             {each.holder for each in self.followers_of(parsed[0]).values()}
             if parsed and self.includes(parsed[1])
@@ -250,7 +250,7 @@ def _container_key(identity: Identity) -> _ContainerKey:
 
 
 def _selectors(identity: Identity, spec: ClaimSpec) -> Iterator[_Selector]:
-    if spec.renamed_to:
+    if spec.pointer:
         yield _POINTERS
     if grantee := identity.grantee_hash:
         yield "grantee", grantee, identity.is_bulk

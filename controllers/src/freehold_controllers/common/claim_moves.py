@@ -51,9 +51,7 @@ async def follow_pointers(store: ClaimStore, index: ClaimIndex, claim: Claim) ->
 async def is_being_renamed(store: ClaimStore, claim: ClaimSpec) -> bool:
     """Return True if a claim, or a live read of those that it follows, shows an unfinished rename."""
     followed = await store.read_all([each.hash for each in bound_objects(claim)])
-    return any(
-        each.rename or each.renamed_to for each in (claim, *(other.spec for other in followed.values() if other))
-    )
+    return any(each.rename or each.pointer for each in (claim, *(other.spec for other in followed.values() if other)))
 
 
 async def _next_change(store: ClaimStore, index: ClaimIndex, claim: ClaimSpec) -> NameChange | None:

@@ -85,7 +85,7 @@ async def _new_reservations(subject: Subject[Any, Any], account: Account, claims
     limit = MAX_ADMITTED_RESERVATIONS if claims.time_limited else len(added)
     if not added:
         return [], False
-    requested = (reservations.new_reservation(each, account.name, subject.holder) for each in added[:limit])
+    requested = (new_claim(each, account.name, subject.holder, reservation=True) for each in added[:limit])
     missing, foreign = await reservations.without_held(claims.store, requested)
     # Checking another holder parses its spec. It is nearly always live, so the first one decides.
     checked = foreign[:1] if claims.time_limited else foreign

@@ -126,7 +126,7 @@ class OwnerLookup:
         claims: list[ClaimSpec] = []
         for identity in consent.identities_to_ask(self._account, touched):
             stored = await self._once(CLAIM.path, "", self._hash(identity))
-            if stored is None or "renamedTo" in stored.spec:
+            if stored is None or "pointer" in stored.spec:
                 continue
             claim = ClaimSpec.model_validate(stored.spec)
             # An admission policy limits the identities that a controller claims, but cannot verify the claim's name.

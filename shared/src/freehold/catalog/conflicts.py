@@ -32,7 +32,7 @@ def describe(outcome: TransferPending | ClaimConflict | HolderUnknown, requester
     match outcome:
         case TransferPending(after=Succession.REMOVAL):
             return _move_pending_message(*about)
-        case TransferPending(claim=claim) if claim.spec.holder.reservation or claim.spec.holder.kind != requester.kind:
+        case TransferPending(claim=claim) if claim.spec.reservation or claim.spec.holder.kind != requester.kind:
             subject, owner = _format_object(claim, requester), _format_owner(*about)
             return f"{subject} is owned by {owner}. This resource waits until that one is deleted."
         case TransferPending():
@@ -41,7 +41,7 @@ def describe(outcome: TransferPending | ClaimConflict | HolderUnknown, requester
             return _offered_message(*about)
         case ClaimConflict(denial=BindDenial() as denial):
             return _released_message(*about, denial)
-        case ClaimConflict(claim=claim) if claim.spec.renamed_to:
+        case ClaimConflict(claim=claim) if claim.spec.pointer:
             subject = _format_object(claim, requester)
             return f"{subject} was renamed, and its old name is reserved until all claims have followed. Retry later."
         case HolderUnknown():

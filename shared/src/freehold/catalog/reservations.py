@@ -45,11 +45,6 @@ def tracked_by(kind: Kind, tracked: Iterable[str], own: Identity) -> dict[str, I
     return found
 
 
-def new_reservation(identity: Identity, account_name: str, holder: Holder) -> Claim:
-    """Build an unsaved reservation. See `new_claim`."""
-    return new_claim(identity, account_name, holder.model_copy(update={"reservation": True}))
-
-
 async def without_held(store: ClaimStore, requested: Iterable[Claim]) -> tuple[list[Claim], list[Claim]]:
     """Return the reservations that have no claim and those that another resource holds, according to live reads."""
     by_name = {each.name: each for each in requested}
@@ -78,7 +73,8 @@ class Wanted:
         own, holder = claim.identity.identity, claim.holder.model_copy(update={"since": None})
         declared, applied = declared_by(kind, spec, [own]), tracked_by(kind, tracked or (), own)
         claims = {
-            each: new_reservation(each, claim.identity.account.name, holder) for each in {*declared, *applied.values()}
+            each: new_claim(each, claim.identity.account.name, holder, reservation=True)
+            for each in {*declared, *applied.values()}
         }
         return cls(
             {claims[each].name: claims[each] for each in declared},

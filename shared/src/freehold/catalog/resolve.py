@@ -214,7 +214,7 @@ async def resolve_holder(claim: Claim, get: ResourceGetter) -> HolderState:
         return HolderState()
     if resource is None:
         return HolderState(exists=False)
-    resolves = await (_reserves if holder.reservation else resolves_to)(resource, claim.spec.identity.identity, get)
+    resolves = await (_reserves if claim.spec.reservation else resolves_to)(resource, claim.spec.identity.identity, get)
     if not claim.spec.may_own_object and await is_namespace_denied(resource, get):
         # The holder cannot create the object, so it must not keep the name from those who can.
         resolves = False

@@ -208,7 +208,7 @@ async def _acquire_existing(
 ) -> Acquired | TransferPending | ClaimConflict | HolderUnknown | None:
     """Decide on an existing claim by its holder's liveness. Return None if it was deleted to be recreated."""
     successor = requested.spec.holder
-    if existing.spec.renamed_to or existing.spec.rename:
+    if existing.spec.pointer or existing.spec.rename:
         # Only the holder can finish or revert its rename.
         same = existing.spec.holder.is_same(successor)
         return Acquired(existing, AcquireMode.KEPT) if same else ClaimConflict(existing)
@@ -221,11 +221,11 @@ async def _acquire_existing(
         if holder.exists and holder.resolves and not differs_in_spelling(existing.spec, requested.spec):
             return Acquired(existing, AcquireMode.KEPT)
         # The holder is about to be created or to resolve to this identity again, so restart the grace period.
-    elif succession.takes_reservation(existing.spec.holder, successor, requester):
+    elif existing.spec.reservation and succession.takes_reservation(existing.spec.holder, successor, requester):
         # The request may still be rejected after the webhook, so only a controller takes the claim.
         dry_run = dry_run or not requester.takes_over
     elif state is Liveness.LIVE:
-        return await _succeed(store, existing, holder, successor, requester, dry_run=dry_run)
+        return await _succeed(store, existing, holder, requested.spec, requester, dry_run=dry_run)
     elif state is Liveness.UNKNOWN:
         return HolderUnknown(existing, f"cannot determine whether {existing.spec.holder} still manages it")
     if not dry_run:
@@ -235,19 +235,19 @@ async def _acquire_existing(
             with suppress(Forbidden):
                 await store.delete(existing)
                 return None
-        existing = await store.replace(existing, take_over(existing, successor, store.now()))
+        existing = await store.replace(existing, take_over(existing, requested.spec, store.now()))
     return Acquired(existing, AcquireMode.TAKEN)
 
 
 async def _succeed(
-    store: ClaimStore, existing: Claim, state: HolderState, successor: Holder, requester: Requester, *, dry_run: bool
+    store: ClaimStore, existing: Claim, state: HolderState, requested: ClaimSpec, requester: Requester, *, dry_run: bool
 ) -> Acquired | TransferPending | ClaimConflict:
     """Decide on the claim of another, live holder. A controller takes it if the holder has given it up."""
-    holder, target_namespace = existing.spec.holder, None
+    holder, successor, target_namespace = existing.spec.holder, requested.holder, None
     if holder.has_kind_of(successor) and holder.namespace != successor.namespace and not state.transfer_target:
         with suppress(Forbidden):
             target_namespace = succession.namespace_target(await store.get(NAMESPACES, "", holder.namespace))
-    if (after := succession.succession(holder, state, successor, requester, target_namespace)) is None:
+    if (after := succession.succession(existing.spec, state, requested, requester, target_namespace)) is None:
         return ClaimConflict(existing)
     if not await has_accepted(store, holder, successor, requester):
         return ClaimConflict(existing, offered=True)

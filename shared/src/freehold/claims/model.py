@@ -9,13 +9,13 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Literal
+from typing import Any, ClassVar, Literal, Self
 
 from pydantic import Field
 
 from freehold.api.access import AccessRules
 from freehold.api.model import Model
-from freehold.api.resource import AGE, FREEHOLD_GROUP, VERSION, PrinterColumn, Resource, ResourceType, Rule
+from freehold.api.resource import AGE, FREEHOLD_GROUP, VERSION, PrinterColumn, Resource, ResourceType, Rule, at_most_one
 from freehold.base.identity import Identity, digest
 from freehold.kube.objects import Key, Object
 
@@ -61,10 +61,6 @@ class Holder(Model):
     since: datetime | None = None
     """Time at which the holder last changed or renamed the object, on the API server's clock. Unset for the first
     holder, whose time is the Claim's creationTimestamp.
-    """
-    reservation: bool | None = None
-    """True if the holder sets the claimed policy or key through a field of its spec, such as the maskingPolicy of a
-    column. The claim then only excludes other resources, and never has a proof of ownership.
     """
 
     @classmethod
@@ -143,10 +139,6 @@ class OwnershipProof(Proof):
     changed while the object was missing. Such a claim has no effect on other namespaces, except that it reserves the
     name. It is removed once the role owns the object.
     """
-    uid: str | None = None
-    """UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects that had the same
-    name.
-    """
     force_new: str | None = None
     """Value of the resource's freehold.dev/force-new annotation when the object was created. Marks that request as
     completed.
@@ -160,8 +152,6 @@ class OwnershipProof(Proof):
     """A CREATE OR ALTER whose result was not observed yet. An object with this owner and definition, created in this
     period, is the same object.
     """
-    statements: tuple[str, ...] | None = None
-    """Hashes of the executed statements, for a SQLStatement."""
 
 
 class IneffectiveGrant(Model):
@@ -231,38 +221,58 @@ class Rename(Model):
     """Name of the object after the statement."""
 
 
-class ScriptProgress(Model):
-    """Progress of a multi-statement script. Written before each statement, so that none is resent blindly."""
+class Record(Model):
+    """Base class of the typed records. A claim has at most one, and general code asks it instead of the identity."""
 
-    purpose: Literal["execute", "update", "revert"]
-    """Spec field that contains the script."""
-    completed: tuple[str, ...] = ()
-    """Hashes of the completed statements."""
-    in_flight: str | None = None
-    """Hash of the statement that was sent and has an unknown outcome. Unset if there is none."""
-    since: datetime | None = None
-    """Time at which that statement was sent, on the API server's clock."""
-    verifiable: bool = False
-    """True if the statement's effect was observed to be absent just before it was sent, so that another observation can
-    determine the outcome.
-    """
+    field: ClassVar[str]
+    """Name of the field of `ClaimSpec` that has records of this type."""
+
+    @property
+    def in_flight(self) -> bool:
+        """True if a statement is in flight or has an unknown outcome."""
+        return False
+
+    @property
+    def unfinished(self) -> bool:
+        """True if work is left, other than a statement in flight."""
+        return False
+
+    @property
+    def removing(self) -> bool:
+        """True if the holder has begun to remove what it owns, so that no successor may take the claim yet."""
+        return False
+
+    def recorded_objects(self, identity: Identity) -> list[Identity]:  # noqa: ARG002
+        """Return the objects whose rename changes the record, each after its containers. `identity` is the claim's."""
+        return []
+
+    def follow(self, identity: Identity, rename: Callable[[Identity], Identity]) -> Self | None:  # noqa: ARG002
+        """Return the record after a rename, or None if it ends. `identity` is that of the claim before the rename."""
+        return self
+
+    def for_next_holder(self) -> Self | None:
+        """Return the part of the record that outlasts its holder without a succession, or None."""
+        return None
+
+    def for_released_claim(self) -> Self:
+        """Return the record of a claim whose holder keeps its object after all."""
+        return self
+
+    def for_marker(self) -> Self | None:
+        """Return the record without work in progress, or None. A change to that work costs no write of a marker."""
+        return self
 
 
-class Retention(Model):
-    """Last known settings for one of several objects that a holder lists. They are needed after the object is removed
-    from the spec.
-    """
+class OwningRecord(Record):
+    """Base class of the records that can have a proof of ownership."""
 
-    uid: str
-    """UID of the resource that the settings came from. They apply only to that resource."""
-    generation: int | None = None
-    """Latest generation of the spec that listed the object. Unset once the object is being removed."""
-    deletion_policy: Literal["Delete", "Retain"] | None = None
-    """Whether the object is deleted or retained. Unset for the default."""
+    proof: Proof | None = None
 
 
-class GrantRecord(Model):
+class GrantRecord(OwningRecord):
     """Record of one grant rule."""
+
+    field = "grant"
 
     proof: Proof | None = None
     """Proof that the rule owns the grants that it selects. Written before the first GRANT."""
@@ -293,13 +303,23 @@ class GrantRecord(Model):
     Until then, the rule does not count as removed.
     """
 
+    @property
+    def in_flight(self) -> bool:
+        return bool(self.pending)
+
+    @property
+    def unfinished(self) -> bool:
+        return bool(self.revoked)
+
+    @property
+    def removing(self) -> bool:
+        return "REVOKE" in (self.pending or ())
+
     def recorded_objects(self, identity: Identity) -> list[Identity]:
-        """Return the objects in the keys of `created_on`, each after its containers. `identity` is the claim's."""
         keys = (Identity.parse(identity.account, "", key) for key in self.created_on or ())
         return [each for key in keys for each in key.named_objects]
 
-    def follow(self, identity: Identity, rename: Callable[[Identity], Identity]) -> GrantRecord:
-        """Return the record after a rename. `identity` is that of the claim before it."""
+    def follow(self, identity: Identity, rename: Callable[[Identity], Identity]) -> Self:
         created_on: dict[str, str] = {}
         for key, times in (self.created_on or {}).items():
             new_key = rename(Identity.parse(identity.account, "", key)).fqn
@@ -308,6 +328,126 @@ class GrantRecord(Model):
         original = self.moved_from or identity.fqn
         moved_from = None if original == rename(identity).fqn else original
         return self.model_copy(update={"created_on": created_on or None, "moved_from": moved_from})
+
+
+class ScriptProof(Proof):
+    """Proof that all statements of a script have run, or that their existing effect was adopted."""
+
+    statements: tuple[str, ...] | None = None
+    """Hashes of the executed statements. Unset for an adoption."""
+    force_new: str | None = None
+    """Value of the resource's freehold.dev/force-new annotation at that time. Marks that request as completed."""
+
+
+class ScriptProgress(Model):
+    """Progress of a multi-statement script. Written before each statement, so that none is resent blindly."""
+
+    purpose: Literal["execute", "update", "revert"]
+    """Spec field that contains the script."""
+    completed: tuple[str, ...] = ()
+    """Hashes of the completed statements."""
+    in_flight: str | None = None
+    """Hash of the statement that was sent and has an unknown outcome. Unset if there is none."""
+    since: datetime | None = None
+    """Time at which that statement was sent, on the API server's clock."""
+    verifiable: bool = False
+    """True if the statement's effect was observed to be absent just before it was sent, so that another observation can
+    determine the outcome.
+    """
+
+
+class ScriptRecord(OwningRecord):
+    """Record of the statements of a SQLStatement."""
+
+    field = "script"
+
+    proof: ScriptProof | None = None
+    """Proof of ownership. Unset until spec.execute has run or its effect is adopted."""
+    progress: ScriptProgress | None = None
+    """Progress of statements that are run one at a time. Unset once all have completed."""
+    rerun: bool | None = None
+    """True while the statements are being reverted, so that a changed script can run."""
+
+    @property
+    def in_flight(self) -> bool:
+        return self.progress is not None or self.removing
+
+    @property
+    def removing(self) -> bool:
+        return bool(self.rerun)
+
+    def for_marker(self) -> Self | None:
+        return type(self)(proof=self.proof) if self.proof else None
+
+
+class PostgresProof(Proof):
+    """Proof of ownership of a CloudNativePG Cluster, or of a database or role in it."""
+
+    uid: str
+    """UID of the Cluster, followed by a slash and the OID for a database or role. Distinguishes the object from others
+    that had the same name.
+    """
+
+
+class Retention(Model):
+    """Last known settings for one of several objects that a holder lists. They are needed after the object is removed
+    from the spec.
+    """
+
+    uid: str
+    """UID of the resource that the settings came from. They apply only to that resource."""
+    generation: int | None = None
+    """Latest generation of the spec that listed the object. Unset once the object is being removed."""
+    deletion_policy: Literal["Delete", "Retain"] | None = None
+    """Whether the object is deleted or retained. Unset for the default."""
+
+
+class PostgresRecord(OwningRecord):
+    """Record of a CloudNativePG Cluster, or of a database or role in it."""
+
+    field = "postgres"
+
+    proof: PostgresProof | None = None
+    """Proof of ownership. Unset until the object is created or adopted."""
+    creating_since: datetime | None = None
+    """Time at which the object was absent and its creation was about to be requested, on the API server's clock."""
+    dropping: bool | None = None
+    """True if Freehold has decided to drop the object, and may have done so."""
+    retention: Retention | None = None
+    """Retention settings for a database, used once its holder no longer lists it."""
+
+    @property
+    def in_flight(self) -> bool:
+        return self.creating_since is not None or self.removing
+
+    @property
+    def removing(self) -> bool:
+        return bool(self.dropping)
+
+    def for_next_holder(self) -> Self | None:
+        return type(self)(retention=self.retention) if self.retention else None
+
+    def for_released_claim(self) -> Self:
+        return self.model_copy(update={"dropping": None})
+
+
+class PointerRecord(Record):
+    """Record on the old name of a renamed object."""
+
+    field = "pointer"
+
+    new_name: str
+    """New name of the object, without its database and schema."""
+
+    def follow(self, identity: Identity, rename: Callable[[Identity], Identity]) -> None:  # noqa: ARG002
+        # No claim has the old name under the new name of a container.
+        return None
+
+
+class ReservationRecord(Record):
+    """Record of a policy or key that the holder sets through a field of its spec."""
+
+    field = "reservation"
 
 
 ANY_NAMESPACE_UID = "*"
@@ -332,6 +472,9 @@ class Released(Model):
         return self.namespace_uid in (namespace_uid, ANY_NAMESPACE_UID)
 
 
+RECORD_FIELDS = ("grant", "script", "postgres", "pointer", "reservation")
+
+
 class ClaimSpec(Model):
     """Records which resource owns an object in Snowflake or PostgreSQL. Only Freehold writes Claims."""
 
@@ -343,16 +486,24 @@ class ClaimSpec(Model):
     """Proof of ownership. Unset until the object is created or adopted."""
     grant: GrantRecord | None = None
     """Record of a grant rule."""
+    script: ScriptRecord | None = None
+    """Record of the statements of a SQLStatement."""
+    postgres: PostgresRecord | None = None
+    """Record of a CloudNativePG Cluster, or of a database or role in it."""
+    pointer: PointerRecord | None = None
+    """Set on the old name of a renamed object. It reserves that name until all claims that lie inside the object or
+    name it have moved.
+    """
+    reservation: ReservationRecord | None = None
+    """Set if the holder sets the claimed policy or key through a field of its spec, such as the maskingPolicy of a
+    column. The claim then only excludes other resources, and never has a proof of ownership.
+    """
     access: AccessRules | None = None
     """Copy of the holder's spec.access. It stays in effect while the claim is Released."""
     create_attempt: CreateAttempt | None = None
     """The latest attempt to create the object."""
     intent: Intent | None = None
     """A destructive statement that is in progress."""
-    progress: ScriptProgress | None = None
-    """Progress of statements that are run one at a time. Unset once all have completed."""
-    retention: Retention | None = None
-    """Retention settings for a PostgreSQL database, used once its holder no longer lists it."""
     suspended: tuple[str, ...] | None = None
     """Quoted names of the objects that were suspended for a change and must be resumed, whether or not it succeeds.
     Written before the first one is suspended. Unset if there are none.
@@ -390,10 +541,6 @@ class ClaimSpec(Model):
     """
     rename: Rename | None = None
     """A rename that is in progress, from or to the claimed name."""
-    renamed_to: str | None = None
-    """New name of the object, if the claim is only a pointer. It reserves the old name until all claims that lie inside
-    the object or name it have moved.
-    """
     previous_name: str | None = None
     """Name of the object before its last rename. If the holder returns to that name, the object is renamed back."""
     moved_from: str | None = None
@@ -415,18 +562,35 @@ class ClaimSpec(Model):
         return {**self.applied, **(tracked or {})} if self.applied else tracked
 
     @property
+    def record(self) -> Record | None:
+        """The typed record, or None if the claim records nothing but its holder."""
+        return self.grant or self.script or self.postgres or self.pointer or self.reservation
+
+    @property
     def proof(self) -> Proof | None:
-        """The proof of ownership in the claim's record, or None if the holder owns nothing yet."""
-        return self.grant.proof if self.grant else self.ownership
+        """The proof of ownership in the record, or None if the holder owns nothing yet."""
+        record = self.record
+        return record.proof if isinstance(record, OwningRecord) else self.ownership
+
+    def map_record(self, change: Callable[[Record], Record | None]) -> ClaimSpec:
+        """Return the spec with the result of `change` in place of its record, if it has one."""
+        record = self.record
+        return self.model_copy(update={record.field: change(record)}) if record else self
+
+    def with_record(self, record_type: type[OwningRecord], **changes: Any) -> ClaimSpec:
+        """Return the spec with changed fields in its record of this type. A record without any field is unset."""
+        empty = record_type()
+        record = (getattr(self, record_type.field) or empty).model_copy(update=changes)
+        return self.model_copy(update={record_type.field: None if record == empty else record})
 
     def as_adopted(self) -> ClaimSpec:
         """Return the spec with the origin `adopted` in its proof of ownership, if it has one."""
         if self.proof is None:
             return self
         proof = self.proof.model_copy(update={"origin": "adopted"})
-        if self.grant:
-            return self.model_copy(update={"grant": self.grant.model_copy(update={"proof": proof})})
-        return self.model_copy(update={"ownership": proof})
+        if self.ownership:
+            return self.model_copy(update={"ownership": proof})
+        return self.map_record(lambda record: record.model_copy(update={"proof": proof}))
 
     @property
     def held(self) -> bool:
@@ -434,7 +598,7 @@ class ClaimSpec(Model):
 
         A reservation never is, because it records nothing.
         """
-        return self.rename is not None or not (self.released or self.renamed_to or self.holder.reservation)
+        return self.rename is not None or not (self.released or self.pointer or self.reservation)
 
     @property
     def is_verified(self) -> bool:
@@ -449,19 +613,19 @@ class ClaimSpec(Model):
     @property
     def phase(self) -> Phase:
         """Summary of the claim for `kubectl get`. It is Pending until the object is created or adopted."""
-        if self.renamed_to:
+        if self.pointer:
             return "Renamed"
-        if self.holder.reservation:
+        if self.reservation:
             return "Reserved"
         return "Released" if self.released else "Bound" if self.proof else "Pending"
 
     @property
     def in_flight(self) -> bool:
         """True if a statement is in flight or has an unknown outcome."""
-        if self.grant and self.grant.pending:
+        if self.record and self.record.in_flight:
             return True
         unknown = self.create_attempt is not None and self.create_attempt.pending_since is not None
-        return self.intent is not None or self.progress is not None or self.rename is not None or unknown
+        return self.intent is not None or self.rename is not None or unknown
 
     @property
     def dropping(self) -> bool:
@@ -475,8 +639,8 @@ class ClaimSpec(Model):
             return False
         if self.released or self.withdrawn_at or self.applied:
             return False
-        if self.grant:
-            return not self.grant.revoked
+        if self.record:
+            return not self.record.unfinished
         return self.ownership is None or len(self.ownership.value_hashes or ()) <= 1
 
     @property
@@ -485,7 +649,7 @@ class ClaimSpec(Model):
 
         Such a claim is never garbage-collected or released as a side effect.
         """
-        return self.proof is not None or self.in_flight or self.renamed_to is not None
+        return self.proof is not None or self.in_flight or self.pointer is not None
 
 
 CLAIM = Resource(
@@ -499,7 +663,7 @@ CLAIM = Resource(
         PrinterColumn("ACCOUNT", ".spec.identity.account.name"),
         PrinterColumn("FQN", ".spec.identity.fqn"),
         PrinterColumn("PHASE", r".metadata.labels['freehold\.dev/phase']"),
-        PrinterColumn("ORIGIN", ".spec.ownership.origin"),
+        PrinterColumn("ORIGIN", ".spec..origin"),
         AGE,
     ),
     rules=(
@@ -508,6 +672,7 @@ CLAIM = Resource(
             "identity is immutable, because its hash is the name of the Claim",
             "identity",
         ),
+        at_most_one(*RECORD_FIELDS),
     ),
 )
 
@@ -536,11 +701,12 @@ class Claim:
         return {"apiVersion": CLAIM.path.api_version, "kind": CLAIM.kind, "name": self.name, "uid": self.uid}
 
 
-def new_claim(identity: Identity, account_name: str, holder: Holder) -> Claim:
+def new_claim(identity: Identity, account_name: str, holder: Holder, *, reservation: bool = False) -> Claim:
     """Build an unsaved claim for `holder`. `account_name` is the display name, such as ORGANIZATION.ACCOUNT."""
     claimed = ClaimedIdentity(
         account=Account(key=identity.account, name=account_name),
         namespace_class=identity.namespace_class,
         fqn=identity.fqn,
     )
-    return Claim(identity.hash, "", "", None, ClaimSpec(identity=claimed, holder=holder))
+    spec = ClaimSpec(identity=claimed, holder=holder, reservation=ReservationRecord() if reservation else None)
+    return Claim(identity.hash, "", "", None, spec)

@@ -14,7 +14,7 @@ from typing import TypeVar
 
 from freehold.base.identifiers import qualified, split
 from freehold.base.identity import Binding, Identity, Name, containers_of, is_entry, namespace_class_of, parse_binding
-from freehold.claims.model import ClaimSpec, CreateAttempt, OwnershipProof
+from freehold.claims.model import ClaimSpec, CreateAttempt, OwnershipProof, PointerRecord
 
 _ON_ALL = re.compile(r" ON ALL (.{1,255})S IN ")
 
@@ -31,7 +31,7 @@ class NameChange:
     @classmethod
     def of(cls, claim: ClaimSpec) -> NameChange | None:
         """Return the rename that a pointer records. Return None for any other claim."""
-        return cls(claim.identity.identity, claim.renamed_to) if claim.renamed_to and not claim.rename else None
+        return cls(claim.identity.identity, claim.pointer.new_name) if claim.pointer and not claim.rename else None
 
     @property
     def new(self) -> Identity:
@@ -60,19 +60,17 @@ class NameChange:
             "identity": claim.identity.model_copy(update={"fqn": self.apply(identity).fqn}),
             "ownership": claim.ownership and self._values(identity, claim.ownership),
             "create_attempt": claim.create_attempt and self._values(identity, claim.create_attempt),
-            "grant": claim.grant and claim.grant.follow(identity, self.apply),
             "suspended": claim.suspended and tuple(map(self._inside, claim.suspended)),
             "skipped_matches": claim.skipped_matches
             and {key: self._inside(name) for key, name in claim.skipped_matches.items()},
             "baseline": claim.baseline and self._baseline(identity, claim.baseline),
             "grant_option_baseline": claim.grant_option_baseline
             and self._baseline(identity, claim.grant_option_baseline),
-            "renamed_to": None,
         }
         if is_entry(identity.name) and (moved := self.apply(identity)) != identity:
             original = claim.moved_from or identity.fqn
             changes["moved_from"] = None if original == moved.fqn else original
-        return claim.model_copy(update=changes)
+        return claim.map_record(lambda record: record.follow(identity, self.apply)).model_copy(update=changes)
 
     def _name(self, namespace_class: str, name: Name) -> Name:
         named = replace(self.old, namespace_class=namespace_class, name=name)
@@ -131,8 +129,8 @@ def _baseline_items(identity: Identity, names: Iterable[str]) -> Iterator[Identi
 
 def followed_objects(claim: ClaimSpec) -> tuple[Identity, ...]:
     """Return the other objects whose rename changes a claim, each after its containers."""
-    if claim.grant:
-        return tuple(dict.fromkeys((*bound_objects(claim), *claim.grant.recorded_objects(claim.identity.identity))))
+    if claim.record:
+        return tuple(dict.fromkeys((*bound_objects(claim), *claim.record.recorded_objects(claim.identity.identity))))
     if not claim.baseline:
         return bound_objects(claim)
     baseline = with_containers(baseline_objects(claim.identity.identity, claim.baseline))
@@ -197,7 +195,7 @@ def renamed_claim(source: ClaimSpec, name: str, now: datetime) -> ClaimSpec:
 
 def pointer_claim(source: ClaimSpec, name: str) -> ClaimSpec:
     """Return the spec of the claim on the old name of a renamed object."""
-    return ClaimSpec(identity=source.identity, holder=source.holder, renamed_to=name)
+    return ClaimSpec(identity=source.identity, holder=source.holder, pointer=PointerRecord(new_name=name))
 
 
 def is_renamed_by(claim: ClaimSpec, identity: Identity, previous_name: str | None) -> bool:

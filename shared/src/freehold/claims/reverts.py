@@ -45,7 +45,7 @@ def had_name(claim: ClaimSpec, identity: Identity) -> bool:
 async def is_name_owned(store: ClaimStore, identity: Identity) -> bool:
     """Return True if an object with this identity may be owned. A pointer owns none."""
     claim = await store.read(identity.hash)
-    return claim is not None and claim.spec.may_own_object and not claim.spec.renamed_to
+    return claim is not None and claim.spec.may_own_object and not claim.spec.pointer
 
 
 async def find_revert(

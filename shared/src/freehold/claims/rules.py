@@ -45,13 +45,20 @@ def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_r
     return Liveness.UNKNOWN if still_resolves is None else Liveness.FREE
 
 
-def take_over(claim: Claim, requester: Holder, now: datetime) -> ClaimSpec:
-    """Return the spec of a free claim after a takeover. The proof of ownership is kept only for the same holder."""
-    taken = transfer_claim(claim, requester, now)
-    if claim.spec.holder.is_same(requester):
+def take_over(claim: Claim, requested: ClaimSpec, now: datetime) -> ClaimSpec:
+    """Return the spec of a free claim after a takeover. The proof of ownership is kept only for the same holder.
+
+    `requested` is the spec of a `new_claim`.
+    """
+    taken = transfer_claim(claim, requested.holder, now)
+    if claim.spec.holder.is_same(requested.holder):
         return taken
-    # These fields describe the object, so they outlast its holder.
-    return ClaimSpec(identity=taken.identity, holder=taken.holder, retention=taken.retention, suspended=taken.suspended)
+    spec = ClaimSpec(
+        identity=taken.identity, holder=taken.holder, suspended=taken.suspended, reservation=requested.reservation
+    )
+    if taken.record and not requested.reservation:
+        return spec.model_copy(update={taken.record.field: taken.record.for_next_holder()})
+    return spec
 
 
 def transfer_target(holder: Holder, annotations: Mapping[str, str]) -> Holder | None:

@@ -84,15 +84,16 @@ def accepts(holder: Holder, requester: Requester, namespace: Object | None) -> b
 
 
 def succession(
-    holder: Holder, state: HolderState, successor: Holder, requester: Requester, target_namespace: str | None
+    claim: ClaimSpec, state: HolderState, requested: ClaimSpec, requester: Requester, target_namespace: str | None
 ) -> Succession | None:
-    """Return the event after which `successor` gets the claim of a live holder, or None if it never does.
+    """Return the event after which the holder of `requested` gets the claim of a live holder, or None for never.
 
     `target_namespace` is the `namespace_target` of the holder's Namespace.
     """
+    holder, successor = claim.holder, requested.holder
     if not holder.has_kind_of(successor):
         # A policy or key moves between a field and its own kind. The claim is deleted first, so no proof passes on.
-        moves = (holder.reservation or successor.reservation) and holder.namespace == successor.namespace
+        moves = (claim.reservation or requested.reservation) and holder.namespace == successor.namespace
         return Succession.DELETION if moves and (state.terminating or requester.replaces == holder.name) else None
     if state.transfer_target:
         return Succession.DELETION if state.transfer_target.is_same(successor) else None
@@ -104,23 +105,25 @@ def succession(
 
 
 def takes_reservation(holder: Holder, successor: Holder, requester: Requester) -> bool:
-    """Return True if a separate resource takes a policy or key from the field of a live holder.
+    """Return True if a separate resource takes a policy or key from the live holder of its reservation.
 
     It gets the claim while the field is still set. Otherwise the removal of the field would detach the policy.
     """
     named = (successor.namespace, requester.replaces) == (holder.namespace, holder.name)
-    return bool(holder.reservation) and named and requester.has_bindings and not holder.has_kind_of(successor)
+    return named and requester.has_bindings and not holder.has_kind_of(successor)
 
 
 def is_vacated(claim: ClaimSpec, state: HolderState, requester: Requester) -> bool:
     """Return True if a successor may take the claim now. A statement of the deletion must finish first."""
     given_up = state.terminating or state.exists is False or (requester.moves_grants and state.resolves is False)
+    if claim.record and claim.record.removing:
+        return False
     return given_up and claim.intent is None and not claim.disabled
 
 
 def pass_on(claim: Claim, successor: Holder, now: datetime, applied: Mapping[str, str] | None) -> ClaimSpec:
     """Return the spec of a claim that a successor takes. `applied` has the fields that the holder had applied."""
-    changes = {"withdrawn_at": None, "applied": None if successor.reservation else applied or claim.spec.applied}
+    changes = {"withdrawn_at": None, "applied": None if claim.spec.reservation else applied or claim.spec.applied}
     return transfer_claim(claim, successor, now).model_copy(update=changes)
 
 
@@ -138,7 +141,8 @@ def release(
         transfer_to=transfer_to or namespace_target(namespace),
     )
     holder = claim.holder.model_copy(update={"uid": holder_uid})
-    return claim.model_copy(update={"released": released, "holder": holder, "intent": None})
+    kept = claim.map_record(lambda record: record.for_released_claim())
+    return kept.model_copy(update={"released": released, "holder": holder, "intent": None})
 
 
 class BindDenial(Enum):

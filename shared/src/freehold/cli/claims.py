@@ -298,10 +298,15 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
     ]
     if spec.ownership:
         details.append(("object created", str(spec.ownership.created_on)))
+    if spec.postgres and spec.postgres.proof:
+        details.append(("object UID", spec.postgres.proof.uid))
+    if spec.record and spec.record.in_flight:
+        details.append(("in flight", spec.record.model_dump_json(by_alias=True, exclude_none=True, exclude={"proof"})))
     if spec.rename:
         details.append(("rename", f"from {spec.rename.old_name} to {spec.rename.new_name}, in progress"))
-    if spec.renamed_to:
-        details.append(("renamed", f"to {spec.renamed_to}; the old name is reserved until all claims have followed"))
+    if spec.pointer:
+        note = "the old name is reserved until all claims have followed"
+        details.append(("renamed", f"to {spec.pointer.new_name}; {note}"))
     if spec.released:
         target = f", transferred to namespace {spec.released.transfer_to}" if spec.released.transfer_to else ""
         details.append(("released", f"at {spec.released.time}{target}"))

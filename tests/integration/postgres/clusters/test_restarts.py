@@ -31,8 +31,8 @@ def test_restarted_controller_finishes_cluster_and_records_ownership(
     tenant.wait_for(CONFIG_MAPS, "orders-configmap")
     assert tenant.wait_for(SECRETS, "orders-secret").raw["data"] == secret.raw["data"]
     claim = cluster.cluster_identity(tenant.namespace, "orders").hash
-    owned_claim = tenant.wait_for(CLAIM.path, claim, lambda each: each.spec.get("ownership"))
-    assert owned_claim.spec["ownership"]["uid"] == live.uid
+    owned_claim = tenant.wait_for(CLAIM.path, claim, lambda each: each.spec.get("postgres"))
+    assert owned_claim.spec["postgres"]["proof"]["uid"] == live.uid
     tenant.delete(CLUSTERS, "orders")
     controller.kill()
     controller.start()

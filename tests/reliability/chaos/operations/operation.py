@@ -100,7 +100,7 @@ def is_renamed_from(case: CrashCase, name: str) -> bool:
     if not is_available(case):
         return False
     claims = [each.spec for each in case.claims()]
-    pending = any("rename" in each or "renamedTo" in each for each in claims)
+    pending = any("rename" in each or "pointer" in each for each in claims)
     return not pending and any(each.get("previousName") == name for each in claims)
 
 

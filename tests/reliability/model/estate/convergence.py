@@ -186,7 +186,7 @@ def assert_final_state(env: ModelEnvironment, observer: Observer) -> None:
         each for each in snapshot.objects.values() if each in observer.data.namespaces and each.parts not in owned
     ]
     assert not unclaimed, f"no claim proves the ownership of {unclaimed}"
-    unfinished = [each.identity.fqn for each in claims if each.rename or each.renamed_to]
+    unfinished = [each.identity.fqn for each in claims if each.rename or each.pointer]
     assert not unfinished, f"the rename of {unfinished} does not finish"
 
 

@@ -8,16 +8,39 @@ from datetime import UTC, datetime
 import pytest
 
 from freehold.base.identity import Identity, Name
-from freehold.claims.model import Claim, ClaimSpec, GrantRecord, Holder, Proof, Released, new_claim
+from freehold.claims.model import (
+    Claim,
+    ClaimSpec,
+    GrantRecord,
+    Holder,
+    PointerRecord,
+    PostgresProof,
+    PostgresRecord,
+    Proof,
+    Record,
+    Released,
+    ReservationRecord,
+    Retention,
+    ScriptProgress,
+    ScriptProof,
+    ScriptRecord,
+    new_claim,
+)
 from freehold.claims.renames import NameChange, is_needed
 from freehold.claims.rules import take_over
-from freehold.claims.succession import bind
+from freehold.claims.store import HolderState
+from freehold.claims.succession import Requester, bind, is_vacated
 
 NOW = datetime(2026, 11, 30, 12, tzinfo=UTC)
 ACCOUNT = "AWS_EU_CENTRAL_1.AB12345"
 RULE = Identity.parse(ACCOUNT, "GRANT", 'SELECT ON ALL TABLES IN DATABASE "DB" TO ROLE "R"')
 HOLDER = Holder(group="snowflake.freehold.dev", kind="GrantPrivilegesToAccountRole", namespace="a", name="x", uid="1")
 PROOF = Proof(origin="created", role="FREEHOLD", time=NOW)
+OTHER = HOLDER.model_copy(update={"name": "other"})
+SCRIPT_PROOF = ScriptProof(origin="created", role="FREEHOLD", time=NOW)
+PROGRESS = ScriptProgress(purpose="execute")
+POSTGRES_PROOF = PostgresProof(origin="created", role="freehold-postgres", time=NOW, uid="1/2")
+RETENTION = Retention(uid="1")
 
 
 def claim(**records: object) -> Claim:
@@ -35,34 +58,71 @@ def rename(namespace_class: str, *parts: str, to: str) -> NameChange:
 
 
 @pytest.mark.parametrize(
-    ("record", "phase", "may_own_object", "in_flight", "settled"),
+    ("record", "phase", "flags"),
     [
-        (GrantRecord(), "Pending", False, False, False),
-        (GrantRecord(proof=PROOF), "Bound", True, False, True),
-        (GrantRecord(proof=PROOF, pending=("GRANT",)), "Bound", True, True, False),
-        (GrantRecord(proof=PROOF, revoked=True), "Bound", True, False, False),
+        (GrantRecord(), "Pending", "held"),
+        (GrantRecord(proof=PROOF), "Bound", "held may_own_object settled"),
+        (GrantRecord(proof=PROOF, pending=("GRANT",)), "Bound", "held may_own_object in_flight"),
+        (GrantRecord(proof=PROOF, revoked=True), "Bound", "held may_own_object"),
+        (ScriptRecord(progress=PROGRESS), "Pending", "held may_own_object in_flight"),
+        (ScriptRecord(proof=SCRIPT_PROOF), "Bound", "held may_own_object settled"),
+        (ScriptRecord(proof=SCRIPT_PROOF, rerun=True), "Bound", "held may_own_object in_flight"),
+        (PostgresRecord(retention=RETENTION), "Pending", "held"),
+        (PostgresRecord(creating_since=NOW), "Pending", "held may_own_object in_flight"),
+        (PostgresRecord(proof=POSTGRES_PROOF), "Bound", "held may_own_object settled"),
+        (PostgresRecord(proof=POSTGRES_PROOF, dropping=True), "Bound", "held may_own_object in_flight"),
+        (PointerRecord(new_name="NEW"), "Renamed", "may_own_object"),
+        (ReservationRecord(), "Reserved", ""),
     ],
 )
-def test_state_of_a_grant_record(
-    record: GrantRecord, phase: str, *, may_own_object: bool, in_flight: bool, settled: bool
-) -> None:
-    held = spec(grant=record)
-    assert (held.phase, held.may_own_object, held.in_flight, held.settled) == (
-        phase,
-        may_own_object,
-        in_flight,
-        settled,
-    )
+def test_record_decides_the_state_of_its_claim(record: Record, phase: str, flags: str) -> None:
+    stored = ClaimSpec.model_validate(spec(**{record.field: record}).model_dump(by_alias=True, exclude_none=True))
+    found = [each for each in ("held", "may_own_object", "in_flight", "settled") if getattr(stored, each)]
+    assert (stored.record, stored.phase, found) == (record, phase, flags.split())
 
 
-def test_grant_record_is_kept_only_for_the_same_holder() -> None:
-    held = claim(grant=GrantRecord(proof=PROOF))
-    assert take_over(held, HOLDER, NOW).grant == held.spec.grant
-    assert take_over(held, HOLDER.model_copy(update={"name": "other"}), NOW).grant is None
+@pytest.mark.parametrize(
+    ("record", "left"),
+    [
+        (GrantRecord(proof=PROOF), None),
+        (ScriptRecord(proof=SCRIPT_PROOF, progress=PROGRESS), None),
+        (PostgresRecord(proof=POSTGRES_PROOF), None),
+        (PostgresRecord(proof=POSTGRES_PROOF, dropping=True, retention=RETENTION), PostgresRecord(retention=RETENTION)),
+        (ReservationRecord(), None),
+    ],
+)
+def test_record_is_kept_only_for_the_same_holder(record: Record, left: Record | None) -> None:
+    held = claim(**{record.field: record})
+    assert take_over(held, spec(), NOW).record == record
+    assert take_over(held, spec(holder=OTHER), NOW).record == left
+
+
+def test_reservation_replaces_the_record_of_a_free_claim() -> None:
+    requested = new_claim(RULE, "ACME.PROD", OTHER, reservation=True).spec
+    assert take_over(claim(grant=GrantRecord(proof=PROOF)), requested, NOW).record == ReservationRecord()
+
+
+@pytest.mark.parametrize(
+    ("record", "vacated"),
+    [
+        (GrantRecord(proof=PROOF, pending=("GRANT",)), True),
+        (GrantRecord(proof=PROOF, pending=("REVOKE",)), False),
+        (PostgresRecord(proof=POSTGRES_PROOF), True),
+        (PostgresRecord(proof=POSTGRES_PROOF, dropping=True), False),
+    ],
+)
+def test_successor_waits_for_a_removal_that_has_begun(record: Record, *, vacated: bool) -> None:
+    assert is_vacated(spec(**{record.field: record}), HolderState(terminating=True), Requester()) is vacated
+
+
+def test_record_without_any_field_is_unset() -> None:
+    started = spec().with_record(ScriptRecord, progress=PROGRESS)
+    assert started.script == ScriptRecord(progress=PROGRESS)
+    assert started.with_record(ScriptRecord, progress=None) == spec()
 
 
 def test_recreated_namespace_adopts_a_released_grant() -> None:
-    released = Released(namespaceUID="old", holderUID="1", time=NOW)
+    released = Released(namespace_uid="old", holder_uid="1", time=NOW)
     bound = bind(claim(grant=GrantRecord(proof=PROOF), released=released), released, HOLDER, "new", NOW)
     assert bound.proof == PROOF.model_copy(update={"origin": "adopted"})
 

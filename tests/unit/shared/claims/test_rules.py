@@ -30,6 +30,10 @@ DONE = CreateAttempt(attempt=1, outcome="succeeded")
 DROP = Intent(statement="DROP", created_on=CREATED)
 
 
+def request(holder: Holder) -> ClaimSpec:
+    return new_claim(IDENTITY, "ACME.PROD", holder).spec
+
+
 def claim(
     *,
     proof: OwnershipProof | None = None,
@@ -85,13 +89,13 @@ def test_unstored_claim_is_never_free() -> None:
 def test_same_holder_keeps_ownership_records() -> None:
     """A resource that is deleted and applied again still owns the object that it created."""
     reapplied = HOLDER.model_copy(update={"uid": "3"})
-    taken = take_over(claim(proof=PROOF, create_attempt=SENT, intent=DROP), reapplied, AFTER_GRACE)
+    taken = take_over(claim(proof=PROOF, create_attempt=SENT, intent=DROP), request(reapplied), AFTER_GRACE)
     assert (taken.ownership, taken.create_attempt, taken.intent) == (PROOF, SENT, DROP)
     assert (taken.holder.uid, taken.holder.since) == ("3", AFTER_GRACE)
 
 
 def test_new_holder_starts_without_ownership_records() -> None:
-    taken = take_over(claim(proof=PROOF, create_attempt=SENT, intent=DROP), OTHER, AFTER_GRACE)
+    taken = take_over(claim(proof=PROOF, create_attempt=SENT, intent=DROP), request(OTHER), AFTER_GRACE)
     assert (taken.ownership, taken.create_attempt, taken.intent) == (None, None, None)
     assert taken.holder.is_same(OTHER)
     assert taken.identity.identity == IDENTITY

@@ -46,12 +46,13 @@ class CliCluster:
         *,
         kind: str = "Database",
         account: str = "ACME.PROD",
-        **fields: Any,
+        reservation: bool = False,
     ) -> None:
         """Create a claim held by the given resource."""
         group = KINDS["Database"].resource.path.group
-        holder = Holder(group=group, kind=kind, namespace=namespace, name=name, uid="1", **fields)
-        asyncio.run(acquire(ClaimStore(self.kube, resolve_holder), new_claim(identity, account, holder)))
+        holder = Holder(group=group, kind=kind, namespace=namespace, name=name, uid="1")
+        claim = new_claim(identity, account, holder, reservation=reservation)
+        asyncio.run(acquire(ClaimStore(self.kube, resolve_holder), claim))
 
     def add_database(self, namespace: str, name: str, database: str, **spec: Any) -> None:
         """Create a Database resource."""

@@ -36,7 +36,7 @@ spec:
       jsonPath: .metadata.labels['freehold\.dev/phase']
       type: string
     - name: ORIGIN
-      jsonPath: .spec.ownership.origin
+      jsonPath: .spec..origin
       type: string
     - name: AGE
       jsonPath: .metadata.creationTimestamp
@@ -109,10 +109,6 @@ spec:
                     type: string
                     description: Time at which the holder last changed or renamed the object, on the API server's clock. Unset
                       for the first holder, whose time is the Claim's creationTimestamp.
-                  reservation:
-                    type: boolean
-                    description: True if the holder sets the claimed policy or key through a field of its spec, such as the
-                      maskingPolicy of a column. The claim then only excludes other resources, and never has a proof of ownership.
                 required:
                 - group
                 - kind
@@ -151,10 +147,6 @@ spec:
                     description: True if a namespace adopted the object with its own credentials, whose role does not own
                       it, or if the name changed while the object was missing. Such a claim has no effect on other namespaces,
                       except that it reserves the name. It is removed once the role owns the object.
-                  uid:
-                    type: string
-                    description: UID of a Kubernetes object or OID of a PostgreSQL object. Distinguishes it from other objects
-                      that had the same name.
                   forceNew:
                     type: string
                     description: Value of the resource's freehold.dev/force-new annotation when the object was created. Marks
@@ -190,11 +182,6 @@ spec:
                     - owner
                     - definitionHash
                     type: object
-                  statements:
-                    items:
-                      type: string
-                    type: array
-                    description: Hashes of the executed statements, for a SQLStatement.
                 required:
                 - origin
                 - role
@@ -273,6 +260,154 @@ spec:
                     type: string
                     description: Identity of the rule before an object that it names was renamed. Unset once the holder's
                       spec has the new name. Until then, the rule does not count as removed.
+                type: object
+              script:
+                description: Record of the statements of a SQLStatement.
+                properties:
+                  proof:
+                    description: Proof of ownership. Unset until spec.execute has run or its effect is adopted.
+                    properties:
+                      origin:
+                        description: 'Origin of the ownership: Freehold either created the object or adopted an existing one.'
+                        enum:
+                        - created
+                        - adopted
+                        type: string
+                      role:
+                        description: Role that created or adopted the object. For a Kubernetes object, the field manager.
+                        type: string
+                      time:
+                        description: Time of the creation or adoption, on the clock of Snowflake or the API server.
+                        format: date-time
+                        type: string
+                      provider:
+                        type: string
+                        description: ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that
+                          was made with it can always be revoked with it, even if the allow-lists have changed since.
+                      statements:
+                        items:
+                          type: string
+                        type: array
+                        description: Hashes of the executed statements. Unset for an adoption.
+                      forceNew:
+                        type: string
+                        description: Value of the resource's freehold.dev/force-new annotation at that time. Marks that request
+                          as completed.
+                    required:
+                    - origin
+                    - role
+                    - time
+                    type: object
+                  progress:
+                    description: Progress of statements that are run one at a time. Unset once all have completed.
+                    properties:
+                      purpose:
+                        description: Spec field that contains the script.
+                        enum:
+                        - execute
+                        - update
+                        - revert
+                        type: string
+                      completed:
+                        description: Hashes of the completed statements.
+                        items:
+                          type: string
+                        type: array
+                        default: []
+                      inFlight:
+                        type: string
+                        description: Hash of the statement that was sent and has an unknown outcome. Unset if there is none.
+                      since:
+                        format: date-time
+                        type: string
+                        description: Time at which that statement was sent, on the API server's clock.
+                      verifiable:
+                        description: True if the statement's effect was observed to be absent just before it was sent, so
+                          that another observation can determine the outcome.
+                        type: boolean
+                        default: false
+                    required:
+                    - purpose
+                    type: object
+                  rerun:
+                    type: boolean
+                    description: True while the statements are being reverted, so that a changed script can run.
+                type: object
+              postgres:
+                description: Record of a CloudNativePG Cluster, or of a database or role in it.
+                properties:
+                  proof:
+                    description: Proof of ownership. Unset until the object is created or adopted.
+                    properties:
+                      origin:
+                        description: 'Origin of the ownership: Freehold either created the object or adopted an existing one.'
+                        enum:
+                        - created
+                        - adopted
+                        type: string
+                      role:
+                        description: Role that created or adopted the object. For a Kubernetes object, the field manager.
+                        type: string
+                      time:
+                        description: Time of the creation or adoption, on the clock of Snowflake or the API server.
+                        format: date-time
+                        type: string
+                      provider:
+                        type: string
+                        description: ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that
+                          was made with it can always be revoked with it, even if the allow-lists have changed since.
+                      uid:
+                        description: UID of the Cluster, followed by a slash and the OID for a database or role. Distinguishes
+                          the object from others that had the same name.
+                        type: string
+                    required:
+                    - origin
+                    - role
+                    - time
+                    - uid
+                    type: object
+                  creatingSince:
+                    format: date-time
+                    type: string
+                    description: Time at which the object was absent and its creation was about to be requested, on the API
+                      server's clock.
+                  dropping:
+                    type: boolean
+                    description: True if Freehold has decided to drop the object, and may have done so.
+                  retention:
+                    description: Retention settings for a database, used once its holder no longer lists it.
+                    properties:
+                      uid:
+                        description: UID of the resource that the settings came from. They apply only to that resource.
+                        type: string
+                      generation:
+                        type: integer
+                        description: Latest generation of the spec that listed the object. Unset once the object is being
+                          removed.
+                        format: int64
+                      deletionPolicy:
+                        enum:
+                        - Delete
+                        - Retain
+                        type: string
+                        description: Whether the object is deleted or retained. Unset for the default.
+                    required:
+                    - uid
+                    type: object
+                type: object
+              pointer:
+                description: Set on the old name of a renamed object. It reserves that name until all claims that lie inside
+                  the object or name it have moved.
+                properties:
+                  newName:
+                    description: New name of the object, without its database and schema.
+                    type: string
+                required:
+                - newName
+                type: object
+              reservation:
+                description: Set if the holder sets the claimed policy or key through a field of its spec, such as the maskingPolicy
+                  of a column. The claim then only excludes other resources, and never has a proof of ownership.
                 type: object
               access:
                 items:
@@ -437,56 +572,6 @@ spec:
                 - statement
                 - createdOn
                 type: object
-              progress:
-                description: Progress of statements that are run one at a time. Unset once all have completed.
-                properties:
-                  purpose:
-                    description: Spec field that contains the script.
-                    enum:
-                    - execute
-                    - update
-                    - revert
-                    type: string
-                  completed:
-                    description: Hashes of the completed statements.
-                    items:
-                      type: string
-                    type: array
-                    default: []
-                  inFlight:
-                    type: string
-                    description: Hash of the statement that was sent and has an unknown outcome. Unset if there is none.
-                  since:
-                    format: date-time
-                    type: string
-                    description: Time at which that statement was sent, on the API server's clock.
-                  verifiable:
-                    description: True if the statement's effect was observed to be absent just before it was sent, so that
-                      another observation can determine the outcome.
-                    type: boolean
-                    default: false
-                required:
-                - purpose
-                type: object
-              retention:
-                description: Retention settings for a PostgreSQL database, used once its holder no longer lists it.
-                properties:
-                  uid:
-                    description: UID of the resource that the settings came from. They apply only to that resource.
-                    type: string
-                  generation:
-                    type: integer
-                    description: Latest generation of the spec that listed the object. Unset once the object is being removed.
-                    format: int64
-                  deletionPolicy:
-                    enum:
-                    - Delete
-                    - Retain
-                    type: string
-                    description: Whether the object is deleted or retained. Unset for the default.
-                required:
-                - uid
-                type: object
               suspended:
                 items:
                   type: string
@@ -590,10 +675,6 @@ spec:
                 - oldName
                 - newName
                 type: object
-              renamedTo:
-                type: string
-                description: New name of the object, if the claim is only a pointer. It reserves the old name until all claims
-                  that lie inside the object or name it have moved.
               previousName:
                 type: string
                 description: Name of the object before its last rename. If the holder returns to that name, the object is
@@ -610,3 +691,6 @@ spec:
             - rule: self.identity == oldSelf.identity
               message: identity is immutable, because its hash is the name of the Claim
               fieldPath: .identity
+            - rule: '(has(self.grant) ? 1 : 0) + (has(self.script) ? 1 : 0) + (has(self.postgres) ? 1 : 0) + (has(self.pointer)
+                ? 1 : 0) + (has(self.reservation) ? 1 : 0) <= 1'
+              message: at most one of grant, script, postgres, pointer and reservation may be set

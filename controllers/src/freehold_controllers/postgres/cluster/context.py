@@ -14,6 +14,7 @@ from freehold.postgres.api.common import CLUSTERS, ClusterNames
 from freehold.postgres.api.effective import EffectiveSpec
 from freehold.postgres.cnpg import ownership
 from freehold.postgres.cnpg.phases import ClusterHealth
+from freehold.postgres.sql.catalog import postgres_record
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.children import ChildClient, OwnershipStrategy, cluster_ownership
@@ -71,7 +72,8 @@ class ClusterReconcileContext:
     @property
     def owned_uid(self) -> str | None:
         """UID of the CloudNativePG Cluster recorded in the claim, or None."""
-        return self.claim.spec.ownership.uid if self.claim.spec.ownership else None
+        proof = postgres_record(self.claim.spec).proof
+        return proof.uid if proof else None
 
     @property
     def desired(self) -> EffectiveSpec:
@@ -112,9 +114,7 @@ class ClusterReconcileContext:
         # A Cluster older than the resource was adopted, even if that reconcile crashed before recording it.
         older = live.created and self.resource.created and live.created < self.resource.created
         if self.owned_uid != live.uid:
-            await self.claim.record_instance(
-                "adopted" if adopted or older else "created", live.uid, self.deps.manager, live.created
-            )
+            await self.claim.record_instance("adopted" if adopted or older else "created", live.uid, self.deps.manager)
 
     async def failed_job(self, name: str) -> Object | None:
         """Return a Job of the Cluster if an attempt has failed and none has succeeded. Schedule another check."""

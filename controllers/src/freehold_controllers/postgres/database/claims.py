@@ -8,10 +8,10 @@ from typing import Literal
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import account_from_object
 from freehold.claims.acquire import belongs_to
-from freehold.claims.model import Claim, CreateAttempt, Holder, Intent, OwnershipProof
+from freehold.claims.model import Claim, Holder, PostgresRecord
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import DATABASES
-from freehold.postgres.sql.catalog import OwnershipState, classify_ownership
+from freehold.postgres.sql.catalog import OwnershipState, classify_ownership, postgres_record
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.database.cluster_context import ClusterContext
@@ -60,9 +60,9 @@ class DatabaseClaims:
                 self.held.setdefault(_catalog_key(claim), ClaimHandle(self._deps.store, claim))
         self._listed = True
 
-    def ownership_proof(self, key: CatalogKey) -> OwnershipProof | None:
-        """Return the proof of ownership, or None if there is none."""
-        return self.held[key].spec.ownership if key in self.held else None
+    def record(self, key: CatalogKey) -> PostgresRecord:
+        """Return the record of an object. It is empty if the claim is not held."""
+        return postgres_record(self.held[key].spec if key in self.held else None)
 
     def may_own_object(self, key: CatalogKey) -> bool:
         """Return True if the holder owns the object or may have created it."""
@@ -70,7 +70,7 @@ class DatabaseClaims:
 
     def has_create_attempt(self, key: CatalogKey) -> bool:
         """Return True if the object was absent and its creation may have been requested since."""
-        return key in self.held and self.held[key].spec.create_attempt is not None
+        return self.record(key).creating_since is not None
 
     def ownership_state(self, key: CatalogKey, *, requested: bool = False) -> OwnershipState:
         """Return the ownership state of an object on the server. See `classify_ownership`."""
@@ -109,14 +109,13 @@ class DatabaseClaims:
             await self.record_ownership(key, "created")
             return OwnershipState.OWNED
         if state is OwnershipState.FOREIGN and key in self.held:
-            await self.held[key].update(create_attempt=None)
+            await self.held[key].update_record(PostgresRecord, creating_since=None)
         return state
 
     async def record_create_attempt(self, key: CatalogKey) -> None:
         """Record that the object is absent. Call this before requesting its creation."""
         if not self.has_create_attempt(key):
-            attempt = CreateAttempt(attempt=1, pending_since=self._deps.now, outcome="unknown")
-            await self.held[key].update(create_attempt=attempt, ownership=None, intent=None)
+            await self.held[key].update_record(PostgresRecord, creating_since=self._deps.now, proof=None, dropping=None)
 
     async def record_ownership(self, key: CatalogKey, origin: Literal["created", "adopted"]) -> None:
         """Record ownership of the observed object."""
@@ -125,9 +124,8 @@ class DatabaseClaims:
 
     async def set_drop_intent(self, key: CatalogKey, *, drop: bool) -> None:
         """Set or clear the intent to drop an owned object."""
-        proof = self.ownership_proof(key)
-        intent = Intent(statement="DROP", created_on=proof.created_on) if drop and proof else None
-        await self.held[key].update(intent=intent)
+        dropping = drop and self.record(key).proof is not None
+        await self.held[key].update_record(PostgresRecord, dropping=dropping or None)
 
     async def release(self, keys: Collection[CatalogKey]) -> None:
         """Delete the claims, including their proof of ownership."""
@@ -160,7 +158,7 @@ class DatabaseClaims:
                 and classify_ownership(claim.spec, server.observed.get(key), server.uid, requested=False)
                 is OwnershipState.OWNED
             ):
-                await self.held[key].update(ownership=claim.spec.ownership)
+                await self.held[key].update_record(PostgresRecord, proof=claim.spec.proof)
                 await self._deps.store.delete(claim)
 
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from pydantic import ValidationError
 
 from freehold.api.resource import ResourceType
-from freehold.claims.model import Retention
+from freehold.claims.model import PostgresRecord, Retention
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.cluster import RoleOwner
@@ -188,10 +188,10 @@ class DatabaseContext:
                 uid=resource.uid, generation=resource.generation, deletion_policy=self.entry.deletion_policy
             )
         else:
-            retention = unlisted_retention(claim.spec.retention if claim else None, resource.uid, resource.generation)
+            retention = unlisted_retention(self.claims.record(self.key).retention, resource.uid, resource.generation)
         self.update_status(deletion_policy=retention.deletion_policy)
         if claim:
-            await claim.update(retention=retention)
+            await claim.update_record(PostgresRecord, retention=retention)
 
     async def resolve_ownership(self) -> dict[CatalogKey, OwnershipState]:
         """Return the ownership state of the database and its roles, and record ownership of newly created ones.

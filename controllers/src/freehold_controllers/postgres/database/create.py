@@ -366,7 +366,7 @@ async def _transfer_new_copy(database: DatabaseContext, entry: DatabaseDefinitio
 
     Only the catalog and the claim identify a copy, because a tenant can remove `template` from the spec.
     """
-    proof = database.claims.ownership_proof(database.key)
+    proof = database.claims.record(database.key).proof
     if observed.is_new and observed.owner == SUPERUSER and proof is not None and proof.origin == "created":
         await database.cluster.server().primary.execute(transfer_contents_statements(entry.admin_role), entry.name)
 

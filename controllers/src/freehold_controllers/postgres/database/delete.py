@@ -87,7 +87,7 @@ async def finish_removal(database: DatabaseContext) -> None:
         await database.claims.release([database.key])
     elif not database.parent.resource.deleting and database.key in database.claims.held:
         database.record_event("Retained", "it was removed from the spec and is retained with its roles and Secrets")
-    elif database.claims.ownership_proof(database.key) and not database.cluster.data_gone:
+    elif database.claims.record(database.key).proof and not database.cluster.data_gone:
         remedy = "to drop it, apply the resource with deletionPolicy Delete and delete it again"
         database.record_event("Retained", f"it is retained with its roles and Secrets; {remedy}")
     database.removed = True

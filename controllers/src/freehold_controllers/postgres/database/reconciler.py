@@ -299,7 +299,7 @@ async def _finish(resource: DatabaseResource) -> None:
     elif resource.finalized:
         # Keep claims with proof of ownership, so that another resource can reclaim the retained objects.
         await claims.release(
-            [each for each in claims.held if resource.cluster.data_gone or not claims.ownership_proof(each)]
+            [each for each in claims.held if resource.cluster.data_gone or not claims.record(each).proof]
         )
         if target := rules.transfer_target(claims.holder, resource.resource.annotations):
             await claims.transfer(target)

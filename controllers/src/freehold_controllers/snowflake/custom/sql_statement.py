@@ -16,7 +16,7 @@ from freehold.api.annotations import ABANDON_DEPENDENTS, FORCE_NEW_ANNOTATION, O
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.large_inputs import without_blocking
 from freehold.base.text import pluralize
-from freehold.claims.model import Claim, OwnershipProof, ScriptProgress
+from freehold.claims.model import Claim, ScriptProgress, ScriptProof, ScriptRecord
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, suggest_remedy
 from freehold.snowflake.client.settings import ConnectionSettings, SessionContext
@@ -53,6 +53,7 @@ from freehold_controllers.snowflake.custom.sql_statement_decide import (
     decide,
     resolve_outcome,
     script_for,
+    script_record,
     statement_hashes,
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
@@ -112,7 +113,7 @@ class ScriptRunner:
             ReconcileError: A statement failed or its response was lost.
         """
         statements = await without_blocking(partial(script.split_statements, script_for(spec, purpose)), spec)
-        previous = handle.spec.progress
+        previous = script_record(handle.spec).progress
         completed = completed_hashes(previous, purpose, tuple(statement.hash for statement in statements))
         verifiable = effect is not None and effect.matched is (purpose == "revert")
         for number, statement in enumerate(statements[len(completed) :], len(completed) + 1):
@@ -226,9 +227,9 @@ class SQLStatementReconciler(CustomReconciler):
 
     async def _revert(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> None:
         """Run `spec.revert` if any statement has run or may have run, unless its effect must be retained."""
-        deps, progress = self._deps, claim.spec.progress
+        deps, progress = self._deps, script_record(claim.spec).progress
         started = progress is not None and (progress.completed or progress.in_flight or progress.purpose == "revert")
-        if claim.spec.ownership is None and not started:
+        if claim.spec.proof is None and not started:
             return
         if reason := await self._retention_reason(ctx, spec, claim):
             deps.record_event(ctx.resource, Reason.RELEASED, f"nothing was reverted: {reason}")
@@ -280,7 +281,7 @@ class SQLStatementReconciler(CustomReconciler):
         self._deps.tracker.track(ctx.key, Key(PROVIDER_CONFIG.kind, *provider_ref(ctx.resource)))
         config = await self._deps.store.get(PROVIDER_CONFIG.path, *provider_ref(ctx.resource)) or Object({})
         default = (config.spec.get("deletion") or {}).get("default")
-        proof = claim.spec.ownership
+        proof = claim.spec.proof
         if config.annotations.get(ABANDON_DEPENDENTS) == "true":
             return f"the ProviderConfig has the annotation {ABANDON_DEPENDENTS}"
         if (spec.deletion_policy or default) == "Orphan":
@@ -324,17 +325,17 @@ class SQLStatementReconciler(CustomReconciler):
                 raise ReconcileError.of(_read_only_result(decision))
             match decision:
                 case RecordOutcome(ran=ran):
-                    await handle.record_progress(_resolved_progress(handle.spec.progress, ran=ran))
+                    await handle.record_progress(_resolved_progress(script_record(handle.spec).progress, ran=ran))
                     continue
                 case AdoptEffect():
                     await self._deps.registry.authorize(handle.spec)
-                    await handle.record_run(self._build_proof(ctx, login, "adopted", None))
+                    await self._record_proof(ctx, handle, login, "adopted", None)
                     self._deps.record_event(
                         ctx.resource, Reason.ADOPTED, "spec.observe already matches, so the existing effect was adopted"
                     )
                     continue
                 case CancelRerun():
-                    await handle.update(intent=None, progress=None)
+                    await handle.update_record(ScriptRecord, rerun=None, progress=None)
                 case RevertAndRerun():
                     await self._revert_for_rerun(spec, runner, handle, effect)
                 case RunScript(purpose=purpose):
@@ -346,12 +347,11 @@ class SQLStatementReconciler(CustomReconciler):
     async def _revert_for_rerun(
         self, spec: SQLStatementSpec, runner: ScriptRunner, handle: ClaimHandle, effect: ObservedEffect | None
     ) -> None:
-        """Revert the previous script before a changed one runs. The intent resumes this step after a crash."""
-        if handle.spec.intent is None:
-            await handle.record_intent("RECREATE", self._deps.now)
+        """Revert the previous script before a changed one runs. The record resumes this step after a crash."""
+        await handle.update_record(ScriptRecord, rerun=True)
         if script_for(spec, "revert"):
             await runner.run(handle, spec, "revert", effect)
-        await handle.reset()
+        await handle.update_record(ScriptRecord, proof=None, rerun=None, progress=ScriptProgress(purpose="execute"))
 
     async def _finish(
         self,
@@ -362,7 +362,7 @@ class SQLStatementReconciler(CustomReconciler):
         effect: ObservedEffect | None,
         drift: str,
     ) -> None:
-        if handle.spec.progress is not None and not self._deps.read_only:
+        if script_record(handle.spec).progress is not None and not self._deps.read_only:
             await handle.record_progress(None)
         if not drift:
             self._attempted.pop(ctx.key, None)
@@ -378,7 +378,7 @@ class SQLStatementReconciler(CustomReconciler):
     ) -> None:
         if purpose == "execute":
             hashes = await without_blocking(partial(statement_hashes, spec.execute), spec)
-            await handle.record_run(self._build_proof(ctx, login, "created", hashes))
+            await self._record_proof(ctx, handle, login, "created", hashes)
             self._deps.record_event(
                 ctx.resource, Reason.CREATED, f"spec.execute has run ({pluralize(len(hashes), 'statement')})"
             )
@@ -392,23 +392,22 @@ class SQLStatementReconciler(CustomReconciler):
         uid, generation, attempted = self._attempted.get(ctx.key, ("", 0, set()))
         return attempted if (uid, generation) == (ctx.resource.uid, ctx.resource.generation) else set()
 
-    def _build_proof(
+    async def _record_proof(
         self,
         ctx: ReconcileContext,
+        handle: ClaimHandle,
         login: VerifiedLogin,
         origin: Literal["created", "adopted"],
         hashes: tuple[str, ...] | None,
-    ) -> OwnershipProof:
-        now = self._deps.now
+    ) -> None:
         force_new = force_new_hash(ctx.resource.annotations)
-        return OwnershipProof(
-            origin=origin, created_on=now, role=login.role, time=now, force_new=force_new, statements=hashes
-        )
+        proof = ScriptProof(origin=origin, role=login.role, time=self._deps.now, force_new=force_new, statements=hashes)
+        await handle.update_record(ScriptRecord, proof=proof, progress=None)
 
     def _build_input(
         self, ctx: ReconcileContext, spec: SQLStatementSpec, handle: ClaimHandle, effect: ObservedEffect | None
     ) -> StatementInput:
-        progress, annotations = handle.spec.progress, ctx.resource.annotations
+        progress, annotations = script_record(handle.spec).progress, ctx.resource.annotations
         number = len(progress.completed) + 1 if progress and progress.in_flight else None
         return StatementInput(
             spec=spec,
@@ -468,7 +467,7 @@ def _read_only_result(decision: RunScript | RecordOutcome | RevertAndRerun | Can
 
 
 def _ready_message(handle: ClaimHandle) -> str:
-    proof = handle.spec.ownership
+    proof = handle.spec.proof
     adopted = proof is not None and proof.origin == "adopted"
     return "the existing effect was adopted" if adopted else "spec.execute has run"
 
@@ -479,7 +478,7 @@ def _status_fields(
     spec: SQLStatementSpec | None = None,
     handle: ClaimHandle | None = None,
 ) -> dict[str, object]:
-    proof = handle.spec.ownership if handle else None
+    proof = script_record(handle.spec).proof if handle else None
     ran = len(proof.statements or ()) if proof else 0
     return {
         "account": login.account.name,

@@ -9,7 +9,7 @@ from typing import Literal
 from freehold.api.annotations import OUTCOME_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.text import pluralize
-from freehold.claims.model import ClaimSpec, ScriptProgress
+from freehold.claims.model import ClaimSpec, ScriptProgress, ScriptRecord
 from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_changed_message, execute_hash
 from freehold.snowflake.sql import script
 
@@ -66,7 +66,7 @@ class RevertAndRerun:
 
 @dataclass(frozen=True, slots=True)
 class CancelRerun:
-    """Clear the intent of a rerun that has changed nothing and is no longer requested."""
+    """Cancel a rerun that has changed nothing and is no longer requested."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +82,11 @@ class ScriptDone:
 
 
 StatementDecision = RunScript | RecordOutcome | RevertAndRerun | CancelRerun | AdoptEffect | ScriptDone | Blocked
+
+
+def script_record(claim: ClaimSpec) -> ScriptRecord:
+    """Return the record of a SQLStatement's claim, which is empty before the first statement."""
+    return claim.script or ScriptRecord()
 
 
 def script_for(spec: SQLStatementSpec, purpose: ScriptPurpose) -> str:
@@ -104,18 +109,19 @@ def completed_hashes(
 
 def decide(state: StatementInput) -> StatementDecision:
     """Return the next action for a resource that is not being deleted."""
-    spec, claim, progress = state.spec, state.claim, state.claim.progress
+    spec, record = state.spec, script_record(state.claim)
+    proof, progress = record.proof, record.progress
     if progress and progress.in_flight:
         return resolve_outcome(state, progress)
     hashes = statement_hashes(spec.execute)
-    if claim.intent:
+    if record.rerun:
         # The change was taken back before any statement of spec.revert had succeeded.
         untouched = not (progress and progress.completed)
-        restored = claim.ownership is not None and claim.ownership.statements == hashes
+        restored = proof is not None and proof.statements == hashes
         return CancelRerun() if untouched and restored else RevertAndRerun()
-    if claim.ownership is None:
+    if proof is None:
         return _decide_first_run(state, hashes)
-    if claim.ownership.statements not in (None, hashes):
+    if proof.statements not in (None, hashes):
         return _decide_changed_script(state)
     if state.effect is None or state.effect.matched:
         return ScriptDone()
@@ -145,7 +151,7 @@ def resolve_outcome(state: StatementInput, progress: ScriptProgress) -> RecordOu
 
 
 def _decide_first_run(state: StatementInput, hashes: tuple[str, ...]) -> StatementDecision:
-    progress = state.claim.progress
+    progress = script_record(state.claim).progress
     if progress is None and state.effect and state.effect.matched:
         if state.spec.management_policies.adoption_policy == "adopt":
             return AdoptEffect()
@@ -164,7 +170,7 @@ def _decide_first_run(state: StatementInput, hashes: tuple[str, ...]) -> Stateme
 
 
 def _decide_changed_script(state: StatementInput) -> RevertAndRerun | Blocked:
-    script_hash, proof = execute_hash(state.spec), state.claim.ownership
+    script_hash, proof = execute_hash(state.spec), script_record(state.claim).proof
     if state.force_new_hash == script_hash and (proof is None or proof.force_new != script_hash):
         return RevertAndRerun()
     return Blocked(Reason.IMMUTABLE_FIELD, execute_changed_message(state.spec))

@@ -118,7 +118,7 @@ async def acquire_claims(
         raise ReconcileError.of(_blocked_by_holder(deps, managed, outcome))
     ours |= {claim.name: claim for claim in acquired}
     for claim in ours.values():
-        if claim.spec.rename or claim.spec.renamed_to:
+        if claim.spec.rename or claim.spec.pointer:
             message = f"waiting for the rename of {claim.spec.identity.fqn} to finish"
             raise ReconcileError(Reason.RENAMING, message, suppress_event=True)
     return HeldClaims(
@@ -306,13 +306,13 @@ async def release_reservations(
     One that neither the cache nor `listed` shows is released by the next reconcile, or garbage-collected.
     """
     names = set(deps.claim_index.reservations.get(managed.holder.key, ()))
-    names.update(each.name for each in listed if each.spec.holder.reservation)
+    names.update(each.name for each in listed if each.spec.reservation)
     if wanted:
         names = (names | wanted.names) - wanted.declared.keys()
     if not names or deps.read_only:
         return
     for claim in (await deps.store.read_all(sorted(names))).values():
-        if claim and claim.spec.holder.reservation and claim.spec.holder.is_same(managed.holder):
+        if claim and claim.spec.reservation and claim.spec.holder.is_same(managed.holder):
             await deps.store.delete(claim)
 
 

@@ -584,7 +584,7 @@ def _wait_for_pointers(deps: Dependencies, managed: ManagedResource, claims: Ite
                 name = str(holder) if own else f"its {holder.kind} in another namespace"
                 remedy = f". The rename was interrupted, and {name} is paused. Set its spec.paused to false."
                 raise _waiting_for(claim.identity.identity, remedy)
-        if claim.rename or claim.renamed_to:
+        if claim.rename or claim.pointer:
             raise _waiting_for(claim.identity.identity)
 
 
@@ -594,7 +594,8 @@ async def _unfinished_changes(deps: Dependencies, claims: Iterable[ClaimSpec]) -
     for claim in claims:
         identity = claim.identity.identity
         old = await deps.store.read(identity.with_name(claim.previous_name).hash) if claim.previous_name else None
-        if old and (old.spec.rename.new_name if old.spec.rename else old.spec.renamed_to) == identity.own_name:
+        change = old and (old.spec.rename or old.spec.pointer)
+        if old and change and change.new_name == identity.own_name:
             changes += _chain_to(deps, NameChange(old.spec.identity.identity, identity.own_name))
     return changes
 
@@ -613,7 +614,7 @@ async def _wait_for_earlier_claims(
     """Wait while one of the identities is still claimed under a name from before a rename."""
     if changes := await _unfinished_changes(deps, claims):
         earlier = [each for identity in identities for each in earlier_identities(identity, changes)]
-        if any(each.may_own_object and not each.renamed_to for each in await _read_claims(deps, managed, earlier)):
+        if any(each.may_own_object and not each.pointer for each in await _read_claims(deps, managed, earlier)):
             raise _waiting_for(changes[0].old)
 
 

@@ -48,7 +48,7 @@ class MarkingClaimStore(ClaimStore):
 
     async def delete(self, claim: Claim) -> None:
         # A marker that a crash left without its claim would keep other installations from using the name.
-        if claim.spec.renamed_to is None:
+        if claim.spec.pointer is None:
             await self._mirror(claim.spec, None)
         await super().delete(claim)
 

@@ -130,4 +130,4 @@ def _is_outdated(state: RegistryState, marker: Marker | None, claim: ClaimSpec) 
     if claim.proof and markers.needs_marker(claim):
         return marker != Marker.of(state.installation, claim)
     # A marker without a proof of ownership may precede an adoption. It is dropped with its claim.
-    return marker is not None and (marker.claim.proof is not None or claim.renamed_to is not None)
+    return marker is not None and (marker.claim.proof is not None or claim.pointer is not None)

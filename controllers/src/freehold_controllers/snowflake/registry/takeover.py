@@ -79,12 +79,19 @@ async def inherit(guard: RegistryGuard, declared: Declaration, state: RegistrySt
     # The claim must not be mirrored before it is complete.
     store = claim_store(guard.kube)
     claim = await store.read(identity.hash)
-    proof, own_proof = marker.claim.ownership, claim.spec.ownership if claim else None
+    marked, claimed = _created_on(marker.claim), _created_on(claim.spec) if claim else None
     # A claim from before an earlier takeover, or from a backup, can be for an object that was recreated since.
-    if proof and (own_proof is None or own_proof.created_on < proof.created_on):
+    if marked and (claimed is None or claimed < marked):
         spec = await _rebuilt(store, marker.claim)
         claim = await (store.replace(claim, spec) if claim else store.create(Claim(identity.hash, "", "", None, spec)))
     await guard.write(declared, state, identity, claim.spec if claim else None)
+
+
+def _created_on(claim: ClaimSpec) -> datetime | None:
+    """Return the creation time of the owned object, or the time at which a script ran. None without a proof."""
+    if claim.ownership:
+        return claim.ownership.created_on
+    return claim.proof.time if claim.proof else None
 
 
 async def _rebuilt(store: ClaimStore, recorded: ClaimSpec) -> ClaimSpec:

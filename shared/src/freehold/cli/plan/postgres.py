@@ -12,7 +12,7 @@ from freehold.admission.checks_postgres import format_parent_missing, parent_of
 from freehold.api.resource import ResourceType
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.catalog.resolve import claim_store
-from freehold.claims.model import OwnershipProof
+from freehold.claims.model import PostgresProof
 from freehold.cli.manifests import apply_manifest, error_messages, manifest_namespace
 from freehold.cli.plan.manifests import check_admission, overlay_manifests
 from freehold.cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
@@ -32,6 +32,7 @@ from freehold.postgres.cnpg.diff import build_merge_patch
 from freehold.postgres.cnpg.ownership import Ownership, OwnershipCheck
 from freehold.postgres.cnpg.roles import item_attributes
 from freehold.postgres.sql import statements
+from freehold.postgres.sql.catalog import postgres_record
 
 if TYPE_CHECKING:  # The offline commands import this module.
     from freehold.kube.client import KubeClient
@@ -114,10 +115,11 @@ class _PostgresPlanner:
             return [each async for each in self._plan_databases(resource, spec)]
         effective = merge_with_class(parent.parsed(PostgresClusterClassSpec), spec)
         claim = await self._store.read(cluster_identity(resource.namespace, resource.name).hash)
-        return [each async for each in self._plan_cluster(resource, effective, claim.spec.ownership if claim else None)]
+        proof = postgres_record(claim.spec if claim else None).proof
+        return [each async for each in self._plan_cluster(resource, effective, proof)]
 
     async def _plan_cluster(
-        self, resource: Object, effective: EffectiveSpec, proof: OwnershipProof | None
+        self, resource: Object, effective: EffectiveSpec, proof: PostgresProof | None
     ) -> AsyncIterator[PlanEntry]:
         owner = ChildOwner(CLUSTERS, resource.namespace, resource.name, resource.uid)
         names = ClusterNames(resource.namespace, resource.name)
@@ -185,7 +187,7 @@ def _plan_child(
 
 
 def _check_cluster_ownership(
-    resource: Object, live: Object | None, owner: ChildOwner, proof: OwnershipProof | None
+    resource: Object, live: Object | None, owner: ChildOwner, proof: PostgresProof | None
 ) -> OwnershipCheck | None:
     if live is None:
         return None

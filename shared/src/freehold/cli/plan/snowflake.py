@@ -622,7 +622,7 @@ class SnowflakePlanner:
             return
         for identity in (*own, *reservations.declared_by(kind, spec, own)):
             for other in self.reserved.get(identity.hash, ()):
-                holder = resource_holder(self.manifests[other]).model_copy(update={"reservation": True})
+                holder = resource_holder(self.manifests[other])
                 # Of two resources of one kind, the first is admitted.
                 is_first = other.kind == resource.kind and not other < resource.key
                 if not is_first and not takes_reservation(holder, resource_holder(resource), requester_of(resource)):

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from enum import Enum, StrEnum
 
 from freehold.base.sql import Sql, escape_string_literal, join, keywords, literal, sql
-from freehold.claims.model import ClaimSpec
+from freehold.claims.model import ClaimSpec, PostgresRecord
 from freehold.postgres.api.roles import RoleAttributes
 
 
@@ -292,9 +292,15 @@ class OwnershipState(Enum):
     REPLACED = "replaced"
 
 
+def postgres_record(claim: ClaimSpec | None) -> PostgresRecord:
+    """Return the PostgreSQL record of a claim. It is empty if there is no claim, or if nothing is recorded yet."""
+    return claim.postgres if claim and claim.postgres else PostgresRecord()
+
+
 def has_proof_in_cluster(claim: ClaimSpec, cluster_uid: str) -> bool:
     """Return True if the claim proves ownership of a database or role in the provisioner's cluster with this UID."""
-    return claim.ownership is not None and (claim.ownership.uid or "").startswith(f"{cluster_uid}/")
+    proof = postgres_record(claim).proof
+    return proof is not None and proof.uid.startswith(f"{cluster_uid}/")
 
 
 def classify_ownership(
@@ -304,13 +310,13 @@ def classify_ownership(
 
     `requested` means that the provisioner appears to have created the object at our request.
     """
-    proof = claim.ownership.uid if claim and claim.ownership else None
+    record = postgres_record(claim)
     was_owned = claim is not None and has_proof_in_cluster(claim, cluster_uid)
     if observed is None:
-        return OwnershipState.MISSING if was_owned and claim and claim.intent is None else OwnershipState.ABSENT
-    if proof == observed.uid(cluster_uid):
+        return OwnershipState.MISSING if was_owned and not record.dropping else OwnershipState.ABSENT
+    if record.proof and record.proof.uid == observed.uid(cluster_uid):
         return OwnershipState.OWNED
     # The provisioner recreates a missing role without notice. It creates a database only once.
-    if claim and requested and (claim.create_attempt is not None or (was_owned and not observed.owner)):
+    if requested and (record.creating_since is not None or (was_owned and not observed.owner)):
         return OwnershipState.CREATED
     return OwnershipState.REPLACED if was_owned else OwnershipState.FOREIGN

@@ -43,7 +43,6 @@ _LOCAL_FIELDS = frozenset(
     {
         "create_attempt",
         "intent",
-        "progress",
         "suspended",
         "released",
         "withdrawn_at",
@@ -79,7 +78,8 @@ class Marker(Model):
             "holder": claim.holder.model_copy(update={"uid": "", "since": None}),
             "ownership": claim.ownership and claim.ownership.model_copy(update={"redefinition": None}),
         }
-        return cls(installation=installation, claim=claim.model_copy(update=changes))
+        durable = claim.map_record(lambda record: record.for_marker())
+        return cls(installation=installation, claim=durable.model_copy(update=changes))
 
 
 class Fence(Model):
@@ -108,7 +108,7 @@ def has_marker(identity: Identity) -> bool:
 
 def needs_marker(claim: ClaimSpec) -> bool:
     """Return True if the claim of an object must have a marker."""
-    return claim.may_own_object and (claim.renamed_to is None or claim.rename is not None)
+    return claim.may_own_object and (claim.pointer is None or claim.rename is not None)
 
 
 def marker_name(identity_hash: str) -> str:

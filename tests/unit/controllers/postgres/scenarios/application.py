@@ -91,5 +91,6 @@ class Application:
 
 def _format_claim(claim: Object) -> str:
     spec = claim.spec
-    origin = spec.get("ownership", {}).get("origin")
-    return f"claim {spec['identity']['fqn']} {spec['holder']['name']} {sorted(spec)} {origin}"
+    record = spec.get("postgres", {})
+    origin = record.get("proof", {}).get("origin")
+    return f"claim {spec['identity']['fqn']} {spec['holder']['name']} {sorted([*spec, *record])} {origin}"

@@ -69,7 +69,7 @@ def _without_times(value: object) -> str:
 def _final_state(world: PostgresWorld) -> object:
     """Return the final state without UIDs, for comparison between runs."""
     children = {name: world.get(CHILDREN[name], name) for name in uids(world)}
-    proofs = [each.spec["ownership"] for each in world.api.all(CLAIM.path)]
+    proofs = [each.spec["postgres"]["proof"] for each in world.api.all(CLAIM.path)]
     return {
         "ready": world.find() and world.condition("Ready"),
         "specs": {name: _without_times([each.spec, each.annotations]) for name, each in children.items()},

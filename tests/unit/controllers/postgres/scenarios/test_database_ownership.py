@@ -378,7 +378,7 @@ async def test_cluster_deletion_removes_only_claims_on_its_own_data(app: Applica
     await app.provision(deletionPolicy="Retain")
     await app.delete_and_wait()
     other_claims = [each for each in world.api.all(CLAIM.path) if each.spec["holder"]["name"] in ("billing", "other")]
-    assert [bool(each.spec.get("ownership")) for each in other_claims] == [True] * 4
+    assert ["proof" in each.spec["postgres"] for each in other_claims] == [True] * 4
     world.declare(clusterDeletionPolicy="Delete")
     world.delete()
     await world.run(SETTLE_SECONDS)

@@ -56,8 +56,9 @@ async def test_crash_never_sends_statement_twice(at: int, done: bool) -> None:
     assert env.snowflake.ran in ([], [INSERT], [INSERT, SECOND])
     if env.condition()[1] == "OutcomeUnknown":
         (claim,) = env.claims
-        assert claim.progress
-        assert claim.progress.in_flight
+        assert claim.script
+        assert claim.script.progress
+        assert claim.script.progress.in_flight
     else:
         assert env.snowflake.ran == [INSERT, SECOND]
 
@@ -79,9 +80,10 @@ async def test_annotation_resolves_unknown_outcome(outcome: str, ran: list[str])
     assert env.condition()[1] == "OutcomeUnknown"
     assert env.snowflake.ran == [INSERT]
     (claim,) = env.claims
-    assert claim.progress
-    assert claim.progress.since
-    since = claim.progress.since.isoformat(timespec="seconds")
+    assert claim.script
+    assert claim.script.progress
+    assert claim.script.progress.since
+    since = claim.script.progress.since.isoformat(timespec="seconds")
     assert f"{since}/ran" in env.condition()[2]
     env.edit({"freehold.dev/statement-outcome": f"{since}/{outcome}"})
     await env.settle()

@@ -16,7 +16,7 @@ from freehold.base.identity import Identity, Name
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.catalog.resolve import account_from_object, resolve_account, resolve_holder
 from freehold.claims.acquire import acquire
-from freehold.claims.model import Holder, OwnershipProof, new_claim
+from freehold.claims.model import Holder, PostgresProof, PostgresRecord, new_claim
 from freehold.claims.store import ClaimStore
 from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
@@ -213,8 +213,8 @@ def test_adopted_database_is_retained_by_default(cluster: CliCluster, tmp_path: 
     claims, now = ClaimStore(cluster.kube, resolve_holder), cluster.kube.server_time
     identity = Identity(account.key, DATABASE_CLASS, Name(("old",)))
     claim = asyncio.run(claims.create(new_claim(identity, account.name, holder)))
-    proof = OwnershipProof(origin="adopted", created_on=now, role="freehold-postgres", time=now)
-    asyncio.run(claims.replace(claim, claim.spec.model_copy(update={"ownership": proof})))
+    proof = PostgresProof(origin="adopted", uid="1/1", role="freehold-postgres", time=now)
+    asyncio.run(claims.replace(claim, claim.spec.with_record(PostgresRecord, proof=proof)))
     assert actions(plan(cluster, tmp_path, databases("app"))[0])["database old"] == "none"
 
 

@@ -209,7 +209,7 @@ async def test_move_to_the_separate_kind_and_back_sends_nothing(pair: Pair) -> N
 async def test_move_needs_the_name_of_a_resource_in_the_same_namespace(namespace: str, name: str) -> None:
     estate = await with_inline()
     for each in estate.claims:
-        if each.spec["holder"].get("reservation"):
+        if "reservation" in each.spec:
             each.spec["holder"]["namespace"] = namespace
     await estate.reconcile(separate := MASKING.apply_separate(estate, **replaces(name)))
     assert estate.sync_error(separate).startswith("ConflictDetected")

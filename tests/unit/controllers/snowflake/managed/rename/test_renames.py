@@ -272,7 +272,7 @@ async def test_interrupted_rename_is_settled_whatever_the_spec_says(estate: Esta
     estate.edit("db", **change)
     estate.edit("named", databaseName="B")
     assert (await estate.settle(), reason(estate, "named")) == ([], "")
-    assert not any(each.rename or each.renamed_to for each in estate.claim_specs)
+    assert not any(each.rename or each.pointer for each in estate.claim_specs)
 
 
 @pytest.mark.slow

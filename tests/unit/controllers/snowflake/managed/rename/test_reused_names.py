@@ -103,7 +103,7 @@ async def test_forced_drop_finds_a_claim_of_another_namespace_that_has_not_follo
     released["holder"]["namespace"] = "other"
     schema = estate.edit("schema", name="X", previousName="S")
     await estate.reconcile(schema)
-    estate.cached_claims = [each for each in estate.claims if "renamedTo" not in each.spec]
+    estate.cached_claims = [each for each in estate.claims if "pointer" not in each.spec]
     estate.stored(schema)["metadata"]["annotations"] = {FORCE_DESTROY: "true"}
     assert await estate.reconcile(estate.delete(schema)) == []
     assert "objects of another namespace" in estate.sync_error(schema)

@@ -16,7 +16,13 @@ from secrets import SystemRandom
 
 from freehold.base.clock import monotonic
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import CircuitOpen, CredentialsRefused, LoginNotAttempted, SnowflakeError
+from freehold.snowflake.client.errors import (
+    CircuitOpen,
+    CredentialsRefused,
+    ListingTimedOut,
+    LoginNotAttempted,
+    SnowflakeError,
+)
 from freehold.snowflake.client.settings import ConnectionSettings
 
 FAILURE_THRESHOLD = 5
@@ -90,7 +96,8 @@ class CircuitBreaker:
     def attempt(self) -> Iterator[None]:
         """Allow one statement and record its outcome, or raise CircuitOpen.
 
-        Cancellation, rejected credentials and logins that were never attempted count as neither success nor failure.
+        Cancellation, rejected credentials, logins that were never attempted and the timeout of a SHOW count as neither
+        success nor failure.
         """
         self.check()
         generation, self._probing = self._generation, self.state is BreakerState.HALF_OPEN
@@ -98,7 +105,7 @@ class CircuitBreaker:
         try:
             yield
             record_outcome = self._record_success
-        except (CredentialsRefused, LoginNotAttempted):
+        except (CredentialsRefused, ListingTimedOut, LoginNotAttempted):
             raise
         except SnowflakeError as error:
             outage = error.error_class is ErrorClass.TRANSIENT and error.number in _OUTAGE_ERROR_NUMBERS

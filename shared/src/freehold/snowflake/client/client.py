@@ -29,9 +29,11 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
     NOT_VISIBLE_NUMBERS,
     CredentialsRefused,
+    ListingTimedOut,
     LoginFailed,
     SnowflakeError,
     TruncatedResult,
+    is_unlisted,
     unrecognized_row_error,
 )
 from freehold.snowflake.client.executor import Executor, Interceptor, NoopLimiter, StatementLimiter
@@ -94,6 +96,8 @@ def _unless_rejected() -> Iterator[None]:
     """Suppress the error of a query that Snowflake has answered. An outage is still raised."""
     try:
         yield
+    except ListingTimedOut:
+        pass
     except SnowflakeError as error:
         if isinstance(error, LoginFailed) or not error.outcome_known:
             raise
@@ -355,10 +359,11 @@ class SnowflakeClient:
                     settings, not_before, (scope, listing.names[0]), (wider, other.names[0])
                 )
             except SnowflakeError as error:
-                if error.number not in NOT_VISIBLE_NUMBERS:
+                if not is_unlisted(error):
                     raise
             listing = other if cached else listing
-        cached = cached or await self._show_cache.get_if_cheaper(settings, scope, not_before, listing.names[0])
+        with suppress(ListingTimedOut):
+            cached = cached or await self._show_cache.get_if_cheaper(settings, scope, not_before, listing.names[0])
         if cached is None or (listing.alternative and cached.size == show_cache.SHOW_ROW_LIMIT):
             return None
         rows = [row for name in listing.names for row in cached.rows_named(name) if listing.row_filter(row)]
@@ -374,7 +379,12 @@ class SnowflakeClient:
             listing, scope = by_grantee, show_cache.ShowScope(by_grantee.query, by_grantee.column, paginated=False)
         elif listing.query != query:
             scope = show_cache.enclosing_scope(kind, target)
-        live = await self._live_reads.read(settings, query, tag, scope)
+        try:
+            live = await self._live_reads.read(settings, query, tag, scope)
+        except ListingTimedOut:
+            if (other := kind.list_query(target).alternative) is None:
+                raise
+            return await self._row_by_alternative(settings, kind, target, tag, other)
         rows = live.rows
         if live.listed:
             named = (row for row in rows if row.get(listing.column) in listing.names and listing.row_filter(row))
@@ -390,8 +400,23 @@ class SnowflakeClient:
         # SHOW GRANTS has no documented limit, so only a result of exactly this size may be cut.
         cut = len(rows) == show_cache.SHOW_ROW_LIMIT
         if cut and (other := kind.list_query(target).alternative):
-            rows = await self._executor.read(settings, other.query, tag)
-            cut, rows = len(rows) == show_cache.SHOW_ROW_LIMIT, tuple(filter(other.row_filter, rows))
+            return await self._row_by_alternative(settings, kind, target, tag, other)
+        return await self._conclusive_row(settings, kind, target, tag, rows, cut=cut)
+
+    async def _row_by_alternative(
+        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, alternative: ListQuery
+    ) -> Row | None:
+        """Return the row of a grant from its other listing, because the usual one is cut or has timed out."""
+        rows = await self._executor.read(settings, alternative.query, tag)
+        cut = len(rows) == show_cache.SHOW_ROW_LIMIT
+        return await self._conclusive_row(
+            settings, kind, target, tag, tuple(filter(alternative.row_filter, rows)), cut=cut
+        )
+
+    async def _conclusive_row(
+        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, rows: Sequence[Row], *, cut: bool
+    ) -> Row | None:
+        """Return the row of the target, or None if the rows show its absence. Raise if they do neither."""
         try:
             row = await self._find_row(settings, kind, target, tag, rows)
         except UnrecognizedRow as error:
@@ -494,33 +519,62 @@ class SnowflakeClient:
     async def account_privileges(
         self, settings: ConnectionSettings, tag: QueryTag, role: str | None = None
     ) -> AsyncGenerator[str, None]:
-        """Lazily yield the account privileges of a role, walking the role hierarchy breadth first."""
-        queue = [role or settings.role or (await self._session_info(settings)).role]
-        seen = set(queue)
+        """Lazily yield the account privileges of a role, walking the role hierarchy breadth first.
+
+        If the listing of a role times out or is refused, SHOW GRANTS ON ACCOUNT replaces it. The privileges of the
+        roles below it are then found only for the session's role. A privilege that is not found counts as missing.
+
+        Raises:
+            SnowflakeError: Snowflake is unavailable, or `role` is another role that is missing or hidden.
+        """
+        start = role or await self._session_role(settings)
+        queue, seen = [start], {start}
         while queue:
             name = queue.pop(0)
             if name in self._large_roles:
-                for each in await self._direct_privileges(settings, name, tag):
+                for each in await self._direct_privileges(settings, {name}, tag):
                     yield each
-            query = sql.sql("SHOW GRANTS TO ROLE {role}", role=sql.identifier(name))
-            grants = await self._executor.read(settings, query, tag)
-            if len(grants) > LARGE_ROLE_GRANTS:
-                self._large_roles.add(name)
-            for each in privileges_on_account(grants):
+            privileges, inherited = await self._read_role(settings, name, start, tag)
+            for each in privileges:
                 yield each
-            new = sorted(inherited_roles(grants) - seen)
-            seen.update(new)
-            queue.extend(new)
+            queue.extend(sorted(inherited - seen))
+            seen.update(inherited)
 
-    async def _direct_privileges(self, settings: ConnectionSettings, role: str, tag: QueryTag) -> frozenset[str]:
-        """Return the role's privileges from SHOW GRANTS ON ACCOUNT. This shortcut may be incomplete."""
+    async def _read_role(
+        self, settings: ConnectionSettings, role: str, start: str, tag: QueryTag
+    ) -> tuple[frozenset[str], frozenset[str]]:
+        """Return the account privileges and the granted roles of a role that `start` is or inherits."""
+        query = sql.sql("SHOW GRANTS TO ROLE {role}", role=sql.identifier(role))
+        try:
+            grants = await self._executor.read(settings, query, tag)
+        except SnowflakeError as error:
+            if not is_unlisted(error):
+                raise
+            roles = {role}
+            if start == await self._session_role(settings):
+                listed = await self._executor.read(settings, sql.keywords("SHOW ROLES"), tag)
+                roles.update(str(row["name"]) for row in listed if row.get("is_inherited") == "Y")
+            elif role == start and not isinstance(error, ListingTimedOut):
+                raise
+            return await self._direct_privileges(settings, roles, tag), frozenset()
+        if len(grants) > LARGE_ROLE_GRANTS:
+            self._large_roles.add(role)
+        return privileges_on_account(grants), inherited_roles(grants)
+
+    async def _direct_privileges(
+        self, settings: ConnectionSettings, roles: Collection[str], tag: QueryTag
+    ) -> frozenset[str]:
+        """Return the privileges of the roles from SHOW GRANTS ON ACCOUNT, which may be incomplete."""
         try:
             grants = await self._executor.read(settings, sql.keywords("SHOW GRANTS ON ACCOUNT"), tag)
         except SnowflakeError as error:
             if not error.outcome_known:
                 raise
             return frozenset()
-        return privileges_on_account(grants_to_role(grants, role))
+        return privileges_on_account(row for role in roles for row in grants_to_role(grants, role))
+
+    async def _session_role(self, settings: ConnectionSettings) -> str:
+        return settings.role or (await self._session_info(settings)).role
 
     async def verify(self, settings: ConnectionSettings) -> SessionInfo:
         """Log in if no session is open, and return the current account, user and role.

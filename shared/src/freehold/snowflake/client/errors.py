@@ -10,7 +10,9 @@ from dataclasses import dataclass
 from freehold.base import sql
 from freehold.snowflake.client.error_codes import ErrorClass, classify, find_known_error
 
-OUTCOME_UNKNOWN_NUMBERS = frozenset({603, 604, 630})
+STATEMENT_TIMED_OUT = 630
+
+OUTCOME_UNKNOWN_NUMBERS = frozenset({603, 604, STATEMENT_TIMED_OUT})
 """Errors after which the statement may still have run: internal error, canceled and timed out."""
 
 _AMBIGUOUS_CLASSES = frozenset({ErrorClass.TRANSIENT, ErrorClass.SESSION})
@@ -191,6 +193,19 @@ def before_write() -> Iterator[None]:
             query_id=error.query_id,
             error_class=error.error_class,
         ) from error
+
+
+class ListingTimedOut(OutcomeUnknown):
+    """A SHOW reached the statement timeout. This depends on its number of rows, so it is no sign of an outage."""
+
+    def __init__(self, query: sql.Sql, query_id: str | None = None) -> None:
+        message = f"{query} reached the statement timeout"
+        super().__init__(message, number=STATEMENT_TIMED_OUT, sqlstate="57014", query_id=query_id)
+
+
+def is_unlisted(error: SnowflakeError) -> bool:
+    """Return True if a listing timed out or was refused. Narrower queries may still succeed."""
+    return isinstance(error, ListingTimedOut) or error.number in NOT_VISIBLE_NUMBERS
 
 
 class TruncatedResult(SnowflakeError):

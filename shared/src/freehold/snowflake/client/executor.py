@@ -27,7 +27,13 @@ from freehold.snowflake.client import metrics
 from freehold.snowflake.client.circuit_breaker import CircuitBreakers
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import NO_WAREHOUSE_NUMBERS, LoginFailed, SnowflakeError
+from freehold.snowflake.client.errors import (
+    NO_WAREHOUSE_NUMBERS,
+    STATEMENT_TIMED_OUT,
+    ListingTimedOut,
+    LoginFailed,
+    SnowflakeError,
+)
 from freehold.snowflake.client.session import Session, SessionPool, use_warehouse
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.model.observation import Row
@@ -37,6 +43,9 @@ MAX_READ_ATTEMPTS = 3
 READ_BACKOFF = Backoff(initial=0.4, maximum=2.0)
 READ_RETRY_WINDOW_SECONDS = 5.0
 """A read that fails after more than this time is not retried, because the caller has waited long enough."""
+
+SLOW_GRANTEE_SECONDS = 900.0
+"""Time for which a SHOW GRANTS TO that timed out fails without being sent. Each attempt costs the whole timeout."""
 
 Statement = tuple[Sql, QueryTag | None]
 """A statement with its tag."""
@@ -82,6 +91,7 @@ class Executor:
         self._clock = clock
         self._backoff = backoff
         self._results: dict[tuple[ConnectionSettings, str], asyncio.Task[tuple[Row, ...]]] | None = None
+        self._slow_until: dict[tuple[str, str | None, str], float] = {}
         self.interceptor: Interceptor = lambda _statement, send: send()
 
     def reuse_reads(self) -> None:
@@ -103,6 +113,7 @@ class Executor:
 
         Raises:
             CircuitOpen: Neither a login nor the statement was attempted.
+            ListingTimedOut: The statement is a SHOW that timed out, now or within `SLOW_GRANTEE_SECONDS`.
         """
         breaker = self._breakers.get(settings)
         breaker.check()
@@ -118,17 +129,33 @@ class Executor:
                 precondition()
                 if callable(statement):
                     statement, tag = statement()
+                if self._is_slow(settings, statement):
+                    raise ListingTimedOut(statement)
                 tag_text = tag.render(self._installation, settings.query_tag) if tag else None
                 try:
                     with metrics.track_statement(statement, tag):
                         send = partial(session.connection.execute, statement, tag_text, timeout)
                         return await self.interceptor(statement, send)
                 except SnowflakeError as error:
+                    if error.number == STATEMENT_TIMED_OUT and statement.text.startswith("SHOW "):
+                        self._remember_slow(settings, statement)
+                        raise ListingTimedOut(statement, error.query_id) from error
                     if error.number in NO_WAREHOUSE_NUMBERS and (warehouse := settings.session_warehouse):
                         error.name_warehouse(warehouse)
                         await self._select_warehouse(session, warehouse)
                     error.name_role(settings.role or session.info.role)
                     raise
+
+    def _is_slow(self, settings: ConnectionSettings, statement: Sql) -> bool:
+        until = self._slow_until.get((settings.provider, settings.role, statement.text))
+        return until is not None and self._clock() < until
+
+    def _remember_slow(self, settings: ConnectionSettings, listing: Sql) -> None:
+        """Record the timeout of a grantee's listing. Other listings have no queries by object to replace them."""
+        if listing.text.startswith("SHOW GRANTS TO "):
+            now = self._clock()
+            self._slow_until = {key: until for key, until in self._slow_until.items() if until > now}
+            self._slow_until[settings.provider, settings.role, listing.text] = now + SLOW_GRANTEE_SECONDS
 
     async def _select_warehouse(self, session: Session, warehouse: str) -> None:
         """Try again to select a warehouse for the next statement. It may have been created or granted since login."""
@@ -166,7 +193,7 @@ class Executor:
 
     def _retry_delay(self, error: SnowflakeError, failures: int, elapsed: float) -> float | None:
         """Return the seconds to wait before retrying a read, or None if it should not be retried here."""
-        if failures == MAX_READ_ATTEMPTS or isinstance(error, LoginFailed):
+        if failures == MAX_READ_ATTEMPTS or isinstance(error, ListingTimedOut | LoginFailed):
             return None
         if error.error_class is ErrorClass.SESSION:
             # The session may have expired during the rate limit wait. The retry opens a new one.

@@ -18,7 +18,7 @@ from freehold.base.sql import Sql
 from freehold.claims.model import OwnershipProof
 from freehold.snowflake.client.client import SnowflakeClient, inherited_roles
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.errors import ListingTimedOut, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.common.grant_rows import matches_future_type, normalize_type, show_grants_to
@@ -303,14 +303,22 @@ def _role_name(observer: Observer, role_type: object, shown: object) -> Name:
 
 
 async def inherits_role(observer: Observer, role: Name) -> bool:
-    """Return True if our role is the given account role or database role, or inherits it directly or indirectly."""
+    """Return True if our role is the given account role or database role, or inherits it directly or indirectly.
+
+    Raises:
+        ListingTimedOut: The role was not found, and may be below one whose grants cannot be listed.
+    """
     pending = [Name((observer.role,)), Name(("PUBLIC",))]
-    seen = set(pending)
+    seen, timeouts = set(pending), list[ListingTimedOut]()
     while pending and role not in seen:
         grantee = pending.pop(0)
         of = sql.keywords("ROLE" if len(grantee.parts) == 1 else "DATABASE ROLE")
         query = sql.sql("SHOW GRANTS TO {of} {name}", of=of, name=sql.name_sql(grantee))
-        rows = await _query_if_visible(observer, query)
+        try:
+            rows = await _query_if_visible(observer, query)
+        except ListingTimedOut as error:
+            timeouts.append(error)
+            continue
         granted = [Name((each,)) for each in sorted(inherited_roles(rows))]
         # A database role can hold only database roles of its own database.
         granted += [
@@ -322,6 +330,8 @@ async def inherits_role(observer: Observer, role: Name) -> bool:
         ]
         pending += [each for each in granted if each not in seen]
         seen.update(granted)
+    if timeouts and role not in seen:
+        raise timeouts[0]
     return role in seen
 
 

@@ -14,7 +14,7 @@ from freehold.base import sql
 from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.client.client import inherited_roles
-from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, ListingTimedOut, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.model.observation import PARSE_ERRORS, Row
 from freehold.snowflake.provider.config import MAX_PRIVILEGED_ROLES
@@ -99,7 +99,10 @@ class _Hierarchy:
         unreadable, pending = set[str](), (held | owned | assigned) - seen
         while pending:
             seen.add(role := min(pending))
-            rows = await self._read(sql.sql("SHOW GRANTS TO ROLE {role}", role=sql.identifier(role)))
+            try:
+                rows = await self._read(sql.sql("SHOW GRANTS TO ROLE {role}", role=sql.identifier(role)))
+            except ListingTimedOut:
+                rows = None
             if rows is None or len(rows) == SHOW_ROW_LIMIT:
                 unreadable.add(role)
             inherited = inherited_roles(rows or ())

@@ -25,11 +25,17 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
     CircuitOpen,
     CredentialsRefused,
+    ListingTimedOut,
     OutcomeUnknown,
     SnowflakeError,
     Unreachable,
 )
-from freehold.snowflake.client.executor import MAX_READ_ATTEMPTS, READ_RETRY_WINDOW_SECONDS, Executor
+from freehold.snowflake.client.executor import (
+    MAX_READ_ATTEMPTS,
+    READ_RETRY_WINDOW_SECONDS,
+    SLOW_GRANTEE_SECONDS,
+    Executor,
+)
 from freehold.snowflake.client.session import Session, SessionPool
 from freehold.snowflake.client.settings import ConnectionSettings
 from tests.harness.fakes.clock import ManualClock
@@ -266,3 +272,34 @@ async def test_login_is_not_retried(harness: ExecutorHarness, login: Callable[[]
     with pytest.raises(type(login())):
         await harness.read()
     assert harness.calls.count("session") == 1
+
+
+def timed_out() -> SnowflakeError:
+    return OutcomeUnknown("Statement reached its statement or warehouse timeout", number=630)
+
+
+async def test_timeout_of_a_show_is_named_and_neither_retried_nor_counted_for_the_breaker() -> None:
+    harness = ExecutorHarness(outcomes=[timed_out() for _ in range(FAILURE_THRESHOLD + 1)])
+    for remaining in reversed(range(FAILURE_THRESHOLD + 1)):
+        with pytest.raises(ListingTimedOut, match="SHOW ROLES reached the statement timeout"):
+            await harness.executor.read(SETTINGS, READ, None)
+        assert len(harness.outcomes) == remaining
+    assert harness.breakers.get(SETTINGS).state is BreakerState.CLOSED
+
+
+async def test_timeout_of_another_statement_counts_for_the_breaker() -> None:
+    harness = ExecutorHarness(outcomes=[timed_out() for _ in range(FAILURE_THRESHOLD)])
+    for _ in range(FAILURE_THRESHOLD):
+        with pytest.raises(OutcomeUnknown):
+            await harness.executor.send(SETTINGS, WRITE, None)
+    assert harness.breakers.get(SETTINGS).state is BreakerState.OPEN
+
+
+async def test_listing_of_a_grantee_is_not_sent_for_a_while_after_its_timeout() -> None:
+    harness, slow = ExecutorHarness(outcomes=[timed_out()]), keywords("SHOW GRANTS TO ROLE SYSADMIN")
+    for _ in range(2):
+        with pytest.raises(ListingTimedOut, match="SHOW GRANTS TO ROLE SYSADMIN"):
+            await harness.executor.read(SETTINGS, slow, None)
+    await harness.executor.read(SETTINGS, keywords("SHOW GRANTS TO ROLE READER"), None)
+    harness.clock.now += SLOW_GRANTEE_SECONDS
+    await harness.executor.read(SETTINGS, slow, None)

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
 
 import pytest
 
+from freehold.snowflake.client.errors import OutcomeUnknown
+from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer import privileged_roles
 from freehold.snowflake.observer.privileged_roles import HierarchyError, find_privileged_roles
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -77,3 +80,14 @@ async def test_incomplete_result_is_an_error(limit: str, monkeypatch: pytest.Mon
     monkeypatch.setattr(privileged_roles, limit, 2)
     with pytest.raises(HierarchyError, match=" 2 "):
         await find(account("RESOLVE ALL"))
+
+
+async def test_role_whose_listing_times_out_counts_as_privileged() -> None:
+    def time_out(text: str, rows: Sequence[Row]) -> Sequence[Row]:
+        if text == 'SHOW GRANTS TO ROLE "OWNED_WRITER"':
+            raise OutcomeUnknown("timed out", number=630)
+        return rows
+
+    rig = account()
+    rig.rewrite_rows = time_out
+    assert "OWNED_WRITER" in await find(rig)

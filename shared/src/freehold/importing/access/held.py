@@ -176,7 +176,7 @@ def _parse_inherited(privilege: str, shown_type: str, row: Row) -> Grant | None:
 def _held(grantee: Principal, grant: Grant, row: Row, inherited: bool = False, *, recognized: bool = True) -> HeldGrant:
     grantor, created_on = row.get("granted_by"), row.get("created_on")
     is_own_database = grantee.type == "DATABASE ROLE" and grant == Grant("USAGE", "DATABASE", grantee.parts[:1])
-    built_in = is_own_database or (grantor == "" and is_system_grant(grantee.type, Name(grantee.parts), row))
+    built_in = is_own_database or is_system_grant(grantee.type, Name(grantee.parts), row)
     return HeldGrant(
         grantee,
         grant,

@@ -17,6 +17,9 @@ _SYSTEM_ROLES = frozenset(
     {"ACCOUNTADMIN", "GLOBALORGADMIN", "ORGADMIN", "PUBLIC", "SECURITYADMIN", "SYSADMIN", "USERADMIN"}
 )
 
+_SEARCH_OPTIMIZATION_SUFFIX = 'IDX_MV_"'
+"""End of the view's quoted name. It is not documented; the source is SnowDDL's `abc_role_resolver.py`."""
+
 
 def normalize_type(shown: object) -> str:
     """Convert an object or grantee type from SHOW GRANTS, which uses underscores, to its SQL form."""
@@ -29,8 +32,22 @@ def is_inherited(row: Row) -> bool:
 
 
 def is_system_grant(grantee_type: str, grantee: Name, row: Row) -> bool:
-    """Return True for a grant that a system role has in every account. SHOW GRANTS lists it without a grantor."""
-    return grantee_type == "ROLE" and grantee.parts[0] in _SYSTEM_ROLES and row.get("granted_by") == ""
+    """Return True for a row of SHOW GRANTS that Snowflake makes itself, and that cannot be revoked.
+
+    These are the initial grants of the system roles, the USAGE of a database role on its database, and the grant on
+    the hidden materialized view of a table with search optimization.
+    """
+    privilege, object_type, name = row.get("privilege"), normalize_type(row.get("granted_on")), str(row.get("name"))
+    if object_type == "MATERIALIZED VIEW" and name.endswith(_SEARCH_OPTIMIZATION_SUFFIX):
+        return True
+    if row.get("granted_by") != "":
+        return False
+    if grantee_type == "DATABASE ROLE":
+        return (privilege, object_type) == ("USAGE", "DATABASE")
+    if privilege == "USAGE" and object_type in ("APPLICATION", "DATABASE") and name in printed_forms("SNOWFLAKE"):
+        # This is IMPORTED PRIVILEGES, which never has a grantor and can be revoked.
+        return False
+    return grantee_type == "ROLE" and grantee.parts[0] in _SYSTEM_ROLES
 
 
 def parse_shown_routine(shown: str) -> Name | None:

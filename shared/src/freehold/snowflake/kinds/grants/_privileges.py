@@ -221,8 +221,7 @@ def _is_built_in(binding: Binding, row: Row) -> bool:
     grant = bindings.parse_grant(binding)
     if (grant.privilege, grant.securable[0], grant.grantee_type) == ("USAGE", "DATABASE", "DATABASE ROLE"):
         return True
-    # IMPORTED PRIVILEGES on the SNOWFLAKE database never has a grantor, and can be revoked.
-    return grant.privilege != _IMPORTED and is_system_grant(grant.grantee_type, grant.grantee, row)
+    return is_system_grant(grant.grantee_type, grant.grantee, row)
 
 
 def _permission_hint(binding: Binding) -> str:

@@ -175,7 +175,19 @@ class RegistryGuard:
         return marker != state.marker(identity.hash) and await self._write(declared, state, identity, marker)
 
     async def look_up(self, declared: Declaration, identity: Identity) -> RegistryState:
-        """Read one marker and the fences."""
+        """Read one marker and the fences.
+
+        A binding has no marker. The read is for its grantee or target, or for the marker that has refused it so far.
+        The markers of its other objects come from the shared listing.
+        """
+        if not (objects := markers.bound_objects(identity)):
+            return await self._read_one(declared, identity)
+        listed = await self.listing(declared)
+        subject = next(filter(None, map(listed.foreign_marker, objects)), objects[0])
+        listed.merge(await self._read_one(declared, subject), subject.hash)
+        return listed
+
+    async def _read_one(self, declared: Declaration, identity: Identity) -> RegistryState:
         with _explained(declared):
             state = await (await self._client(declared)).read_one(identity.hash)
         if listing := self._listings.get(declared.account):
@@ -185,7 +197,7 @@ class RegistryGuard:
     async def listing(self, declared: Declaration, not_before: float | None = None) -> RegistryState:
         """Return all markers and fences. They are read once per resync, or again if older than `not_before`.
 
-        The result can show that something must wait. It never allows a write.
+        The result can show that something must wait. It never allows a write without a lookup.
         """
         config = declared.config
         revision = declared.spec, config.annotations.get(TAKEN_OVER_AT)

@@ -27,7 +27,7 @@ from pydantic import ValidationError
 from freehold.api.model import Model
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
-from freehold.base.identity import HASH_LENGTH, Identity, Name
+from freehold.base.identity import HASH_LENGTH, Binding, Identity, Name, is_entry
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec
 from freehold.snowflake.model.observation import Row
@@ -38,6 +38,9 @@ TAKEOVER_PERIOD = timedelta(hours=24)
 
 _DIGITS, _CODE_LENGTH = "0189", 8
 _FENCE_PREFIX = "fence_"
+
+_UNCHANGED_BY_BINDINGS = frozenset({"TAG", "COLUMN", "PRIMARY KEY", "UNIQUE", "FOREIGN KEY"})
+"""Names in a binding that need no check: a tag is only used, and the others are parts of the table that follows."""
 
 _LOCAL_FIELDS = frozenset(
     {
@@ -104,6 +107,15 @@ class Standing(Enum):
 def has_marker(identity: Identity) -> bool:
     """Return True for an object. A binding has no marker."""
     return isinstance(identity.name, Name)
+
+
+def bound_objects(identity: Identity) -> list[Identity]:
+    """Return the objects that a binding changes, with its grantee or target first. An object has none."""
+    if not isinstance(binding := identity.name, Binding):
+        return []
+    # An entry starts with its role and ends with its exceptions. Any other binding ends with its grantee or target.
+    names = binding.names[:2] if is_entry(binding) else binding.names[::-1]
+    return [Identity(identity.account, *each) for each in names if each[0] not in _UNCHANGED_BY_BINDINGS]
 
 
 def needs_marker(claim: ClaimSpec) -> bool:
@@ -271,7 +283,27 @@ class RegistryState:
                 "altered or dropped. Use another name, or ask your Freehold administrator to run `freehold claims "
                 "takeover` if this cluster replaces that one.",
             )
+        return next(filter(None, map(self.binding_refusal, bound_objects(identity))), None)
+
+    def foreign_marker(self, identity: Identity) -> Identity | None:
+        """Return the object or its nearest container that has a marker, if that marker forbids bindings. Else None."""
+        for each in (identity, *reversed(identity.named_objects)):
+            if each.hash in self.comments:
+                return each if self.standing(each.hash) in (Standing.FOREIGN, Standing.UNREADABLE) else None
         return None
+
+    def binding_refusal(self, identity: Identity) -> Blocked | None:
+        """Return the reason that the installation may not grant or revoke on or to an object, or attach to it."""
+        if (marked := self.foreign_marker(identity)) is None:
+            return None
+        if (marker := self.marker(marked.hash)) is None:
+            return unreadable_marker(marked)
+        return Blocked(
+            Reason.OWNED_BY_ANOTHER_INSTALLATION,
+            f"{marked.namespace_class.lower()} {marked.fqn} belongs to installation {self.owner(marker.installation)}, "
+            "so its grants and attachments are not made, adopted or removed here. Declare them in that cluster, or ask "
+            "your Freehold administrator to run `freehold claims takeover` if this cluster replaces that one.",
+        )
 
     def contents_refusal(self, container: Identity) -> Blocked | None:
         """Return the reason that a container may not be dropped with its contents or renamed, or None."""

@@ -4,8 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from tests.harness.fakes.grants.spellings import ACCOUNT_STATEMENTS, ADOPT, OBJECT_STATEMENTS, Spelling, spellings
-from tests.harness.tenants.clusters import Cluster
+from freehold.api.annotations import ABANDON
+from tests.harness.fakes.grants.spellings import (
+    ACCOUNT_STATEMENTS,
+    ADOPT,
+    OBJECT_STATEMENTS,
+    SPELLINGS,
+    Spelling,
+    spellings,
+)
+from tests.harness.tenants.clusters import IN_REGISTRY, Cluster
 
 OWNED = {
     "ROLE READER": ("AccountRole", {"name": "READER"}),
@@ -43,7 +51,7 @@ async def test_other_cluster_neither_adopts_nor_revokes_the_access_of_a_role(pro
     assert await other.settle() == []
     assert other.sync_error(key).startswith("OwnedByAnotherInstallation")
     assert production.installation.id in other.sync_error(key)
-    assert (await other.settle([other.delete(key)]), other.keys) == ([], [])
+    assert (await other.settle([other.delete(key)]), other.claims) == ([], [])
 
 
 @spellings()
@@ -59,7 +67,7 @@ async def test_rule_on_an_object_of_another_cluster_is_neither_applied_nor_adopt
     key = other.apply(spelling.kind, "x", {**spelling.spec, **ADOPT})
     assert await other.settle() == []
     assert other.sync_error(key).startswith("OwnedByAnotherInstallation")
-    assert (await other.settle([other.delete(key)]), other.keys) == ([], [])
+    assert (await other.settle([other.delete(key)]), other.claims) == ([], [])
 
 
 @spellings()
@@ -70,8 +78,17 @@ async def test_rule_is_not_revoked_after_another_cluster_has_adopted_its_grantee
     key = other.apply(spelling.kind, "x", spelling.spec)
     assert await other.settle()
     await own(production, spelling.grantee)
-    assert await other.settle([other.delete(key)]) == []
-    assert other.sync_error(key).startswith("OwnedByAnotherInstallation")
+    assert await other.reconcile(other.delete(key)) == []
+    assert production.installation.id in other.sync_error(key)
+
+
+@spellings("single", "all", "entry")
+async def test_refused_revoke_does_not_count_as_in_flight(production: Cluster, spelling: Spelling) -> None:
+    other = production.other()
+    await other.reconcile(key := other.apply(spelling.kind, "x", spelling.spec))
+    await own(production, spelling.grantee)
+    await other.reconcile(other.delete(key), key)
+    assert production.installation.id in other.sync_error(key)
 
 
 @spellings()
@@ -80,3 +97,50 @@ async def test_rule_on_own_objects_is_applied_and_revoked(production: Cluster, s
     key = production.apply(spelling.kind, "x", spelling.spec)
     assert {each.split()[0] for each in await production.settle([key])} == {"GRANT"}
     assert {each.split()[0] for each in await production.settle([production.delete(key)])} == {"REVOKE"}
+
+
+async def test_nearest_marker_decides(production: Cluster) -> None:
+    await production.reconcile(production.apply("Database", "d", {"name": "D", **ADOPT}))
+    other, spelling = production.other(), SPELLINGS["single"]
+    assert await other.settle([other.apply(spelling.kind, "x", spelling.spec)]) == []
+    await other.reconcile(other.apply("Schema", "s", {"name": "S", "databaseName": "D", **ADOPT}))
+    assert (len(await other.settle()), other.errors) == (1, {})
+
+
+async def test_exception_may_name_an_object_of_another_cluster(production: Cluster) -> None:
+    await own(production, "SELECT ON TABLE D.S.A")
+    other, entry = production.other(), {"name": "D.*", "except": ["D.S"], "privileges": ["USAGE"]}
+    other.apply("RoleAccess", "x", {"roleName": "READER", "schemas": [entry]})
+    assert (await other.settle(), other.errors) == (['GRANT USAGE ON SCHEMA "D"."P" TO ROLE "READER"'], {})
+
+
+async def test_write_reads_the_marker_of_the_grantee_although_the_listing_has_none(production: Cluster) -> None:
+    await own(production, "ROLE READER")
+    other, spelling = production.other(), SPELLINGS["single"]
+    other.rewrite_rows = lambda query, rows: () if IN_REGISTRY in query and " LIMIT " in query else rows
+    assert await other.reconcile(key := other.apply(spelling.kind, "x", spelling.spec)) == []
+    assert other.sync_error(key).startswith("OwnedByAnotherInstallation")
+
+
+async def test_refused_removal_can_be_abandoned(production: Cluster) -> None:
+    other, spelling = production.other(), SPELLINGS["single"]
+    await other.reconcile(key := other.apply(spelling.kind, "x", spelling.spec, annotations={ABANDON: "true"}))
+    await own(production, spelling.grantee)
+    assert (await other.settle([other.delete(key)]), other.claims) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec"),
+    [
+        ("GrantOwnership", {"objectType": "TABLE", "objectName": "D.S.A", "accountRole": "OTHER"}),
+        ("MaskingPolicyApplication", {"policyName": "D.P.MASK", "tableName": "D.S.A", "columnName": "N"}),
+        ("TagAssociation", {"tagName": "D.P.PII", "tagValue": "x", "objectType": "SCHEMA", "objectName": "D.S"}),
+    ],
+)
+async def test_other_bindings_check_the_marker_of_their_object(
+    production: Cluster, kind: str, spec: dict[str, str]
+) -> None:
+    await own(production, "SELECT ON TABLE D.S.A")
+    other = production.other()
+    assert await other.reconcile(key := other.apply(kind, "x", spec)) == []
+    assert other.sync_error(key).startswith("OwnedByAnotherInstallation")

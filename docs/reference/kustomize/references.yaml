@@ -891,6 +891,7 @@ nameReference:
   fieldSpecs:
   - {group: snowflake.freehold.dev, kind: AccountRoleAssignment, path: spec/toUserRef/name}
   - {group: snowflake.freehold.dev, kind: AuthenticationPolicyAttachment, path: spec/targetRef/name}
+  - {group: snowflake.freehold.dev, kind: DatabaseRoleAssignment, path: spec/toUserRef/name}
   - {group: snowflake.freehold.dev, kind: GrantOwnership, path: spec/objectRef/name}
   - {group: snowflake.freehold.dev, kind: GrantPrivilegesToAccountRole, path: spec/onAccountObject/objectRef/name}
   - {group: snowflake.freehold.dev, kind: NetworkPolicyAttachment, path: spec/targetRef/name}

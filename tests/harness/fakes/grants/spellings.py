@@ -121,6 +121,8 @@ SPELLINGS = {
     "member-role": _role("RoleAccess", "ROLE READER", roleName="ANALYST", members={"roles": ["READER"]}),
     "member-of": _role("RoleAccess", "ROLE READER", roleName="READER", memberOf=["ANALYST"]),
     "database-role-assignment": _database_role("DatabaseRoleAssignment", "ROLE READER", toRole="READER"),
+    "database-role-user-assignment": _database_role("DatabaseRoleAssignment", "USER BOB", toUser="BOB"),
+    "database-role-member-user": _database_role("RoleAccess", "USER BOB", members={"users": ["BOB"]}),
     "database-role-member": _database_role("RoleAccess", "ROLE READER", members={"roles": ["READER"]}),
 }
 
@@ -193,6 +195,12 @@ class AccessEstate(Estate):
     def time_out(self, query: str) -> None:
         """Make a query reach the statement timeout from now on."""
         self.failing_queries[query] = errors.timed_out(int(STATEMENT_TIMEOUT.total_seconds()))
+
+    def apply_in_other_namespace(self, kind: str, spec: Mapping[str, Any], name: str = "y") -> Key:
+        """Apply a resource in namespace `other`, which uses the ProviderConfig of namespace `n`."""
+        spec = {**spec, "providerRef": {"name": "default", "namespace": "n"}}
+        self.kube.put(KINDS[kind].resource.path, name, "other", metadata={"generation": 1}, spec=spec)
+        return Key(kind, "other", name)
 
     def delete(self, key: Key) -> Key:
         self.stored(key)["metadata"]["deletionTimestamp"] = self.kube.clock.isoformat()

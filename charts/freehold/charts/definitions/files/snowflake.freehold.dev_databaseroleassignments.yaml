@@ -49,7 +49,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: Grants a database role to an account role, another role in the same database, or a share.
+        description: Grants a database role to an account role, another role in the same database, a user or a share.
         required:
         - spec
         properties:
@@ -60,7 +60,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: Grants a database role to an account role, another role in the same database, or a share.
+            description: Grants a database role to an account role, another role in the same database, a user or a share.
             properties:
               providerRef:
                 description: ProviderConfig that supplies the account and credentials.
@@ -216,6 +216,30 @@ spec:
                 required:
                 - name
                 type: object
+              toUser:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                description: Name of the grantee user in Snowflake. Case-sensitive. The role applies only while the user's
+                  secondary roles are ALL. Once the object exists, an edit must resolve to the same object.
+              toUserRef:
+                description: Reference to the grantee User resource. Alternative to toUser. Once the object exists, an edit
+                  must resolve to the same object.
+                properties:
+                  name:
+                    description: Name of the resource.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    description: Namespace of the resource. Defaults to the namespace of the referring resource.
+                required:
+                - name
+                type: object
               toShare:
                 maxLength: 255
                 minLength: 1
@@ -248,11 +272,15 @@ spec:
             - rule: '(has(self.databaseRole) ? 1 : 0) + (has(self.databaseRoleRef) ? 1 : 0) == 1'
               message: exactly one of databaseRole and databaseRoleRef must be set
             - rule: '(has(self.toRole) ? 1 : 0) + (has(self.toRoleRef) ? 1 : 0) + (has(self.toDatabaseRole) ? 1 : 0) + (has(self.toDatabaseRoleRef)
-                ? 1 : 0) + (has(self.toShare) ? 1 : 0) + (has(self.toShareRef) ? 1 : 0) == 1'
-              message: exactly one of toRole, toRoleRef, toDatabaseRole, toDatabaseRoleRef, toShare and toShareRef must be
-                set
+                ? 1 : 0) + (has(self.toUser) ? 1 : 0) + (has(self.toUserRef) ? 1 : 0) + (has(self.toShare) ? 1 : 0) + (has(self.toShareRef)
+                ? 1 : 0) == 1'
+              message: exactly one of toRole, toRoleRef, toDatabaseRole, toDatabaseRoleRef, toUser, toUserRef, toShare and
+                toShareRef must be set
             - rule: '!has(self.withGrantOption) || !(has(self.toShare) || has(self.toShareRef))'
               message: withGrantOption is not supported for a share; remove the field
+              fieldPath: .withGrantOption
+            - rule: '!has(self.withGrantOption) || !(has(self.toUser) || has(self.toUserRef))'
+              message: withGrantOption is not supported for a user; remove the field
               fieldPath: .withGrantOption
           status:
             description: Most recently observed state of the object.

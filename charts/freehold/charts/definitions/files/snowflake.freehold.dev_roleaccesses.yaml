@@ -218,7 +218,8 @@ spec:
                       type: string
                     maxItems: 1000
                     type: array
-                    description: Names of the users. Case-sensitive.
+                    description: Names of the users. Case-sensitive. A database role applies only while the user's secondary
+                      roles are ALL.
                   roles:
                     items:
                       maxLength: 1024

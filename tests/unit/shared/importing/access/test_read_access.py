@@ -236,3 +236,16 @@ async def test_database_roles_that_imported_privileges_imply_are_skipped() -> No
     estate.rewrite_rows = lambda text, rows: (*rows, row) if text in listings else rows
     specs = role_access(await read(estate))
     assert (specs["TEAM"]["memberOf"], specs["READER"]["memberOf"]) == (["D.DR", "READER"], [row["name"]])
+
+
+async def test_database_role_of_a_user_is_imported_in_both_forms() -> None:
+    estate = granted_account("GRANT DATABASE ROLE D.DR TO USER JANE")
+    assert role_access(await read(estate))["D.DR"]["members"] == {"users": ["JANE"]}
+    assignments = (await read(estate, kinds=frozenset({"DatabaseRoleAssignment"}))).resources
+    assert {"databaseRole": "D.DR", "toUser": "JANE"} in [each.spec for each in assignments]
+
+
+async def test_grant_that_search_optimization_adds_is_skipped_as_built_in() -> None:
+    result = await read(granted_account("ALTER TABLE D.S.T3 ADD SEARCH OPTIMIZATION"))
+    assert role_access(result)["READER"] == READ_S
+    assert {each.reason for each in result.skipped} == {"built-in grant", "ownership is not imported as a grant"}

@@ -20,7 +20,7 @@ from freehold.snowflake.sql import bindings
 
 
 class DatabaseRoleAssignmentSpec(SnowflakeSpec):
-    """Grants a database role to an account role, another role in the same database, or a share."""
+    """Grants a database role to an account role, another role in the same database, a user or a share."""
 
     database_role: Annotated[str, Names("DATABASE ROLE", "grantOn", split_exact)] | None = qualified_name()
     """Database role to grant, as DATABASE.ROLE. Case-sensitive."""
@@ -36,6 +36,12 @@ class DatabaseRoleAssignmentSpec(SnowflakeSpec):
         "DatabaseRole", resolves_to="to_database_role", parent=True, qualified=True
     )
     """Reference to the grantee DatabaseRole resource. Alternative to toDatabaseRole."""
+    to_user: Annotated[Name, Names("USER", "grantTo")] | None = identifying()
+    """Name of the grantee user in Snowflake. Case-sensitive. The role applies only while the user's secondary roles are
+    ALL.
+    """
+    to_user_ref: Reference | None = ref("User", resolves_to="to_user", parent=True)
+    """Reference to the grantee User resource. Alternative to toUser."""
     to_share: Annotated[Name, Names("SHARE", "grantTo")] | None = identifying()
     """Name of the grantee share in Snowflake. Case-sensitive."""
     to_share_ref: Reference | None = ref("Share", resolves_to="to_share", parent=True)
@@ -58,10 +64,21 @@ def _bindings(spec: DatabaseRoleAssignmentSpec, namespace: str, kinds: Mapping[s
 def _grantee_type(spec: DatabaseRoleAssignmentSpec) -> str:
     if spec.to_share or spec.to_share_ref:
         return "SHARE"
+    if spec.to_user or spec.to_user_ref:
+        return "USER"
     return "ROLE" if spec.to_role or spec.to_role_ref else "DATABASE ROLE"
 
 
-_GRANTEE_FIELDS = ("toRole", "toRoleRef", "toDatabaseRole", "toDatabaseRoleRef", "toShare", "toShareRef")
+_GRANTEE_FIELDS = (
+    "toRole",
+    "toRoleRef",
+    "toDatabaseRole",
+    "toDatabaseRoleRef",
+    "toUser",
+    "toUserRef",
+    "toShare",
+    "toShareRef",
+)
 
 DATABASE_ROLE_ASSIGNMENT = BindingKind(
     spec=DatabaseRoleAssignmentSpec,
@@ -78,10 +95,15 @@ DATABASE_ROLE_ASSIGNMENT = BindingKind(
             "withGrantOption is not supported for a share; remove the field",
             "withGrantOption",
         ),
+        Rule(
+            "!has(self.withGrantOption) || !(has(self.toUser) || has(self.toUserRef))",
+            "withGrantOption is not supported for a user; remove the field",
+            "withGrantOption",
+        ),
     ),
     imports=ImportOptions(
         grants=GrantImport(
-            grantees={"ROLE": "toRole", "DATABASE ROLE": "toDatabaseRole", "SHARE": "toShare"},
+            grantees={"ROLE": "toRole", "DATABASE ROLE": "toDatabaseRole", "USER": "toUser", "SHARE": "toShare"},
             accepts=lambda privilege, object_type: (privilege, object_type) == ("USAGE", "DATABASE ROLE"),
             fields=lambda found: {"databaseRole": found.name},
         )

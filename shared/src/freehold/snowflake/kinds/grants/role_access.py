@@ -148,7 +148,7 @@ class Members(Model):
     """The users and roles that a role is granted to."""
 
     users: list[Annotated[Name, Names("USER", "grantTo")]] | None = _items()
-    """Names of the users. Case-sensitive."""
+    """Names of the users. Case-sensitive. A database role applies only while the user's secondary roles are ALL."""
     roles: list[Annotated[_Dotted, Names("ROLE", "grantTo", _account_role)]] | None = _items()
     """Names of the roles. Case-sensitive. DATABASE.ROLE is a database role."""
 
@@ -229,8 +229,6 @@ def _membership(field: str, text: str, role: Parts) -> Entry:
         raise InvalidName("a role cannot be granted to itself; remove the entry")
     if grantee[1:] and granted[:-1] != grantee[:-1] and _UNRESOLVED not in role:
         raise InvalidName(f"only a role in database {grantee[0]!r} can be granted to role {qualified(grantee)}")
-    if is_user and role[1:]:
-        raise InvalidName("a database role is granted to roles; list an account role of the user in members.roles")
     object_type = "USER" if is_user else ROLE_TYPES[len(parts) - 1]
     return Entry(role, object_type, parts, privileges=("USAGE" if field == "memberOf" else MEMBER,))
 

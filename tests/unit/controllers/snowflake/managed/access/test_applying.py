@@ -7,6 +7,7 @@ import pytest
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.estate import crashed_estates
 from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
+from tests.harness.permissions import ALLOW_EVERYTHING
 
 READS_DATABASE = {"roleName": "READER", "schemas": [{"name": "D.*", "level": "Read"}]}
 
@@ -163,3 +164,17 @@ async def test_exception_that_leaves_a_schema_without_future_grants_is_reported_
     assert await rig.reconcile(key) == []
     rig.run("CREATE TABLE D.S.LATER (N INT)")
     assert "SELECT D.S.LATER" in rig.grants("ROLE OTHER")
+
+
+@spellings("database-role-user-assignment", "database-role-member-user")
+@pytest.mark.parametrize("reason", ["ObjectNotAllowed", "NotAllowedByOwner"])
+async def test_database_role_for_a_user_needs_the_list_of_users_and_the_consent_of_the_owner(
+    rig: AccessEstate, spelling: Spelling, reason: str
+) -> None:
+    if reason == "ObjectNotAllowed":
+        rig.apply_provider_config(**{**ALLOW_EVERYTHING, "allowedUsers": ["JANE"]})
+    else:
+        rig.apply_provider_config(**ALLOW_EVERYTHING)
+        await rig.create("User", "bob", {"name": "BOB", **ADOPT})
+    key = rig.apply_in_other_namespace(spelling.kind, spelling.spec)
+    assert (await rig.reconcile(key), rig.not_ready_reason(key)) == ([], reason)

@@ -7,8 +7,6 @@ from typing import Any
 
 import pytest
 
-from freehold.kube.objects import Key
-from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
@@ -137,12 +135,6 @@ async def test_terminating_resource_keeps_nothing(rig: AccessEstate, spelling: S
     assert rig.grants() == set()
 
 
-def apply_in_other_namespace(rig: AccessEstate, spelling: Spelling, **fields: Any) -> Key:
-    spec = {**spelling.spec, "providerRef": {"name": "default", "namespace": "n"}, **fields}
-    rig.kube.put(KINDS[spelling.kind].resource.path, "y", "other", metadata={"generation": 1}, spec=spec)
-    return Key(spelling.kind, "other", "y")
-
-
 @spellings("single", "all", "entry", "pattern")
 @pytest.mark.parametrize("change", ["none", "paused", "not permitted", "cannot grant"])
 async def test_other_namespace_keeps_a_grant_only_while_it_could_make_it(
@@ -152,7 +144,7 @@ async def test_other_namespace_keeps_a_grant_only_while_it_could_make_it(
     key = await rig.declare(SPELLINGS["prefix"])
     rig.sql("GRANT ROLE R TO ROLE OTHER")
     rig.role = "OTHER"
-    await rig.settle([other := apply_in_other_namespace(rig, spelling, useRole="OTHER")])
+    await rig.settle([other := rig.apply_in_other_namespace(spelling.kind, {**spelling.spec, "useRole": "OTHER"})])
     assert rig.errors == {}
     rig.role = "R"
     if change == "paused":
@@ -177,7 +169,7 @@ async def test_paused_rule_keeps_a_grant_against_its_own_namespace(rig: AccessEs
 async def test_removal_does_not_wait_for_another_namespace(rig: AccessEstate, spelling: Spelling) -> None:
     rig.apply_provider_config(**ALLOW_EVERYTHING)
     key = await rig.declare(SPELLINGS["prefix"])
-    apply_in_other_namespace(rig, spelling)
+    rig.apply_in_other_namespace(spelling.kind, spelling.spec)
     await rig.remove(key)
     assert rig.grants() == set()
 

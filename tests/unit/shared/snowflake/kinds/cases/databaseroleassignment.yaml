@@ -11,6 +11,23 @@
   spec: {databaseRole: DB.READER, toShare: S}
   create: GRANT DATABASE ROLE "DB"."READER" TO SHARE "S"
   drop: REVOKE DATABASE ROLE "DB"."READER" FROM SHARE "S"
+- case: to a user
+  spec: {databaseRole: DB.READER, toUser: JANE}
+  create: GRANT DATABASE ROLE "DB"."READER" TO USER "JANE"
+  drop: REVOKE DATABASE ROLE "DB"."READER" FROM USER "JANE"
+- case: existing grant to a user needs no statement
+  spec: {databaseRole: DB.READER, toUser: JANE}
+  claim: owned
+  query: SHOW GRANTS OF DATABASE ROLE "DB"."READER"
+  rows:
+    - {role: DB.READER, granted_to: USER, grantee_name: JANE}
+  statements: []
+- case: role with the user's name does not match
+  spec: {databaseRole: DB.READER, toUser: JANE}
+  claim: owned
+  rows:
+    - {role: DB.READER, granted_to: ROLE, grantee_name: JANE}
+  statements: GRANT DATABASE ROLE "DB"."READER" TO USER "JANE"
 - case: only the grant option is revoked
   spec: {databaseRole: DB.READER, toRole: ANALYST, withGrantOption: false}
   tracked: [withGrantOption]

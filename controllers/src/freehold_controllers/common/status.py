@@ -54,8 +54,18 @@ CIRCUIT_OPEN = "CircuitOpen"
 MAX_PLAN_BYTES, _MAX_STATEMENT_BYTES = 128 * 1024, 16 * 1024
 """Size limits of `status.plan` and of each statement in it. The API server limits spec and status together."""
 
-ACCESS_NOTICES = (UNDECLARED_GRANTS, FUTURE_GRANTS_SKIPPED, MATCHES_SKIPPED, EXCEPTION_UNMATCHED)
-_NOTICES = frozenset({OVERRIDDEN, PRIVILEGES_SKIPPED, ACCESS_IGNORED, *ACCESS_NOTICES})
+NOTICES = frozenset(
+    {
+        OVERRIDDEN,
+        PRIVILEGES_SKIPPED,
+        ACCESS_IGNORED,
+        UNDECLARED_GRANTS,
+        FUTURE_GRANTS_SKIPPED,
+        MATCHES_SKIPPED,
+        EXCEPTION_UNMATCHED,
+    }
+)
+"""Condition types that inform, and do not make a resource unhealthy."""
 _ABNORMAL_TRUE = frozenset({RECONCILING, DRIFT_DETECTED, DELETE_BLOCKED, REVOKE_PENDING, STALLED, IN_USE, CIRCUIT_OPEN})
 """Condition types for which True indicates a problem."""
 
@@ -202,7 +212,7 @@ def is_stalled(blocked: Blocked) -> bool:
 
 def is_healthy(resource: Object) -> bool:
     """Return True if the resource is Ready and Synced and no condition, except for notices, reports a problem."""
-    checked = [each for each in get_conditions(resource) if each.type not in _NOTICES]
+    checked = [each for each in get_conditions(resource) if each.type not in NOTICES]
     healthy = all(each.status == ("False" if each.type in _ABNORMAL_TRUE else "True") for each in checked)
     return healthy and {READY, SYNCED} <= {each.type for each in checked}
 

@@ -70,20 +70,20 @@ class Inputs:
         claims: The `claim_version` of each claim that the resource holds.
         reservations: Names of its reservations.
         dependencies: The `dependency_version` of each object that was read, by `format_dependency`.
-        rows: Hash of what SHOW returned for each object or binding.
+        fingerprint: Hash of the state in Snowflake, which the handler of the kind computes.
     """
 
     installation: str
     claims: Iterable[str]
     reservations: Iterable[str]
     dependencies: Mapping[str, str]
-    rows: Iterable[str]
+    fingerprint: str
 
     def hash(self, resource: Object, status: Mapping[str, Any]) -> str:
         """Return the hash of the inputs and the resource. It includes the status, so any later failure voids it."""
         own = [resource.uid, user_inputs(resource), FINALIZER in resource.finalizers, {**status, STATUS_FIELD: None}]
-        lists = [sorted(each) for each in (self.claims, self.reservations, self.rows)]
-        return state_hash([own, self.installation, self.dependencies, lists])
+        lists = [sorted(each) for each in (self.claims, self.reservations)]
+        return state_hash([own, self.installation, self.dependencies, lists, self.fingerprint])
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,7 +106,7 @@ class Settled:
 
         No resync matches its hash, but its scope still compares its detail listings. Return None if it has none.
         """
-        return replace(self, inputs=replace(self.inputs, rows=["unknown"])) if self.listings else None
+        return replace(self, inputs=replace(self.inputs, fingerprint="unknown")) if self.listings else None
 
     def record(self, resource: Object, status: Mapping[str, Any]) -> ReconcileInputs | None:
         """Return the record for a new status, or None if that status reports a problem."""

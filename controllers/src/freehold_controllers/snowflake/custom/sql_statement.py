@@ -58,11 +58,11 @@ from freehold_controllers.snowflake.custom.sql_statement_decide import (
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
-from freehold_controllers.snowflake.managed.delete import remove_unless_foreign
 from freehold_controllers.snowflake.managed.drop import crd_terminating
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
+from freehold_controllers.snowflake.managed.handlers.removal import removing
 from freehold_controllers.snowflake.managed.prepare import check_provider_usable
-from freehold_controllers.snowflake.registry.takeover import check_resource
+from freehold_controllers.snowflake.registry.takeover import check_removal, check_resource
 
 MAX_OBSERVE_ROWS = 10_000
 """Maximum number of rows read from `spec.observe`."""
@@ -221,7 +221,9 @@ class SQLStatementReconciler(CustomReconciler):
         spec = ctx.parse_spec(SQLStatementSpec) if not ctx.abandoned else None
         if spec is not None and not await crd_terminating(deps, SQL_STATEMENT.resource.path):
             for claim in await deps.store.list_by_holder(ctx.holder):
-                await remove_unless_foreign(deps, ctx.resource, claim, partial(self._revert, ctx, spec, claim))
+                async with removing(deps, ctx.resource, claim, waits=[]):
+                    await check_removal(deps.registry, ctx.resource, claim.spec, read_only=deps.read_only)
+                    await self._revert(ctx, spec, claim)
         if deps.read_only:
             raise ReconcileError(Reason.READ_ONLY, "ReadOnly mode: the finalizer is not removed")
 

@@ -13,7 +13,6 @@ from freehold.admission.owners import declared_access
 from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import NOT_PERMITTED, Blocked, Reason
 from freehold.base.identity import Identity
-from freehold.base.text import with_article
 from freehold.catalog import conflicts, reservations
 from freehold.catalog.reservations import Reserved, Wanted
 from freehold.claims.acquire import (
@@ -29,10 +28,8 @@ from freehold.claims.rules import GRACE_PERIOD, find_stale_claims
 from freehold.claims.succession import Requester, Succession
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.observer.retained import object_identity
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.snowflake.managed import status
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 
 
@@ -166,39 +163,6 @@ async def _prune_claims(deps: Dependencies, identities: Sequence[Identity], held
         raise ReconcileError(Reason.IDENTITY_CHANGED, conflicts.identity_changed_message(claim, identities[0]))
     await release_unused(deps, stale.unused)
     return stale.bound
-
-
-async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:
-    """Delay an ownership transfer by `managed` until the object's own resource has recorded its ownership.
-
-    An object that changed owner any earlier would look foreign to that resource. Also warn if the two resources name
-    different owners. `identity` is that of the transfer's binding.
-
-    Raises:
-        ReconcileError: Ownership is not recorded yet. The resource is enqueued when that may have changed.
-    """
-    transferred = managed.kind.transferred_object(identity.name)
-    if transferred is None:
-        return
-    object_type, name = transferred
-    target = object_identity(identity.account, object_type, name)
-    deps.tracker.track(managed.key, Key(CLAIM.kind, "", target.hash))
-    claim = await deps.store.read(target.hash)
-    if claim is None:
-        return
-    holder = claim.spec.holder
-    holder_name = (
-        str(holder)
-        if holder.namespace == managed.object.namespace
-        else f"{with_article(holder.kind)} in another namespace"
-    )
-    declared = f"{object_type.lower()} {target.fqn} is managed by {holder_name}"
-    if claim.spec.proof is not None:
-        status.warn_owner_mismatch(deps, managed, declared, holder)
-        return
-    deps.tracker.track(managed.key, holder.resource_key)
-    message = f"{declared}, which has not created it yet"
-    raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True)
 
 
 async def read_container_claim(deps: Dependencies, managed: ManagedResource, claim: ClaimSpec) -> ClaimSpec | None:

@@ -16,7 +16,7 @@ observes the object first, and `planner/decide.py` decides:
 from __future__ import annotations
 
 import logging
-from collections.abc import Awaitable, Callable, Collection, Hashable
+from collections.abc import Collection, Hashable
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -29,7 +29,6 @@ from freehold.base.large_inputs import without_blocking
 from freehold.catalog import reservations
 from freehold.claims.model import CLAIM, ClaimSpec, CreateAttempt, CreatedFields, IneffectiveGrant
 from freehold.kube.objects import Key
-from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUMBERS, SnowflakeError
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.observation import Observation
@@ -54,9 +53,6 @@ _log = logging.getLogger(__name__)
 
 UNLISTED_ATTEMPTS = 2
 """Number of times that a GRANT is sent before SHOW must list it. After that, it is sent once per resync."""
-
-_UNSUPPORTED_RETRY_INTERVAL = timedelta(hours=6)
-"""Time after which a skipped privilege is tried again, because the account may have been upgraded."""
 
 _MAX_FIELDS_LENGTH = 2048
 """Limit for the total length of the names in `CreatedFields`, because every controller caches all claims."""
@@ -276,10 +272,10 @@ def waits_for_resync(managed: ManagedResource, claim: ClaimSpec) -> bool:
     record = ineffective_grant(claim, "unlisted")
     if record is None or context.current_priority().rank == Priority.RESYNC:
         return False
-    return record.count >= UNLISTED_ATTEMPTS and not _is_requested(managed, record)
+    return record.count >= UNLISTED_ATTEMPTS and not is_requested(managed, record)
 
 
-def _is_requested(managed: ManagedResource, record: IneffectiveGrant) -> bool:
+def is_requested(managed: ManagedResource, record: IneffectiveGrant) -> bool:
     """Return True if the reconcile-now annotation has changed since the attempt."""
     return record.request != reconcile_request(managed.object)
 
@@ -293,44 +289,6 @@ async def record_ineffective(
     attempt = handle.spec.create_attempt or CreateAttempt(attempt=1, outcome="rejected")
     await handle.update(create_attempt=attempt.model_copy(update={"ineffective": record}))
     return record
-
-
-def is_skipped(deps: Dependencies, managed: ManagedResource, claim: ClaimSpec) -> bool:
-    """Return True if the account does not support the claimed privilege, and it is not yet time to try again."""
-    record = ineffective_grant(claim, "unsupported")
-    if record is None or not managed.kind.skips_unsupported(managed.spec):
-        return False
-    return not _is_requested(managed, record) and deps.now < record.time + _UNSUPPORTED_RETRY_INTERVAL
-
-
-async def unless_unsupported(
-    deps: Dependencies, managed: ManagedResource, handle: ClaimHandle, reconcile: Callable[[], Awaitable[V]]
-) -> V | None:
-    """Run `reconcile`. Return None instead if the account does not support the binding and the spec allows that."""
-    if not managed.kind.skips_unsupported(managed.spec):
-        return await reconcile()
-    if is_skipped(deps, managed, handle.spec):
-        return None
-    attempt = handle.spec.create_attempt
-    try:
-        return await reconcile()
-    except SnowflakeError as error:
-        # Without a new attempt, the error came from a query and not from the GRANT.
-        if error.error_class is not ErrorClass.UNSUPPORTED or handle.spec.create_attempt == attempt:
-            raise
-    await record_ineffective(deps, managed, handle, "unsupported")
-    return None
-
-
-async def revoke_unlisted(client: ExternalClient, claim: ClaimSpec, state: ObservedState) -> None:
-    """Revoke a grant that Snowflake accepted and does not list. It may be in effect, and no observation can tell."""
-    if isinstance(state, Observation) or not ineffective_grant(claim, "unlisted"):
-        return
-    try:
-        await client.execute(client.kind.build_drop(client.target, {}, force=False))
-    except SnowflakeError as error:
-        if error.error_class is not ErrorClass.MISSING:
-            raise
 
 
 async def take_ownership(

@@ -1,7 +1,7 @@
 """The last checks before a DROP, and the DROP itself.
 
 Two decisions lead here, and both require proof of ownership: `Drop` from `planner/decide_deletion.py` (through
-`delete.py`) and `Recreate` from `planner/decide.py` (through `reconciler.py`).
+`handlers/removed_object.py`) and `Recreate` from `planner/decide.py` (through `handlers/held_object.py`).
 
 - `find_drop_blocker` checks for lockout, the drop cap and content. The content queries are in `observer/preflight.py`.
 - `check_recreatable` adds the checks that `delete.py` has already made for a deletion.
@@ -147,6 +147,13 @@ def is_attached_error(error: Exception) -> bool:
     return isinstance(cause, SnowflakeError) and error_codes.is_attached_error(cause.number, cause.message)
 
 
+def plan_disable(client: ExternalClient, inputs: ReconcileInput) -> Sql | Release:
+    """Return the statement that disables an object, or the decision to leave it enabled because Freehold uses it."""
+    if _lockout_blocker(client, inputs) or inputs.kind.drop.disable is None:
+        return decide_deletion.retain_by_default(inputs, "It stays enabled because a ProviderConfig logs in with it.")
+    return inputs.kind.drop.disable.statement(inputs.target)
+
+
 async def disable(
     deps: Dependencies,
     handle: ClaimHandle,
@@ -154,12 +161,9 @@ async def disable(
     inputs: ReconcileInput,
     observed: Observation,
     decision: Disable,
-) -> Release | Sql:
-    """Disable an object that is kept by default, unless Freehold logs in with it. In ReadOnly mode, return the SQL."""
-    if _lockout_blocker(client, inputs) or inputs.kind.drop.disable is None:
-        return decide_deletion.retain_by_default(inputs, "It stays enabled because a ProviderConfig logs in with it.")
-    statement = inputs.kind.drop.disable.statement(inputs.target)
-    if deps.read_only:
+) -> Release:
+    """Disable an object that is kept by default, unless Freehold logs in with it."""
+    if isinstance(statement := plan_disable(client, inputs), Release):
         return statement
     # Record it first. After a crash, the object would look as if it had been disabled before. The intent makes the next
     # holder wait, because a late statement would disable the object again after that holder has enabled it.

@@ -120,10 +120,20 @@ def explain_error(error: Exception, subject: object, resource: Object) -> Blocke
 
 
 async def run_all(operations: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
-    """Run all operations in order, then raise the failure that `merge_failures` selects, if any.
+    """Call `try_all`, then raise the failure that `merge_failures` selects, if any."""
+    results, failures = await try_all(operations)
+    if failures:
+        raise merge_failures(failures)
+    return results
+
+
+async def try_all(
+    operations: Sequence[Callable[[], Awaitable[T]]],
+) -> tuple[list[T], list[ReconcileError | SnowflakeError]]:
+    """Run all operations in order, and return their results and their failures.
 
     One failing binding must not block the others, because it may depend on one of them. A failed login or an unknown
-    outcome ends the run immediately.
+    outcome is raised immediately.
     """
     results: list[T] = []
     failures: list[ReconcileError | SnowflakeError] = []
@@ -134,9 +144,7 @@ async def run_all(operations: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
             raise
         except (ReconcileError, SnowflakeError) as error:
             failures.append(error)
-    if failures:
-        raise merge_failures(failures)
-    return results
+    return results, failures
 
 
 def merge_failures(failures: Sequence[ReconcileError | SnowflakeError]) -> ReconcileError | SnowflakeError:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Collection
+from dataclasses import dataclass, replace
 from typing import cast
 
 from pydantic import ValidationError
@@ -15,7 +15,7 @@ from freehold.admission.subject import SnowflakeSubject, Subject
 from freehold.admission.validate import permission_error, reference_error
 from freehold.api.common import Condition, ResourceRef, SecretKeyReference
 from freehold.api.reasons import OBJECT_LOST, Reason
-from freehold.base.identity import Identity
+from freehold.base.identity import Binding, Identity, Name
 from freehold.base.text import format_names
 from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
 from freehold.catalog.registry import DeclaredKind
@@ -41,6 +41,38 @@ from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, ConditionUpdate, ConditionUpdates
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, record_read
+from freehold_controllers.snowflake.managed.external import ExternalClient
+
+
+@dataclass(frozen=True, slots=True)
+class PreparedResource:
+    """A resource that is valid and permitted, and whose references and Secrets are resolved in `managed.spec`.
+
+    Attributes:
+        spec_hash, detail_queries: See `PreparedSpec`.
+        check_consent: Set if the consent of another namespace rests on an object that can be replaced. It raises
+            `ReconcileError` once that has happened.
+    """
+
+    deps: Dependencies
+    managed: ManagedResource
+    login: VerifiedLogin
+    subject: SnowflakeSubject
+    resolved: Resolved
+    spec_hash: str
+    detail_queries: frozenset[str]
+    check_consent: Callable[[], Awaitable[object]] | None
+
+    @property
+    def observe_only(self) -> bool:
+        return self.managed.spec.management_policies.observe_only
+
+    def client_for(self, name: Name | Binding) -> ExternalClient:
+        """Return a client for one of the resource's objects or bindings."""
+        target = self.managed.kind.target_for(name)
+        client = self.deps.external_client(self.managed, self.login, target, self.detail_queries)
+        # A replaced object has no grants, so its replacement during this reconcile would itself cause a GRANT.
+        return replace(client, check_consent=self.check_consent) if self.check_consent else client
 
 
 async def resolve_dependencies(

@@ -3,28 +3,22 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
+from typing import TypeVar
 
 from prometheus_client import Gauge
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.sql import Sql
 from freehold.kube.objects import Key
-from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.observer.dry_run import dry_run
 from freehold.snowflake.planner.state import (
-    Absence,
-    InSync,
     ReconcileInput,
     Release,
-    ReportDrift,
     TransferClaim,
 )
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.snowflake.managed import drop
-from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.errors import merge_failures
 
 _PLANNED_STATEMENTS = Gauge(
     "freehold_planned_statements",
@@ -34,36 +28,36 @@ _PLANNED_STATEMENTS = Gauge(
 )
 
 
-async def reconcile_read_only(
-    deps: Dependencies,
-    managed: ManagedResource,
-    client: ExternalClient,
-    inputs: ReconcileInput,
-    state: Observation | Absence,
-) -> tuple[InSync | ReportDrift, Observation]:
-    """Simulate a reconcile from a deep observation, and return its result if it would write nothing.
+T = TypeVar("T")
 
-    `inputs` has the resource's claim, or the claim it would acquire.
 
-    Raises:
-        ReconcileError: The reconcile would be blocked, or it would write. The error then carries the plan.
-    """
+class Recorder:
+    """Collects the statements that a plan would send."""
 
-    async def check_recreate(simulated: ReconcileInput) -> None:
-        if simulated.claim is not None:
-            await drop.check_recreatable(deps, managed, simulated.claim.identity.identity, client, simulated)
+    def __init__(self) -> None:
+        self._recorded: list[ReconcileError] = []
 
-    plan = await dry_run(
-        client,
-        inputs,
-        state,
-        login=client.login,
-        check_recreate=check_recreate,
-        force=managed.force_destroy,
-    )
-    if isinstance(plan.decision, InSync | ReportDrift) and isinstance(state, Observation) and plan.new_proof is None:
-        return plan.decision, state
-    raise ReconcileError.of(plan.blocker or read_only_result(plan.statements))
+    def record(self, statements: Sequence[Sql], side_effects: str = "") -> None:
+        """Record the change of one object. Without statements, only its proof of ownership would be written.
+
+        `side_effects` is as in `read_only_result`.
+        """
+        self._recorded.append(ReconcileError.of(read_only_result(statements, side_effects)))
+
+    def raise_if_recorded(self) -> None:
+        """Raise a `ReconcileError` that carries the recorded statements, if there are any changes, and forget them."""
+        recorded, self._recorded = self._recorded, []
+        if recorded:
+            raise merge_failures(recorded)
+
+    async def run(self, preview: Callable[[Recorder], Awaitable[T]]) -> T:
+        """Return the result of a preview that records nothing. Otherwise raise `ReconcileError` with its statements."""
+        try:
+            result = await preview(self)
+        except ReconcileError as error:
+            raise merge_failures([*self._recorded, error]) from error
+        self.raise_if_recorded()
+        return result
 
 
 def read_only_result(statements: Sequence[Sql], side_effects: str = "") -> Blocked:

@@ -558,12 +558,6 @@ async def check_decision(deps: Dependencies, managed: ManagedResource, claim: Cl
         check_claims_moved(deps, managed, claim.identity.identity)
 
 
-async def check_deletion(deps: Dependencies, managed: ManagedResource, claim: ClaimSpec, *, dropped: bool) -> None:
-    """Call `check_not_renaming` before a deletion gives up an object, unless it has just `dropped` it."""
-    if not dropped:
-        await check_not_renaming(deps, managed, claim)
-
-
 def _track(deps: Dependencies, managed: ManagedResource, objects: Iterable[Identity]) -> None:
     for each in objects:
         deps.tracker.track(managed.key, Key(CLAIM.kind, "", each.hash))

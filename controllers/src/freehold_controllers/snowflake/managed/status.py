@@ -16,7 +16,6 @@ from prometheus_client import Counter
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import qualified
-from freehold.base.identity import Binding, Name
 from freehold.base.large_inputs import without_blocking
 from freehold.base.text import format_names
 from freehold.claims.model import Holder, OwnershipProof
@@ -32,16 +31,13 @@ from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import diff, reused_values
 from freehold.snowflake.planner.overlap import has_ended, started_period
 from freehold.snowflake.planner.state import InSync, ReconcileInput, ReportDrift, Update
-from freehold.snowflake.sql import bindings
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.common import status
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.status import (
     ACCESS_IGNORED,
-    ACCESS_NOTICES,
     DRIFT_DETECTED,
-    OVERRIDDEN,
-    PRIVILEGES_SKIPPED,
+    NOTICES,
     REFERENCES_RESOLVED,
     REVOKE_PENDING,
     ConditionUpdate,
@@ -68,13 +64,13 @@ _DRIFT_CORRECTIONS = Counter(
 class ObjectResult:
     """Final decision and last observation of one object or binding after a reconcile.
 
-    `scope_hash` is the `ScopeState.hash` of a grant on all objects, unless the decision also depends on other reads.
+    `fingerprint` is the hash by which a resync finds it unchanged, or None if that takes a reconcile.
     """
 
     target: Target
     decision: InSync | ReportDrift
     observed: Observation
-    scope_hash: str | None = None
+    fingerprint: str | None = None
 
 
 class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
@@ -84,7 +80,6 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         name: Display name of the object. Empty until it is resolved.
         references: Update of the ReferencesResolved condition.
         drift: External changes by object or binding.
-        skipped: Grants that the account does not support.
         applied: Hash of each field that the spec sets.
         applied_hash: Hash of `applied`. Empty until the references are resolved.
         updated: True once an update was sent.
@@ -101,17 +96,13 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         self.name = ""
         self.references: ConditionUpdates = {REFERENCES_RESOLVED: None}
         self.drift: dict[Target, tuple[FieldDiff, ...]] = {}
-        self.skipped: list[Name | Binding] = []
-        self._skipped: ConditionUpdates = {PRIVILEGES_SKIPPED: None}
         self.applied: Mapping[str, str] = {}
         self.applied_hash = ""
         self.updated = False
         self.settled: Settled | None = None
         self.resync = ResyncState()
-        self._overridden: ConditionUpdates = {OVERRIDDEN: None}
-        self._access_ignored: ConditionUpdates = {ACCESS_IGNORED: None}
         self._revoke_pending: ConditionUpdates = {}
-        self._notices: dict[str, ConditionUpdate | None] = dict.fromkeys(ACCESS_NOTICES)
+        self._notices: dict[str, ConditionUpdate | None] = dict.fromkeys(NOTICES)
         self._deferred = False
 
     def __str__(self) -> str:
@@ -254,7 +245,6 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             tracked = self._with_spare(self.applied) if self.stored.previous_key_expires_at else self.applied
             fields |= {"last_applied_spec_hash": self.applied_hash, "tracked_parameters": tracked}
         drift = self._format_drift() + (f". It is not corrected{cause}." if cause else "")
-        self._report_skipped()
         await self.report_ready(message, drift, **fields)
 
     def _observed_fields(self, spec: SnowflakeSpec, observations: Sequence[Observation]) -> dict[str, object]:
@@ -269,27 +259,6 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             fields["unobservable_fields"] = sorted(unobservable) or None
         return fields
 
-    def _report_skipped(self) -> None:
-        names = sorted({bindings.parse_grant(each).privilege for each in self.skipped if isinstance(each, Binding)})
-        message = f"the account does not support these privileges, so they are not granted: {', '.join(names)}"
-        self._skipped = self.warning_condition(
-            PRIVILEGES_SKIPPED, Reason.PRIVILEGE_NOT_SUPPORTED, message if names else ""
-        )
-
-    def report_overriding_schemas(self, schemas: Sequence[str]) -> None:
-        """Set the Overridden condition from the quoted names of the schemas where a future grant has no effect.
-
-        If this is not called, the condition keeps its value.
-        """
-        self._overridden = {}
-        if not schemas:
-            return
-        message = (
-            f"the grant has no effect in {format_names(schemas)}, because schema-level future grants on the same "
-            "object type override database-level ones. Add the grant at the schema level too."
-        )
-        self._overridden = self.warning_condition(OVERRIDDEN, Reason.FUTURE_GRANT_OVERRIDDEN, message)
-
     def report_ignored_access(self, proof: OwnershipProof | None) -> None:
         """Set the AccessIgnored condition. If this is not called, the condition keeps its value."""
         message = ""
@@ -298,10 +267,10 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
                 f"spec.access has no effect, because role {qualified([proof.role])} of ProviderConfig {proof.provider} "
                 f"adopted {self} without owning it. Transfer the ownership to that role, or grant the owner role to it."
             )
-        self._access_ignored = self.warning_condition(ACCESS_IGNORED, Reason.OWNERSHIP_NOT_VERIFIED, message)
+        self.report_notice(ACCESS_IGNORED, Reason.OWNERSHIP_NOT_VERIFIED, message)
 
     def report_notice(self, type_: str, reason: Reason, message: str) -> None:
-        """Set one of `ACCESS_NOTICES`, or remove it if the message is empty. Otherwise it keeps its value."""
+        """Set one of `NOTICES`, or remove it if the message is empty. Otherwise it keeps its value."""
         self._notices.pop(type_, None)
         self._notices |= self.warning_condition(type_, reason, message)
 
@@ -326,8 +295,9 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
 
     async def write_conditions(self, updates: ConditionUpdates, **fields: object) -> None:
         """Also write ReferencesResolved, RevokePending and the notices, such as Overridden."""
-        notices = {**self._overridden, **self._skipped, **self._access_ignored, **self._revoke_pending}
-        await super().write_conditions({**self.references, **notices, **self._notices, **updates}, **fields)
+        await super().write_conditions(
+            {**self.references, **self._revoke_pending, **self._notices, **updates}, **fields
+        )
 
     def _format_drift(self) -> str:
         several = len(self.drift) > 1

@@ -1,4 +1,6 @@
-"""Pure decision logic for resources that are not being deleted. `managed/reconciler.py` carries out the decisions.
+"""Pure decision logic for resources that are not being deleted.
+
+`managed/handlers/held_object.py` carries out the decisions.
 
 After a crash during CREATE, the claim has the pending attempt that `managed/create.py` recorded. `decide` then returns
 `Observe`. It returns `Create` again if the object is missing. Otherwise `_decide_ownership` tests whether the attempt

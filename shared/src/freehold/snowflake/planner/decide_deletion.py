@@ -2,8 +2,8 @@
 
 `decide_deletion` decides whether a DROP is allowed. It returns `Drop` only if the claim proves that the observed object
 is ours, no transfer is requested and neither `retention_reason` nor the kind's default keeps the object.
-`managed/delete.py` calls it. `managed/drop.py` then checks for lockout, the drop limit and content with the functions
-here, and sends the DROP.
+`managed/delete.py` calls it before the observation, and the handler after it. `managed/drop.py` then checks for
+lockout, the drop limit and content with the functions here, and sends the DROP.
 
 For the DROP that recreates an object, see `Recreate` in `decide.py`.
 """

@@ -79,8 +79,8 @@ class ScopeReconciler:
             or rules.excess_grant_options(each.scope, state, each.handle.spec, self.managed.spec)
             for each in self.held
         )
-        scope_hash = None if depends_on_others else state.hash([each.scope for each in self.held])
-        return ObjectResult(first.client.target, InSync(), Observation(row), scope_hash)
+        fingerprint = None if depends_on_others else state.hash([each.scope for each in self.held])
+        return ObjectResult(first.client.target, InSync(), Observation(row), fingerprint)
 
     async def _observe(self) -> ScopeState:
         return await changes.observe(self._work, self.held[0].client, self.held[0].scope)

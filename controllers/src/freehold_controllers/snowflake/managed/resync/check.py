@@ -1,13 +1,14 @@
-"""One comparison of the settled resources of a scope with their recorded inputs. It only reads."""
+"""The inputs of a settled resource, and their comparison for all resources of a scope. It only reads."""
 
 from __future__ import annotations
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
 from functools import partial
+from typing import Any
 
 from freehold.api.resource import SNOWFLAKE_GROUP
 from freehold.base.clock import monotonic
@@ -17,17 +18,10 @@ from freehold.claims.model import CLAIM
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
-from freehold.snowflake.kinds.grants.access_entries import Entry
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import ReconcileInputs
-from freehold.snowflake.observer import scope_grants
-from freehold.snowflake.observer.observer import Observer
-from freehold.snowflake.observer.role_access import AccessReader, Extent
 from freehold.snowflake.planner import hashes
-from freehold.snowflake.planner.role_access import AccessState
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -35,8 +29,21 @@ from freehold_controllers.snowflake import resync_inputs
 from freehold_controllers.snowflake.managed import rename
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
-from freehold_controllers.snowflake.managed.grants import access
-from freehold_controllers.snowflake.resync_inputs import Inputs
+from freehold_controllers.snowflake.managed.handlers.interface import (
+    Handler,
+    Held,
+    PlanResult,
+    ReconcileContext,
+    ScopeReads,
+)
+from freehold_controllers.snowflake.resync_inputs import (
+    Inputs,
+    Settled,
+    claim_version,
+    dependency_version,
+    format_dependency,
+    parse_dependency,
+)
 
 _ITEMS_PER_YIELD = 50
 """Resources compared between two yields to the event loop."""
@@ -67,6 +74,36 @@ def installation_hash(deps: Dependencies, login: VerifiedLogin) -> str:
     return hashes.state_hash([resync_inputs.release(), settings, registries, login.account.key, login.role, login.user])
 
 
+async def settled_inputs(ctx: ReconcileContext, held: Held, result: PlanResult) -> Settled | None:
+    """Return what a resync must compare to skip a resource, or None if it must be reconciled every time."""
+    deps, managed, login = ctx.deps, held.resource.managed, held.resource.login
+    claims = [each.claim for each in held.handles]
+    if result.fingerprint is None or ctx.timers or not claims or not all(each.spec.settled for each in claims):
+        return None
+    identities = [each.spec.identity.identity for each in claims]
+    declared = deps.registry.find(login.account.key)
+    registry = await deps.registry.listing(declared) if declared else None
+    if registry and any(map(registry.refusal, identities)):
+        return None
+    own = {managed.key, *(Key(CLAIM.kind, "", each.name) for each in claims)}
+    current = Inputs(
+        installation_hash(deps, login.acting_as(managed.spec.use_role)),
+        [claim_version(each.name, each.uid, each.resource_version, registry) for each in claims],
+        held.wanted.declared.keys() if held.wanted else (),
+        {format_dependency(key): dependency_version(key, each) for key, each in ctx.reads.items() if key not in own},
+        result.fingerprint,
+    )
+    namespaces = {managed.key.namespace, managed.provider[0], *_named_namespaces(managed.object.spec)}
+    settled = Settled(current, result.listings, namespaces, identities[0].parts[:-1])
+    # Only a reconcile observes the objects on which the consent of another namespace rests.
+    return settled.never_skipped() if held.resource.check_consent else settled
+
+
+def _named_namespaces(spec: Mapping[str, object]) -> Iterable[str]:
+    """Yield the namespaces in the top-level references of a spec."""
+    return (each["namespace"] for each in spec.values() if isinstance(each, dict) and "namespace" in each)
+
+
 def held_identities(deps: Dependencies, key: Key) -> list[Identity]:
     """Return the identities of the objects and bindings that a resource owns, according to the cache."""
     return list(deps.claim_index.owned_by(_holder_key(key)))
@@ -88,9 +125,9 @@ class ScopeCheck:
     deps: Dependencies
     scope: ResyncScope
     login: VerifiedLogin
+    handler: type[Handler[Any]]
     found: set[Key] = field(default_factory=set)
     unusable: dict[str, str] = field(default_factory=dict)
-    _started: float = field(default_factory=monotonic)
     _shared: dict[str, tuple[Key, str | None, str]] = field(default_factory=dict)
 
     @property
@@ -102,13 +139,14 @@ class ScopeCheck:
 
         The dependencies of the keys that are still in `members` are tracked, as a reconcile would track them.
         """
-        deps, account = self.deps, self.login.account.key
+        deps = self.deps
         if not deps.reflectors[CLAIM.kind].complete or not deps.reflectors[self.scope.kind].complete:
             return set()
         identities = {key: held_identities(deps, key) for key in records}
-        rows = await self._read_rows(identities)
-        self.found.update(rows)
-        declared = deps.registry.find(account)
+        reads = ScopeReads(deps, KINDS[self.scope.kind], self.login, self._tag, monotonic())
+        fingerprints = await self.handler.fingerprint(reads, identities)
+        self.found.update(fingerprints)
+        declared = deps.registry.find(self.login.account.key)
         registry = await deps.registry.listing(declared) if declared else None
         installation, unchanged = installation_hash(deps, self.login), set()
         configs = [Key(PROVIDER_CONFIG.kind, *self.scope.provider), *([declared.config.key] if declared else ())]
@@ -118,14 +156,16 @@ class ScopeCheck:
                 await asyncio.sleep(0)
             versions = await self._read_secrets(key, record) if key in members else None
             resource = deps.reflectors[key.kind].store.get((key.namespace, key.name))
-            if versions is None or resource is None or key not in members or not (listed := rows.get(key)):
+            if versions is None or resource is None or key not in members or not fingerprints.get(key):
                 continue
             for each in configs:
                 deps.tracker.track(key, each)
             if not self._add_versions(key, record, versions) or rename.may_be_affected(deps, resource, identities[key]):
                 continue
             reservations = deps.claim_index.reservations.get(_holder_key(key), ())
-            current = Inputs(installation, self._claim_versions(key, registry), reservations, versions, listed)
+            current = Inputs(
+                installation, self._claim_versions(key, registry), reservations, versions, fingerprints[key]
+            )
             if current.hash(resource, resource.status) == record.hash:
                 unchanged.add(key)
         return unchanged
@@ -161,76 +201,17 @@ class ScopeCheck:
         await run_concurrently([partial(read, name) for name in sorted(needed)])
         return hashed
 
-    async def _read_rows(self, identities: Mapping[Key, Sequence[Identity]]) -> dict[Key, list[str]]:
-        """Return the hashes of each resource's rows. A resource is omitted unless all were found."""
-        kind, hashed = KINDS[self.scope.kind], dict[Key, list[str]]()
-        targets = {key: [kind.target_for(each.name) for each in held] for key, held in identities.items()}
-        on_all = [key for key, own in targets.items() if any(bulk_grants.parse_scope(each.binding) for each in own)]
-
-        async def read_scope(key: Key, own: Sequence[Target]) -> None:
-            if state := await self._hash_scope_grant(own):
-                hashed[key] = [state]
-
-        await run_concurrently([partial(read_scope, key, targets.pop(key)) for key in on_all])
-
-        async def read_access(key: Key, entries: Sequence[Entry]) -> None:
-            if state := await self._hash_access(key, entries):
-                hashed[key] = [state]
-
-        roles = {key: entries for key in targets if (entries := access.entries_in(e.name for e in identities[key]))}
-        targets = {key: own for key, own in targets.items() if key not in roles}
-        await run_concurrently([partial(read_access, *each) for each in roles.items()])
-        singles, found = [each for own in targets.values() for each in own], dict[Target, str]()
-
-        def add(target: Target, row: Row) -> None:
-            found[target] = hashes.row_hash(kind, row)
-
-        await self.deps.snowflake.observe_all(self.login.settings, kind, singles, self._tag, add)
-        complete = {key: own for key, own in targets.items() if all(each in found for each in own)}
-        return hashed | {key: [found[each] for each in own] for key, own in complete.items()}
-
-    async def _hash_scope_grant(self, targets: Sequence[Target]) -> str | None:
-        scopes = [scope for each in targets if (scope := bulk_grants.parse_scope(each.binding))]
-        login, kind = self.login, KINDS[self.scope.kind]
-        observer = Observer(self.deps.snowflake, login.settings, login.role, kind, targets[0], self._tag)
-        try:
-            objects = await scope_grants.list_objects(observer, scopes[0], self._started)
-            state = await scope_grants.list_grants(observer, scopes[0], objects, self._started)
-        except SnowflakeError as error:
-            if not error.outcome_known:
-                raise
-            return None
-        return state.hash(scopes) if state else None
-
-    async def _hash_access(self, key: Key, entries: Sequence[Entry]) -> str | None:
-        deps, login, kind = self.deps, self.login, KINDS[self.scope.kind]
-        if (resource := deps.reflectors[key.kind].store.get((key.namespace, key.name))) is None:
-            return None
-        target = kind.target_for(entries[0].binding)
-        observer = Observer(deps.snowflake, login.settings, login.role, kind, target, self._tag)
-        # Reads by object are left to the reconcile.
-        reader = AccessReader(observer, deps.listings, self._started, proceed=lambda: False)
-        try:
-            state = await reader.observe(entries, Extent.of(resource.spec))
-        except SnowflakeError as error:
-            if not error.outcome_known:
-                raise
-            return None
-        if isinstance(state, AccessState) and state.complete:
-            return access.state_hash(deps, key, login.account.key, entries, state)
-        return None
-
     async def _read_secrets(self, key: Key, record: ReconcileInputs) -> dict[str, str] | None:
         """Return the versions of the Secrets that a resource uses, or None if one cannot be read."""
         versions = {}
         for text in record.dependencies:
             if text.startswith(f"{SECRETS.kind}/"):
-                secret = resync_inputs.parse_dependency(text)
+                secret = parse_dependency(text)
                 try:
                     found = await self.deps.secrets.read(key, key.namespace, secret.name)
                 except ConfigurationError:
                     return None
-                versions[text] = resync_inputs.dependency_version(secret, found.partial)
+                versions[text] = dependency_version(secret, found.partial)
         return versions
 
     def _add_versions(self, key: Key, record: ReconcileInputs, versions: dict[str, str]) -> bool:
@@ -239,7 +220,7 @@ class ScopeCheck:
             if text in versions:
                 continue
             if text not in self._shared:
-                self._shared[text] = self._read_dependency(resync_inputs.parse_dependency(text))
+                self._shared[text] = self._read_dependency(parse_dependency(text))
             dependency, version, namespace = self._shared[text]
             if version is None:
                 return False
@@ -260,7 +241,7 @@ class ScopeCheck:
         )
         return (
             key,
-            resync_inputs.dependency_version(key, found),
+            dependency_version(key, found),
             found.spec["holder"]["namespace"] if found and is_claim else "",
         )
 
@@ -271,5 +252,5 @@ class ScopeCheck:
         for name in deps.claim_index.holders.get(holder, ()):
             deps.tracker.track(key, Key(CLAIM.kind, "", name))
             claim = deps.reflectors[CLAIM.kind].store.get(("", name)) or Object({})
-            versions.append(resync_inputs.claim_version(name, claim.uid, claim.resource_version, registry))
+            versions.append(claim_version(name, claim.uid, claim.resource_version, registry))
         return versions

@@ -12,6 +12,7 @@ import random
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from datetime import timedelta
+from typing import Any
 from weakref import WeakValueDictionary
 
 from prometheus_client import Counter, Gauge
@@ -25,6 +26,7 @@ from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import ReconcileInputs
 from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.common.errors import ReconcileError
@@ -33,6 +35,7 @@ from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.runtime.watches import ReconcileRequest, initial_priority, pending_priority
 from freehold_controllers.runtime.worker import RECONCILE_TIMEOUT
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
+from freehold_controllers.snowflake.managed.handlers.interface import Handler
 from freehold_controllers.snowflake.managed.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.resync.check import ResyncScope, ScopeCheck, held_identities
 from freehold_controllers.snowflake.resync_inputs import STATUS_FIELD, ResyncState
@@ -67,7 +70,10 @@ def _tenant(keys: Iterable[Key]) -> str:
 class ResyncScheduler:
     """Keeps the settled resources by scope. Their records are in the cached status, or here if that is outdated."""
 
-    def __init__(self, deps: Dependencies, history: ReconcileHistory) -> None:
+    def __init__(
+        self, deps: Dependencies, history: ReconcileHistory, handler_for: Callable[[Kind], type[Handler[Any]]]
+    ) -> None:
+        self._handler_for = handler_for
         self._deps = deps
         self._history = history
         self._members: dict[ResyncScope, set[Key]] = {}
@@ -235,7 +241,7 @@ class ResyncScheduler:
                 records[key] = record
             if count % _RESOURCES_PER_YIELD == 0:
                 await asyncio.sleep(0)
-        check = ScopeCheck(deps, scope, login.acting_as(scope.role))
+        check = ScopeCheck(deps, scope, login.acting_as(scope.role), self._handler_for(KINDS[scope.kind]))
         unchanged = await check.find_unchanged(records, members)
         detailed = {
             key: each for key, each in records.items() if each.listings and deps.column_listings and key in check.found

@@ -24,8 +24,8 @@ from freehold.snowflake.sql import bindings
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.worker import RetryableError
-from freehold_controllers.snowflake.managed.claims import check_ownership_recorded
 from freehold_controllers.snowflake.managed.context import ManagedResource
+from freehold_controllers.snowflake.managed.handlers.transfers import check_ownership_recorded
 from tests.harness.fakes.clock import START_TIME
 from tests.harness.fakes.reconciler import (
     IN_FLIGHT_SECONDS,

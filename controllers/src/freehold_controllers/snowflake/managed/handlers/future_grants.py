@@ -1,0 +1,44 @@
+"""The notice on a future grant of a privilege or of ownership that has no effect in some schemas."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from freehold.api.reasons import Reason
+from freehold.base.text import format_names
+from freehold.snowflake.observer.grants import overriding_schemas
+from freehold_controllers.common.status import OVERRIDDEN
+from freehold_controllers.snowflake.managed.context import reconcile_request
+from freehold_controllers.snowflake.managed.handlers.interface import PlanResult, ReconcileContext
+from freehold_controllers.snowflake.managed.handlers.objects import ObjectPlan
+from freehold_controllers.snowflake.managed.prepare import PreparedResource
+from freehold_controllers.snowflake.managed.read_only import Recorder
+
+_MAX_AGE_SECONDS = 60.0
+"""Time for which the future grants of a database share the listings of its schemas. They only set a notice."""
+
+
+async def report_overriding_schemas(ctx: ReconcileContext, resource: PreparedResource) -> None:
+    """Set the Overridden condition after a deep observation. Otherwise it keeps its value."""
+    if not ctx.observed_deep or resource.observe_only:
+        return
+    requested = reconcile_request(resource.managed.object) != ctx.writer.stored.last_handled_reconcile_now
+    # All bindings of a resource have the same target, so checking the first is enough.
+    client, message = resource.client_for(resource.resolved.names[0]), ""
+    if schemas := await overriding_schemas(client, ctx.not_before, 0 if requested else _MAX_AGE_SECONDS):
+        message = (
+            f"the grant has no effect in {format_names(schemas)}, because schema-level future grants on the same "
+            "object type override database-level ones. Add the grant at the schema level too."
+        )
+    ctx.writer.report_notice(OVERRIDDEN, Reason.FUTURE_GRANT_OVERRIDDEN, message)
+
+
+@dataclass(frozen=True, slots=True)
+class FutureGrantPlan(ObjectPlan):
+    """A plan whose bindings may be future grants. Its preview sets the same notice as its handler."""
+
+    async def preview(self, recorder: Recorder) -> PlanResult:
+        result = await ObjectPlan.preview(self, recorder)
+        if self.held:
+            await report_overriding_schemas(self.ctx, self.held.resource)
+        return result

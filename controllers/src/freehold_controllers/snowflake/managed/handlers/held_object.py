@@ -1,0 +1,383 @@
+"""Reconcile of one object or attachment: decide, act and observe until it matches the spec.
+
+Each decision depends on the result of the previous statement. After a crash, the claim leads the next reconcile to the
+same decision or the following one. The decisions are made in `planner/decide.py`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from functools import partial
+
+from freehold.api.annotations import CONFIRM_CHANGE
+from freehold.api.reasons import Blocked, Reason
+from freehold.base.identity import Binding, Identity, Name
+from freehold.base.large_inputs import without_blocking
+from freehold.catalog.named_objects import tracked_after_renames
+from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.kube.conditions import is_current
+from freehold.kube.objects import Key
+from freehold.snowflake.model.observation import Depth, Observation
+from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.observer import retained
+from freehold.snowflake.observer.dry_run import dry_run
+from freehold.snowflake.observer.observer import is_owner
+from freehold.snowflake.planner import diff, hashes, statements
+from freehold.snowflake.planner.decide import (
+    Decision,
+    after_binding,
+    decide,
+    find_drift,
+    is_applied_but_unhealthy,
+    is_promotion_used,
+    promotion_field,
+)
+from freehold.snowflake.planner.decide_deletion import check_option_revoked
+from freehold.snowflake.planner.diff import is_row_edit, with_spec_changes
+from freehold.snowflake.planner.overlap import overlap_state
+from freehold.snowflake.planner.simulate import simulate
+from freehold.snowflake.planner.state import (
+    MAX_UPDATE_ATTEMPTS,
+    Absence,
+    ClearIntent,
+    Create,
+    InSync,
+    Observe,
+    ObservedState,
+    ReconcileInput,
+    RecordOwnership,
+    Recreate,
+    ReportDrift,
+    Update,
+    proof_after_redefinition,
+)
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.snowflake.managed import drop, rename
+from freehold_controllers.snowflake.managed.claims import read_container_claim
+from freehold_controllers.snowflake.managed.context import ManagedResource
+from freehold_controllers.snowflake.managed.create import (
+    create,
+    is_first_grant,
+    take_ownership,
+    with_ownership_details,
+    with_taken_name,
+)
+from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.handlers.interface import Held, ReconcileContext
+from freehold_controllers.snowflake.managed.prepare import PreparedResource
+from freehold_controllers.snowflake.managed.read_only import Recorder
+from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
+from freehold_controllers.snowflake.managed.update import graph_lock, resuming, update
+
+_MAX_DECISIONS = 10
+"""Maximum number of decisions in one reconcile. An object that keeps changing is retried later."""
+
+
+class HeldObject:
+    """The part of a plan that creates, adopts or updates the object of one claim."""
+
+    def __init__(self, ctx: ReconcileContext, held: Held, handle: ClaimHandle) -> None:
+        self.ctx = ctx
+        self.held = held
+        self.handle = handle
+        self.managed = held.resource.managed
+        self.client = held.resource.client_for(handle.spec.identity.identity.name)
+        self._row_shows_state = True
+
+    async def apply(self) -> ObjectResult | None:
+        """Bring the object in line with the spec. Raise `ReconcileError` if that is blocked."""
+        deps, managed, client, handle = self.ctx.deps, self.managed, self.client, self.handle
+        inputs, tracked = await self.read_inputs()
+        if tracked != self.ctx.writer.tracked:
+            await self.ctx.writer.write_fields(tracked_parameters=tracked)
+        if handle.spec.released:
+            await self._bind(inputs)
+        identity = handle.spec.identity.identity
+        async with (
+            graph_lock(deps, managed.kind, identity),
+            resuming(client, handle, managed.spec),
+            rename.explaining_column(deps, managed, client, identity),
+        ):
+            return await self.converge(inputs)
+
+    async def preview(self, recorder: Recorder) -> ObjectResult | None:
+        """Record the statements of `apply`. Return None unless the object is in sync."""
+        ctx, managed, client = self.ctx, self.managed, self.client
+        inputs, _ = await self.read_inputs()
+        ctx.observed_deep, state = True, await client.observe_or_absence("deep", self.handle.spec.ownership)
+        inputs = await self.with_other_claims(inputs, state)
+        ctx.writer.drift[client.target] = await _find_drift(inputs, state)
+        check = partial(drop.check_recreatable, ctx.deps, managed, self.handle.spec.identity.identity, client)
+        plan = await dry_run(
+            client, inputs, state, login=client.login, check_recreate=check, force=managed.force_destroy
+        )
+        raise_if_blocked(plan.blocker)
+        if isinstance(plan.decision, InSync | ReportDrift) and isinstance(state, Observation) and not plan.new_proof:
+            return ObjectResult(client.target, plan.decision, state)
+        recorder.record(plan.statements)
+        return None
+
+    async def read_inputs(self) -> tuple[ReconcileInput, Mapping[str, str] | None]:
+        """Return the input of the first decision, and the tracked fields on which it is based."""
+        ctx, deps, managed, claim = self.ctx, self.ctx.deps, self.managed, self.handle.spec
+        health = managed.kind.health
+        if health and (sources := list(health.sources(self.client.target, managed.spec))):
+            _watch_sources(ctx, claim.identity.identity, sources)
+            # Only the probe shows whether the object is broken.
+            self._row_shows_state = False
+        if protected := retained.protected_object(managed.kind, claim):
+            deps.tracker.track(managed.key, Key(CLAIM.kind, "", protected.hash))
+        inputs = replace(
+            _build_input(ctx, managed, self.client, claim),
+            force_new_hash=managed.force_new,
+            confirmed_hash=managed.object.annotations.get(CONFIRM_CHANGE),
+            spec_hash=self.held.resource.spec_hash,
+            on_own_object=await retained.is_on_own_object(deps.store, managed.kind, claim),
+            container=await read_container_claim(deps, managed, claim),
+            # A statement sent just before a crash may still reach Snowflake.
+            in_flight=deps.in_flight.find(self.handle.uid, claim, managed.kind),
+        )
+        tracked = self.held.reserved.without_ceded(claim.with_applied(ctx.writer.tracked))
+        tracked = await tracked_after_renames(deps.store, managed.kind, managed.spec, claim, tracked)
+        if tracked != ctx.writer.tracked:
+            inputs = with_spec_changes(inputs, tracked, ctx.writer.applied)
+        return inputs, tracked
+
+    async def with_other_claims(self, inputs: ReconcileInput, _state: ObservedState | None) -> ReconcileInput:
+        """Add the effect of other claims to the input of a decision. They have none on an object."""
+        return inputs
+
+    async def _bind(self, inputs: ReconcileInput) -> None:
+        """Bind to a Released claim. Its proof is discarded unless the object is still the one that was kept."""
+        managed, client, claim = self.managed, self.client, self.handle.spec
+        bound = after_binding(inputs, await client.observe_ignoring_parent(claim.ownership)).claim or claim
+        if not bound.ownership:
+            await rename.check_not_renaming(self.ctx.deps, managed, claim)
+        await self.handle.replace(bound)
+        if bound.ownership:
+            message = f"{client.target} was kept earlier and is managed again"
+            self.ctx.writer.record_event(Reason.CLAIM_TRANSFERRED, message)
+        elif claim.ownership and managed.kind.previous_name(managed.spec):
+            # The discarded proof has kept `rename` from looking for an object with the previous name.
+            message = f"{client.target} is no longer the object that was kept, so spec.previousName applies"
+            raise ReconcileError(Reason.RENAMING, message, suppress_event=True)
+
+    async def converge(self, inputs: ReconcileInput) -> ObjectResult | None:
+        """Decide, act and observe until the object is in sync."""
+        ctx, managed, client, handle = self.ctx, self.managed, self.client, self.handle
+        deps, writer = ctx.deps, ctx.writer
+        state: ObservedState | None = None
+        # On a newly created or adopted object, no difference counts as drift.
+        all_fields = frozenset({*writer.applied, *(writer.tracked or ())}) - {promotion_field(inputs)}
+        for _ in range(_MAX_DECISIONS):
+            inputs = await self.with_other_claims(replace(inputs, claim=handle.spec), state)
+            # Other claims can change the desired values.
+            self._row_shows_state &= inputs.spec is managed.spec
+            writer.drift[client.target] = await _find_drift(inputs, state)
+            state = await with_ownership_details(client, handle.spec, state)
+            inputs = await _record_redefined(handle, inputs, state)
+            decision = await _decide(inputs, state)
+            await rename.check_decision(deps, managed, handle.spec, decision)
+            inputs = await _record_used_promotion(ctx, inputs, decision, state)
+            match decision, state:
+                case Observe(), _:
+                    state = with_taken_name(deps, managed, client, handle, await _observe(ctx, client, inputs))
+                case Create(), _:
+                    state = await create(deps, managed, client, handle, writer, inputs.changed)
+                    unsent = diff.fields_not_in_create(managed.kind, managed.spec)
+                    inputs = replace(inputs, digests={}, changed=all_fields, edited=frozenset(), unsent=unsent)
+                case RecordOwnership(origin=origin), Observation() as observed:
+                    # Adopt the object, or finish a CREATE that a crash interrupted. An ALTER requires this proof.
+                    await _record_pending_adoption(ctx, inputs, origin, observed)
+                    await take_ownership(managed, client, handle, writer, origin, observed)
+                    inputs = diff.with_new_ownership(inputs, origin, all_fields)
+                    state = await client.observe_or_absence("deep", handle.spec.ownership)
+                case Update() as change, Observation() as observed:
+                    inputs, state = await self._update(inputs, change, observed)
+                case Recreate(), Observation() as observed:
+                    # Check for blockers first, so that a blocked drop leaves no intent. Create follows the DROP.
+                    await drop.check_recreatable(deps, managed, handle.spec.identity.identity, client, inputs)
+                    state = await drop.drop(deps, managed, handle, client, observed, "RECREATE")
+                case ClearIntent(), _:
+                    # Clear the intent before any ALTER, so that a crash does not leave a wait for a DROP that is over.
+                    await handle.clear_intent()
+                case Blocked() as blocked, _:
+                    await _record_if_applied(writer, inputs, state)
+                    raise ReconcileError.of(blocked)
+                case (InSync() | ReportDrift()) as result, Observation() as observed:
+                    return await self._finish(inputs, result, observed)
+        raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} keeps changing during the reconcile")
+
+    async def _update(
+        self, inputs: ReconcileInput, change: Update, observed: Observation
+    ) -> tuple[ReconcileInput, ObservedState]:
+        """Send an update. Return the input and the observation for the next decision."""
+        writer, client, handle = self.ctx.writer, self.client, self.handle
+        inputs = await writer.start_overlap(inputs, change)
+        # Track fields first, as for Create. After a crash, the next reconcile applies the rest.
+        async with writer.tracking(inputs.changed, change, observed) as tracked_change:
+            await update(self.ctx.deps, self.managed, client, handle, observed, tracked_change)
+        # The update has enabled a user that the deletion of its previous resource had disabled.
+        await handle.update(disabled=None)
+        # Verify the update with a new observation instead of assuming that it worked.
+        is_shallow = observed.details is None and not change.drift and is_row_edit(inputs, observed)
+        state = await client.observe_or_absence("shallow" if is_shallow else "deep", handle.spec.ownership)
+        raise_if_blocked(check_option_revoked(inputs, change.diffs, state))
+        writer.report_update(change)
+        if isinstance(state, Observation):
+            await handle.finish_rebind(hashes.observed_value_hash(client.kind, state))
+        sent = {each.name for each in change.diffs}
+        updated = replace(
+            inputs,
+            tracked={*writer.applied, *statements.tracked_after_create_or_alter(change.diffs, inputs.tracked)},
+            digests={name: value for name, value in inputs.digests.items() if name not in sent},
+            edited=frozenset(),
+            unsent=frozenset(),
+            update_attempts=inputs.update_attempts + 1,
+        )
+        return updated, state
+
+    async def _finish(
+        self, inputs: ReconcileInput, result: InSync | ReportDrift, observed: Observation
+    ) -> ObjectResult:
+        client, handle = self.client, self.handle
+        # A crash or lost response may have left two values of the binding recorded as ours.
+        await handle.finish_rebind(hashes.observed_value_hash(client.kind, observed))
+        await handle.update(disabled=None)
+        await _verify_adoption(self.ctx, client, handle, observed)
+        await self.ctx.writer.end_overlap(inputs, observed)
+        fingerprint = hashes.row_hash(client.kind, observed.row) if self._row_shows_state else None
+        return ObjectResult(client.target, result, observed, fingerprint)
+
+
+async def observe_only(ctx: ReconcileContext, resource: PreparedResource, name: Name | Binding) -> ObjectResult | None:
+    """Observe an object without a claim. Raise `ReconcileError` if it is missing."""
+    client = resource.client_for(name)
+    state = await client.observe_or_absence(ctx.depth, not_before=ctx.not_before)
+    if isinstance(decision := await _decide(_build_input(ctx, resource.managed, client, None), state), Blocked):
+        raise ReconcileError.of(decision)
+    return ObjectResult(client.target, InSync(), state) if isinstance(state, Observation) else None
+
+
+def _build_input(
+    ctx: ReconcileContext, managed: ManagedResource, client: ExternalClient, claim: ClaimSpec | None
+) -> ReconcileInput:
+    account = claim.identity.account.key if claim else ""
+    inputs = ReconcileInput(
+        kind=managed.kind,
+        spec=managed.spec,
+        target=client.target,
+        claim=claim,
+        role=client.role,
+        takeover=managed.takeover,
+        digests=ctx.writer.digests,
+        overlap=overlap_state(ctx.writer.stored.previous_key_expires_at, ctx.deps.now),
+        create_or_alter_unsupported=(account, managed.kind.object_type) in ctx.deps.create_or_alter_unsupported,
+        update_attempts=MAX_UPDATE_ATTEMPTS if ctx.non_converging_hash == ctx.writer.applied_hash else 0,
+    )
+    return with_spec_changes(inputs, ctx.writer.tracked, ctx.writer.applied)
+
+
+async def _verify_adoption(
+    ctx: ReconcileContext, client: ExternalClient, handle: ClaimHandle, observed: Observation
+) -> None:
+    """Mark an adoption as verified once the role owns the object, and report until then that it is not."""
+    proof = handle.spec.ownership
+    # Only the team's own login counts. Reading the role hierarchy is left to deep observations.
+    if proof and proof.unverified and client.settings.provider.partition("/")[0] == handle.spec.holder.namespace:
+        is_due = ctx.observed_deep or observed.owner == client.role
+        if is_due and await is_owner(client, observed):
+            await handle.update(ownership=proof.model_copy(update={"unverified": None}))
+    ctx.writer.report_ignored_access(handle.spec.ownership)
+
+
+async def _decide(inputs: ReconcileInput, state: ObservedState | None) -> Decision:
+    return await without_blocking(partial(decide, inputs, state), inputs.spec, state)
+
+
+async def _find_drift(inputs: ReconcileInput, state: ObservedState | None) -> tuple[FieldDiff, ...]:
+    return await without_blocking(partial(find_drift, inputs, state), inputs.spec, state)
+
+
+async def _record_if_applied(writer: ManagedStatusWriter, inputs: ReconcileInput, state: ObservedState | None) -> None:
+    """Record the spec of an unhealthy object, so that retries do not send the values that cannot be observed."""
+    if isinstance(state, Observation) and is_applied_but_unhealthy(inputs, state):
+        await writer.record_applied(state)
+
+
+async def _record_pending_adoption(
+    ctx: ReconcileContext, inputs: ReconcileInput, origin: str, observed: Observation
+) -> None:
+    """Record that the spec has yet to be applied to an object, unless a deep observation shows that they match.
+
+    This precedes the proof of ownership, because a proof without a status is also what a restore from backup leaves.
+    """
+    if origin != "adopted" or ctx.writer.tracked is not None:
+        return
+    _, decision = await without_blocking(partial(simulate, inputs, observed), inputs.spec, observed)
+    if not (ctx.observed_deep and isinstance(decision, InSync)):
+        await ctx.writer.write_fields(tracked_parameters=diff.PENDING_ADOPTION)
+
+
+def _watch_sources(ctx: ReconcileContext, identity: Identity, sources: Iterable[tuple[str, ...]]) -> None:
+    """Enqueue the resource when the resource of an object changes that can break its own."""
+    for parts in sources:
+        if claim := ctx.deps.reflectors[CLAIM.kind].store.get(("", replace(identity, name=Name(parts)).hash)):
+            holder = claim.spec["holder"]
+            ctx.deps.tracker.track(ctx.writer.resource.key, Key(holder["kind"], holder["namespace"], holder["name"]))
+
+
+async def _probe_fails(ctx: ReconcileContext, client: ExternalClient, inputs: ReconcileInput) -> bool:
+    """Return True if the object is broken, which a shallow observation does not show."""
+    health = client.kind.health
+    if not (health and health.probe and health.sources(client.target, inputs.spec)):
+        return False
+    # The other detail queries could resume a warehouse.
+    probed = await replace(client, details=frozenset({health.probe.name})).observe("deep", ctx.not_before)
+    return probed is not None and bool(probed.broken)
+
+
+async def _record_used_promotion(
+    ctx: ReconcileContext, inputs: ReconcileInput, decision: Decision, state: ObservedState | None
+) -> ReconcileInput:
+    """Record a promotion as applied as soon as it must not be sent again, even if other fields still differ."""
+    if (name := promotion_field(inputs)) is None or not is_promotion_used(inputs, decision, state):
+        return inputs
+    await ctx.writer.track_fields((), {name: ctx.writer.applied[name]})
+    return replace(inputs, changed=inputs.changed - {name})
+
+
+async def _record_redefined(handle: ClaimHandle, inputs: ReconcileInput, state: ObservedState | None) -> ReconcileInput:
+    """Record the creation time again if the observation shows the result of our own CREATE OR ALTER."""
+    proof = await without_blocking(partial(proof_after_redefinition, inputs.kind, handle.spec.ownership, state), state)
+    if proof is None:
+        return inputs
+    await handle.update(ownership=proof)
+    return replace(inputs, claim=handle.spec)
+
+
+async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: ReconcileInput) -> ObservedState:
+    """Make the first observation. A shared result can show that the object is in sync, but cannot justify a write."""
+    # A shallow observation would hide a problem that only the health check's queries show.
+    health = client.kind.health
+    unconfirmed = bool(health and health.queries) and not is_current(ctx.writer.resource, "Ready")
+    ctx.observed_deep = (bool(inputs.changed) and not is_row_edit(inputs)) or ctx.depth == "deep" or unconfirmed
+    depth: Depth = "deep" if ctx.observed_deep else "shallow"
+    proof = inputs.claim.ownership if inputs.claim else None
+    if inputs.claim and is_first_grant(client, inputs.claim):
+        ctx.observed_deep, found = True, await client.observe_before_grant()
+        return await client.add_details(found) if found else Absence.PROVED
+    state = await client.observe_or_absence(depth, proof, not_before=ctx.not_before)
+    if isinstance(state, Observation) and depth == "shallow":
+        lacks_field = bool(inputs.changed) and not is_row_edit(inputs, state)
+        if lacks_field or await _probe_fails(ctx, client, inputs):
+            ctx.observed_deep = True
+            return await client.observe_or_absence("deep", proof)
+    if not isinstance(state, Observation) or isinstance(await _decide(inputs, state), InSync):
+        return state
+    if (client.kind.needs_deep_observation or client.kind.needs_create_or_alter) and depth == "shallow":
+        ctx.observed_deep = True
+        return await client.observe_or_absence("deep", proof)
+    return await client.observe_or_absence(depth, proof) if state.cached else state

@@ -1,0 +1,133 @@
+"""Removal of one object or attachment in Snowflake, after `delete.py` has found no reason to keep it or to wait.
+
+`decide_deletion` must return `Drop` for a live observation, and `find_drop_blocker` in `drop.py` must find nothing.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from freehold.api.reasons import Blocked, Reason
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.planner.decide_deletion import also_revoked, decide_deletion
+from freehold.snowflake.planner.state import Absence, Disable, Drop, ReconcileInput, RecordOwnership, Release
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.snowflake.managed import drop, rename, update
+from freehold_controllers.snowflake.managed.context import ManagedResource
+from freehold_controllers.snowflake.managed.create import record_ownership, with_ownership_details
+from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
+from freehold_controllers.snowflake.managed.read_only import Recorder
+
+_MAX_DECISIONS = 4
+"""Maximum number of decisions for an object that keeps changing. The deletion is then retried later."""
+
+
+@dataclass(frozen=True)
+class RemovedObject:
+    """The part of a plan that drops or disables the object of one claim, and releases the claim."""
+
+    removed: RemovedClaim
+
+    async def apply(self) -> None:
+        """Remove the object. Raise `ReconcileError` if its claim must be kept."""
+        deps, managed, handle = self.removed.deps, self.removed.managed, self.removed.handle
+        async with self.removed.attempt():
+            async with update.graph_lock(deps, managed.kind, handle.spec.identity.identity):
+                decision = await self._remove_and_resume(await self.removed.connect())
+            await self.removed.finish(decision)
+
+    async def preview(self, recorder: Recorder) -> None:
+        """Record the statements of `apply`."""
+        async with self.removed.attempt():
+            if decision := await self.preview_removal(await self.removed.connect(), recorder):
+                await self.removed.finish(decision)
+
+    async def _remove_and_resume(self, client: ExternalClient) -> Release | Blocked:
+        deps, handle = self.removed.deps, self.removed.handle
+        await update.try_resume(client, handle)
+        started = deps.now
+        result = await self.remove(client)
+        if isinstance(result, Release):
+            attempt = handle.spec.create_attempt
+            if attempt and attempt.running_until and started < attempt.running_until:
+                message = f"Waiting for an earlier GRANT of {self.removed.inputs}, which may still be running."
+                return Blocked(Reason.DELETING, message, retry_after=attempt.running_until - started)
+            await update.resume_before_release(deps, self.removed.managed, client, handle)
+        return result
+
+    async def observe(self, client: ExternalClient) -> Observation | Absence:
+        """Make the first observation of `remove`."""
+        return await client.observe_ignoring_parent(self.removed.handle.spec.ownership)
+
+    async def remove(self, client: ExternalClient) -> Release | Blocked:
+        """Decide, act and observe until the object is gone or stays. Return the decision about the claim."""
+        deps, managed, handle = self.removed.deps, self.removed.managed, self.removed.handle
+        state, inputs, dropped = await self.observe(client), replace(self.removed.inputs, role=client.role), False
+        for _ in range(_MAX_DECISIONS):
+            state = await with_ownership_details(client, handle.spec, state)
+            match decide_deletion(replace(inputs, claim=handle.spec), state), state:
+                case RecordOwnership(origin=origin), Observation() as observed:
+                    # A DROP requires proof of ownership. Record it first, so that it survives a crash.
+                    await record_ownership(client, handle, origin, observed)
+                case Drop(), Observation() as observed:
+                    outcome = await self._drop(client, inputs, observed)
+                    if isinstance(outcome, Release | Blocked):
+                        return outcome
+                    state, dropped = outcome, handle.spec.dropping
+                case Disable() as decision, Observation() as observed:
+                    return await drop.disable(deps, handle, client, inputs, observed, decision)
+                case ((Release() | Blocked() as result), _):
+                    if not dropped:
+                        await rename.check_not_renaming(deps, managed, handle.spec)
+                    return result
+        return Blocked(Reason.DELETING, f"{inputs} keeps changing during the deletion")
+
+    async def _drop(
+        self, client: ExternalClient, inputs: ReconcileInput, observed: Observation
+    ) -> Observation | Absence | Release | Blocked:
+        """Send the DROP and return the state after it, or return the reason that the object stays."""
+        deps, managed, handle = self.removed.deps, self.removed.managed, self.removed.handle
+        # Check for blockers first, so that a blocked drop leaves no intent.
+        if blocked := await drop.find_drop_blocker(deps, managed, client, inputs, deps.claim_lister(handle)):
+            await drop.remove_blocking_references(deps, managed, client, handle.spec.identity.identity)
+            return await drop.retain_if_needed(deps, managed, client, inputs, attached=False) or blocked
+        try:
+            async with client.reviewed(None):
+                return await drop.drop(deps, managed, handle, client, observed)
+        except (ReconcileError, SnowflakeError) as error:
+            if drop.is_attached_error(error) and (
+                kept := await drop.retain_if_needed(deps, managed, client, inputs, attached=True)
+            ):
+                return kept
+            raise
+
+    async def preview_removal(self, client: ExternalClient, recorder: Recorder) -> Release | Blocked | None:
+        """Record the statements of `remove`. If there are none, return the decision about the claim."""
+        deps, managed, handle = self.removed.deps, self.removed.managed, self.removed.handle
+        state = await client.observe_ignoring_parent(handle.spec.ownership)
+        state = await with_ownership_details(client, handle.spec, state)
+        inputs = replace(self.removed.inputs, role=client.role)
+        match decide_deletion(inputs, state), state:
+            case ((RecordOwnership() | Drop()), Observation() as observed):
+                if blocked := await drop.find_drop_blocker(deps, managed, client, inputs, deps.claim_lister(handle)):
+                    return await drop.retain_if_needed(deps, managed, client, inputs, attached=False) or blocked
+                statements = await drop.plan_drop(managed, client, observed)
+                recorder.record(statements, await _revoke_side_effects(client, managed, observed))
+            case Disable(), _:
+                statement = drop.plan_disable(client, inputs)
+                if isinstance(statement, Release):
+                    return statement
+                recorder.record([statement])
+            case ((Release() | Blocked() as result), _):
+                await rename.check_not_renaming(deps, managed, handle.spec)
+                return result
+        return None
+
+
+async def _revoke_side_effects(client: ExternalClient, managed: ManagedResource, observed: Observation) -> str:
+    """Describe the side effects of a REVOKE that the statement does not show."""
+    revokes = client.target.binding is not None and not client.kind.reverts_on_delete(managed.spec)
+    manages_grants = revokes and await client.has_account_privilege("MANAGE GRANTS")
+    return also_revoked(client.role, observed, manages_grants=manages_grants)

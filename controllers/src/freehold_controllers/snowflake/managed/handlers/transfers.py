@@ -1,0 +1,153 @@
+"""The handler of ownership transfers.
+
+An object has only one owner, so the ownership of all objects in a container needs a claim for each. One reconcile
+transfers a batch of them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import dataclass, field
+from functools import partial
+from typing import ClassVar
+
+from freehold.api.reasons import Reason
+from freehold.base.identity import Identity
+from freehold.base.text import with_article
+from freehold.claims.model import CLAIM
+from freehold.kube.objects import Key
+from freehold.snowflake.model import bulk_grants
+from freehold.snowflake.observer.grants import GrantExpansion, expand_bulk_grants, expand_identities
+from freehold.snowflake.observer.retained import object_identity
+from freehold.snowflake.planner.state import ReconcileInput, ReportDrift
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.handlers.future_grants import FutureGrantPlan, report_overriding_schemas
+from freehold_controllers.snowflake.managed.handlers.held_object import HeldObject, observe_only
+from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult
+from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler, ObjectPlan, Operation
+from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
+from freehold_controllers.snowflake.managed.handlers.removed_object import RemovedObject
+from freehold_controllers.snowflake.managed.prepare import PreparedResource
+from freehold_controllers.snowflake.managed.read_only import Recorder
+from freehold_controllers.snowflake.managed.status import ObjectResult, warn_owner_mismatch
+from freehold_controllers.snowflake.slices import TRANSFER_BATCH
+
+
+class TransferHandler(ObjectHandler):
+    """The `Handler` of ownership transfers. Each is reconciled like an attachment."""
+
+    removal_batch: ClassVar[int | None] = TRANSFER_BATCH
+
+    _batch = GrantExpansion(())
+
+    async def claim(self, resource: PreparedResource, identities: Sequence[Identity]) -> HeldClaims:
+        """For the ownership of all objects, also claim that of each object in the next batch."""
+        deps, managed = self.ctx.deps, resource.managed
+        self._batch = batch = await expand_identities(
+            identities,
+            managed.spec,
+            managed.holder,
+            deps.store,
+            resource.client_for,
+            self.ctx.not_before,
+            visited=deps.work.of(managed.object).visited,
+            limit=TRANSFER_BATCH,
+        )
+        account = resource.login.account.name
+        return await acquire_claims(
+            deps, managed, batch.identities, account, ceded=batch.left_alone, prefetched=batch.claims
+        )
+
+    async def plan(self, held: Held | None, removed: Sequence[RemovedClaim]) -> ObjectPlan:
+        if held is None:
+            return await super().plan(held, removed)
+        ctx, resource = self.ctx, held.resource
+        if resource.observe_only:
+            names = await expand_bulk_grants(resource.resolved.names, resource.client_for)
+            return ObjectPlan(ctx, held, observations=[partial(observe_only, ctx, resource, each) for each in names])
+        # The claim on all objects only keeps a second resource from declaring the same.
+        handles = [each for each in held.handles if not bulk_grants.is_bulk_transfer(each.spec.identity.identity.name)]
+        operations: list[Operation] = [_HeldTransfer(ctx, held, each) for each in handles]
+        operations += map(RemovedObject, removed)
+        return _TransferPlan(ctx, held, operations, batch=self._batch, of_all=len(handles) < len(held.handles))
+
+    async def apply(self, plan: ObjectPlan) -> PlanResult:
+        if not isinstance(plan, _TransferPlan) or plan.held is None:
+            return await super().apply(plan)
+        with plan.in_batch():
+            result = await super().apply(plan)
+        await report_overriding_schemas(self.ctx, plan.held.resource)
+        return result
+
+
+@dataclass(frozen=True, slots=True)
+class _TransferPlan(FutureGrantPlan):
+    """The transfers of one batch. `of_all` is True if the spec declares the ownership of all objects."""
+
+    batch: GrantExpansion = field(kw_only=True)
+    of_all: bool = field(kw_only=True)
+
+    def in_batch(self) -> AbstractContextManager[None]:
+        """Return the context of the batch, which raises `ReconcileError` if another one follows."""
+        batch, writer = self.batch, self.ctx.writer
+        progress = f"{writer}: checked {batch.total - batch.remaining} of {batch.total} objects"
+        return self.ctx.deps.work.of(writer.resource).batch(batch.claims, batch.remaining, progress)
+
+    async def preview(self, recorder: Recorder) -> PlanResult:
+        with self.in_batch():
+            result = await FutureGrantPlan.preview(self, recorder)
+            # The batch keeps the statements of the first one for the report after the last.
+            recorder.raise_if_recorded()
+        return result
+
+    def result(self, results: Iterable[ObjectResult | None]) -> PlanResult:
+        if not self.of_all:
+            return ObjectPlan.result(self, results)
+        # The objects of a batch differ each time, so only their drift is reported.
+        return PlanResult([each for each in results if each and isinstance(each.decision, ReportDrift)])
+
+
+class _HeldTransfer(HeldObject):
+    """The transfer of one object."""
+
+    async def read_inputs(self) -> tuple[ReconcileInput, Mapping[str, str] | None]:
+        # Once ownership is recorded, it no longer depends on the owner role.
+        if self.handle.spec.ownership is None:
+            await check_ownership_recorded(self.ctx.deps, self.managed, self.handle.spec.identity.identity)
+        return await super().read_inputs()
+
+
+async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:
+    """Delay an ownership transfer by `managed` until the object's own resource has recorded its ownership.
+
+    An object that changed owner any earlier would look foreign to that resource. Also warn if the two resources name
+    different owners. `identity` is that of the transfer's binding.
+
+    Raises:
+        ReconcileError: Ownership is not recorded yet. The resource is enqueued when that may have changed.
+    """
+    transferred = managed.kind.transferred_object(identity.name)
+    if transferred is None:
+        return
+    object_type, name = transferred
+    target = object_identity(identity.account, object_type, name)
+    deps.tracker.track(managed.key, Key(CLAIM.kind, "", target.hash))
+    claim = await deps.store.read(target.hash)
+    if claim is None:
+        return
+    holder = claim.spec.holder
+    holder_name = (
+        str(holder)
+        if holder.namespace == managed.object.namespace
+        else f"{with_article(holder.kind)} in another namespace"
+    )
+    declared = f"{object_type.lower()} {target.fqn} is managed by {holder_name}"
+    if claim.spec.proof is not None:
+        warn_owner_mismatch(deps, managed, declared, holder)
+        return
+    deps.tracker.track(managed.key, holder.resource_key)
+    message = f"{declared}, which has not created it yet"
+    raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True)

@@ -291,10 +291,13 @@ _RUNS = int(os.environ.get("MODEL_RUNS", "130"))
 COMMIT_RUNS = _RUNS * 3 // 10
 """Runs of the state machine for commits. They are slower, so both shares take about the same time."""
 OBJECT_RUNS = _RUNS - COMMIT_RUNS
+HISTORY_RUNS = max(_RUNS // 20, 1)
+"""Histories of each family that are played in every spelling."""
 _PHASES = (hypothesis.Phase.generate, *([hypothesis.Phase.shrink] if os.environ.get("MODEL_SHRINK") else []))
-"""Shrinking a failing run takes many minutes, so it needs MODEL_SHRINK=1."""
+"""Shrinking a failing run for objects takes many minutes, so it needs MODEL_SHRINK=1."""
 
 M = TypeVar("M", bound=ModelMachine)
+T = TypeVar("T", bound=Callable[..., object])
 
 
 def run_scenario(machine: M, steps: Iterable[Callable[[M], object]]) -> None:
@@ -308,9 +311,19 @@ def run_scenario(machine: M, steps: Iterable[Callable[[M], object]]) -> None:
 
 def run_machine(machine: type[ModelMachine], runs: int, phases: Collection[hypothesis.Phase] = _PHASES) -> None:
     """Run a state machine `runs` times."""
-    settings = hypothesis.settings(
+    settings = hypothesis.settings(run_settings(runs, phases), stateful_step_count=machine.steps_per_run)
+    run_state_machine_as_test(seeded(machine), settings=settings)
+
+
+def seeded(test: T) -> T:
+    """Return a test or a state machine with the seed MODEL_SEED, if that is set."""
+    return test if MODEL_SEED is None else hypothesis.seed(int(MODEL_SEED))(test)
+
+
+def run_settings(runs: int, phases: Collection[hypothesis.Phase]) -> hypothesis.settings:
+    """Return the settings for deterministic runs."""
+    return hypothesis.settings(
         max_examples=runs,
-        stateful_step_count=machine.steps_per_run,
         derandomize=MODEL_SEED is None,
         # Failing examples become regression tests, so no example database is needed.
         database=None,
@@ -320,5 +333,3 @@ def run_machine(machine: type[ModelMachine], runs: int, phases: Collection[hypot
         report_multiple_bugs=False,
         suppress_health_check=list(hypothesis.HealthCheck),
     )
-    seeded = machine if MODEL_SEED is None else hypothesis.seed(int(MODEL_SEED))(machine)
-    run_state_machine_as_test(seeded, settings=settings)

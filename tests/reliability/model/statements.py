@@ -29,6 +29,9 @@ class WriteStatement:
     sender: Key
     text: str
 
+    def __str__(self) -> str:
+        return f"{self.text} (from {self.sender})"
+
     @classmethod
     def parse(cls, text: str, query_tag: str) -> WriteStatement | None:
         """Parse a statement. Return None for a read."""

@@ -1,24 +1,33 @@
-"""The account as an administrator sees it, and the changes that a neighbor such as dbt makes in it."""
+"""The account as the emulator stores it, and the changes that a neighbor such as dbt makes in it."""
 
 from __future__ import annotations
 
+import re
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from freehold.base import sql
-from tests.harness.fakes.emulated_account import OUR_ROLE, InProcessAccount, SqlAccount, SqlConnection
-from tests.reliability.model.estate.manifests import NAMED, NEIGHBORS_TABLE, PATTERN
+from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold_devstack.snowflake.catalog.store import Catalog
+from freehold_devstack.snowflake.sql import errors
+from tests.harness.fakes.emulated_account import OUR_ROLE, SEED, InProcessAccount, SqlConnection
+from tests.reliability.model.estate.manifests import NEIGHBORS_TABLE
 
-_SHOW = {
-    "database": "DATABASES",
-    "schema": "SCHEMAS IN ACCOUNT",
-    "table": "TABLES IN ACCOUNT",
-    "role": "ROLES",
-    "user": "USERS",
-    "policy": "MASKING POLICIES IN ACCOUNT",
-    "tag": "TAGS IN ACCOUNT",
+_TYPES = {
+    "DATABASE": "database",
+    "SCHEMA": "schema",
+    "TABLE": "table",
+    "ROLE": "role",
+    "USER": "user",
+    "MASKING POLICY": "policy",
+    "TAG": "tag",
 }
+"""The file that declares each kind of object."""
+
+_GRANTEE_LISTING = re.compile(r'SHOW GRANTS TO (ROLE|USER) "?(ROLE|USER)_')
 
 NEIGHBOR_CHANGES = {
     "replaces its table": "CREATE OR REPLACE TABLE {theirs} (C VARCHAR)",
@@ -29,39 +38,70 @@ NEIGHBOR_CHANGES = {
     "grants on its table": "GRANT SELECT ON TABLE {theirs} TO ROLE {role}",
     "grants on our table": "GRANT SELECT ON TABLE {ours} TO ROLE {role}",
     "revokes on its table": "REVOKE SELECT ON TABLE {theirs} FROM ROLE {role}",
+    "grants on future tables": "GRANT SELECT ON FUTURE TABLES IN SCHEMA {schema} TO ROLE {role}",
+    "grants the role": "GRANT ROLE {role} TO USER {user}",
 }
 
 
 class EstateAccount(InProcessAccount):
-    """An account in which Freehold's role can also manage users, grants, policies and tags."""
+    """An account in which Freehold's role can also manage users, grants, policies and tags.
+
+    Attributes:
+        listings_time_out: While True, SHOW GRANTS TO fails with 000630 for the roles and users of the manifests.
+    """
 
     def __init__(self) -> None:
         super().__init__()
+        self.catalog = self._engine.account(SEED.name).catalog
+        self.listings_time_out = False
         self.sql(f"GRANT CREATE USER, MANAGE GRANTS, APPLY MASKING POLICY, APPLY TAG ON ACCOUNT TO ROLE {OUR_ROLE}")
         self.sql("CREATE WAREHOUSE READING", OUR_ROLE)
 
     async def connect(self) -> SqlConnection:
         connection = await super().connect()
         await connection.execute(sql.sql("USE WAREHOUSE {name}", name=sql.identifier("READING")))
-        return connection
+        return _Connection(self, connection)
+
+
+@dataclass(frozen=True, slots=True)
+class _Connection:
+    account: EstateAccount
+    connection: SqlConnection
+
+    async def execute(self, statement: sql.Sql, query_tag: str | None = None) -> StatementResult:
+        if self.account.listings_time_out and _GRANTEE_LISTING.match(statement.text):
+            error = errors.timed_out(60)
+            raise SnowflakeError(error.message, number=error.number, sqlstate=error.sqlstate)
+        return await self.connection.execute(statement, query_tag)
+
+    async def close(self) -> None:
+        await self.connection.close()
 
 
 @dataclass(frozen=True, slots=True)
 class Instance:
-    """An object. It stays equal to itself when it is renamed.
+    """An object at one moment. It stays equal to itself when it is renamed, moved, dropped or restored.
 
     Attributes:
         type: The file that declares such objects.
-        created_on: Creation time in milliseconds, which is unique in the account.
+        id: The emulator's ID, which no statement shows.
+        lineage: The IDs of the object and its containers.
+        live: False if the object or one of its containers is dropped.
+        created_on: Creation time in milliseconds.
+        has_unique_time: False if another object of the type has the same creation time, as in a cloned container.
     """
 
     type: str
-    created_on: int
+    id: int
     parts: tuple[str, ...] = field(compare=False)
+    lineage: tuple[int, ...] = field(compare=False)
+    live: bool = field(compare=False)
+    created_on: int = field(compare=False)
+    has_unique_time: bool = field(compare=False)
     disabled: bool = field(compare=False)
 
     def __repr__(self) -> str:
-        return f"{self.type} {'.'.join(self.parts)}"
+        return f"{self.type} {'.'.join(self.parts)} (#{self.id})"
 
 
 class Access(NamedTuple):
@@ -71,58 +111,88 @@ class Access(NamedTuple):
     privilege: str
     on: Instance
 
-    @property
-    def targets(self) -> tuple[str, ...]:
-        """The targets of the resources that can give it directly."""
-        if self.on.type != "table":
-            return ("user",) if self.on.type == "user" else ("future", PATTERN)
-        single = "neighbor's table" if self.on.parts[-1] == NEIGHBORS_TABLE else "table"
-        return (single, "all in schema", "all in database", PATTERN)
+    def __repr__(self) -> str:
+        future = "future tables in " if self.on.type == "schema" else ""
+        return f"{self.privilege} of {self.role} on {future}{self.on}"
 
 
 @dataclass(frozen=True, slots=True)
 class Snapshot:
-    """The objects by type and name, and the access that roles have."""
+    """The objects and the access that roles have.
 
+    Attributes:
+        instances: All objects by ID, including dropped ones.
+        objects: The live objects by type and name.
+        grants: The creation time of each grant in milliseconds, including the grants on dropped objects.
+        access: The grants on live objects.
+    """
+
+    instances: Mapping[int, Instance]
     objects: Mapping[tuple[str, tuple[str, ...]], Instance]
+    grants: Mapping[Access, int]
     access: frozenset[Access]
 
     @classmethod
-    def take(cls, account: SqlAccount, files: tuple[str, ...]) -> Snapshot:
-        """Read the objects of the types that the files declare."""
-        objects = {}
-        for file in (each for each in files if each in NAMED):
-            for row in account.sql(f"SHOW {_SHOW[file]}"):
-                if row["name"].startswith((f"{file.upper()}_", NEIGHBORS_TABLE)):
-                    parts = tuple(row[each] for each in ("database_name", "schema_name", "name") if row.get(each))
-                    disabled = str(row.get("disabled")).lower() == "true"
-                    objects[file, parts] = Instance(file, row["created_on"], parts, disabled)
-        snapshot = cls(objects, frozenset())
-        return cls(objects, frozenset(each for role in snapshot.of("role") for each in snapshot._read(account, role)))
+    def take(cls, catalog: Catalog) -> Snapshot:
+        """Read the objects whose names begin like those of the manifests."""
+        instances = {each.id: each for each in _read_instances(catalog)}
+        objects = {(each.type, each.parts): each for each in instances.values() if each.live}
+        grants = dict(_read_grants(catalog, instances))
+        return cls(instances, objects, grants, frozenset(each for each in grants if each.role.live and each.on.live))
 
     def of(self, type_: str) -> list[Instance]:
-        """Return the objects of a type, oldest first."""
-        return sorted((each for each in self.objects.values() if each.type == type_), key=lambda each: each.created_on)
+        """Return the live objects of a type, oldest first."""
+        return [each for each in self.objects.values() if each.type == type_]
 
-    def _read(self, account: SqlAccount, role: Instance) -> Iterator[Access]:
-        (name,) = role.parts
-        for row in account.sql(f"SHOW GRANTS OF ROLE {name}") if self.of("user") else ():
-            yield Access(role, "USAGE", self.objects["user", (row["grantee_name"],)])
-        if not self.of("schema"):
-            return
-        for row in account.sql(f"SHOW GRANTS TO ROLE {name}"):
-            yield Access(role, row["privilege"], self.objects["table", tuple(row["name"].split("."))])
-        for row in account.sql(f"SHOW FUTURE GRANTS TO ROLE {name}"):
-            yield Access(role, row["privilege"], self.objects["schema", tuple(row["name"].split(".")[:2])])
+    def current(self, instance: Instance) -> Instance:
+        """Return an object of another snapshot as it is in this one."""
+        return self.instances[instance.id]
+
+    def contains(self, container: Instance, instance: Instance) -> bool:
+        """Return True if an object is the container or is in it."""
+        return container.id in self.current(instance).lineage
+
+    def renamed_since(self, before: Snapshot) -> set[Instance]:
+        """Return the objects whose qualified name or container has changed."""
+        places = {each: (each.parts, each.lineage) for each in self.instances.values()}
+        return {each for each in before.instances.values() if places[each] != (each.parts, each.lineage)}
+
+    def restored_since(self, before: Snapshot) -> set[Instance]:
+        """Return the objects that were dropped and are live again."""
+        return {each for each in before.instances.values() if not each.live and self.current(each).live}
 
 
-def apply_neighbor_change(account: SqlAccount, snapshot: Snapshot, change: str) -> None:
-    """Make a change in the oldest schema. The neighbor uses Freehold's role, so the owner does not give it away."""
-    for schema in snapshot.of("schema")[:1]:
-        ours = (each for each in snapshot.of("table") if each.parts[:2] == schema.parts)
-        names = {
-            "theirs": ".".join((*schema.parts, NEIGHBORS_TABLE)),
-            "ours": next((".".join(each.parts) for each in ours if each.parts[-1] != NEIGHBORS_TABLE), "MISSING"),
-            "role": next((each.parts[0] for each in snapshot.of("role")), "MISSING"),
-        }
-        account.sql(NEIGHBOR_CHANGES[change].format(**names), OUR_ROLE)
+def _read_instances(catalog: Catalog) -> Iterator[Instance]:
+    objects = [each for each in map(catalog.__getitem__, range(catalog.next_id)) if each.kind in _TYPES]
+    times = Counter((each.kind, each.created_on) for each in objects)
+    for each in objects:
+        if each.name.startswith((f"{_TYPES[each.kind].upper()}_", NEIGHBORS_TABLE)):
+            yield Instance(
+                type=_TYPES[each.kind],
+                id=each.id,
+                parts=catalog.path(each),
+                lineage=tuple(ancestor.id for ancestor in catalog.lineage(each)),
+                live=catalog.is_live(each),
+                created_on=each.created_on,
+                has_unique_time=times[each.kind, each.created_on] == 1,
+                disabled=bool(each.properties.get("DISABLED")),
+            )
+
+
+def _read_grants(catalog: Catalog, instances: Mapping[int, Instance]) -> Iterator[tuple[Access, int]]:
+    for role in (each for each in instances.values() if each.type == "role"):
+        for grant in (*catalog.grants_to(role.id), *catalog.future_grants_to(role.id)):
+            yield Access(role, grant.privilege, instances[grant.on]), grant.created_on
+        for grant in catalog.grants_on(catalog[role.id]):
+            yield Access(role, grant.privilege, instances[grant.to]), grant.created_on
+
+
+def neighbor_statement(snapshot: Snapshot, change: str) -> str:
+    """Return the statement of a change to the oldest schema, role and user. It fails if they are missing."""
+    names = dict.fromkeys(("schema", "ours", "role", "user"), "MISSING")
+    for type_ in ("schema", "role", "user"):
+        for oldest in snapshot.of(type_)[:1]:
+            names[type_] = ".".join(oldest.parts)
+    tables = (".".join(each.parts) for each in snapshot.of("table"))
+    names["ours"] = next((each for each in tables if each.startswith(f"{names['schema']}.TABLE_")), "MISSING")
+    return NEIGHBOR_CHANGES[change].format(theirs=f"{names['schema']}.{NEIGHBORS_TABLE}", **names)

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import qualified
 from freehold.claims.model import ClaimSpec
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.account import Instance
@@ -23,7 +24,8 @@ from tests.reliability.model.estate.resources import (
     ready_condition,
     references,
 )
-from tests.reliability.model.invariants import holder_of
+from tests.reliability.model.estate.selection import named_objects, rules_of, select
+from tests.reliability.model.invariants import get_annotation, holder_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +46,19 @@ class FinalState:
         """The existing object that the resource created or was Ready for, with its current name."""
         own = self.observer.data.managed.get(self.resource.uid)
         return next((each for each in self.observer.snapshot.objects.values() if each == own), None)
+
+    @property
+    def is_lost(self) -> bool:
+        """True if the resource's object is gone, or others have displaced it. A renamed one must be reported."""
+        own, data = self.managed, self.observer.data
+        if own is None:
+            return True
+        if own not in data.displaced or own == self.instance:
+            return False
+        if own not in data.renamed:
+            return True
+        messages = " ".join(each.message for each in get_conditions(self.resource))
+        return all(part in messages for part in own.parts)
 
     @property
     def is_binding(self) -> bool:
@@ -87,7 +102,7 @@ class FinalState:
             (file_of(self.resource.key), (*name[:-1], self.resource.spec.get("previousName", "")))
         )
         found = [each for each in (self.instance, previous, self.managed) if each]
-        return len(set(found)) > 1 or any(each not in self.observer.data.namespaces for each in found)
+        return len(set(found)) > 1 or any(map(self._is_unmanaged, found))
 
     @property
     def claimed_name_in_use(self) -> bool:
@@ -97,7 +112,11 @@ class FinalState:
             each.identity.identity.parts for each in claims if holder_of(each) == self.resource.key and each.ownership
         )
         found = (self.observer.snapshot.objects.get((file_of(self.resource.key), parts)) for parts in owned)
-        return any(each and each not in self.observer.data.namespaces for each in found)
+        return any(each and self._is_unmanaged(each) for each in found)
+
+    def _is_unmanaged(self, instance: Instance) -> bool:
+        """Return True if Freehold never managed an object, or may have found it missing and deleted its claim."""
+        return instance not in self.observer.data.namespaces or instance in self.observer.data.displaced
 
     @property
     def login_name_in_use(self) -> bool:
@@ -108,9 +127,19 @@ class FinalState:
 
     @property
     def access_exists(self) -> bool:
-        """True if the role has a declared privilege that no resource is responsible for."""
-        declared = declared_access(self.env.users, self.observer.snapshot, self.resource)
-        return bool(declared & self.observer.snapshot.access - set(self.observer.access.given()))
+        """True if the role has a selected grant that no resource is responsible for."""
+        snapshot = self.observer.snapshot
+        named = named_objects(self.env.users, snapshot, self.resource)
+        selected = select(rules_of(self.resource), named, snapshot, snapshot.grants)
+        return bool(selected & snapshot.access - self.observer.access.to_revoke(snapshot))
+
+    @property
+    def may_have_undeclared_grants(self) -> bool:
+        """True for a role without force-destroy that has grants, or whose grants cannot be listed."""
+        if file_of(self.resource.key) != "role" or get_annotation(self.resource, "force-destroy"):
+            return False
+        role = self.managed or self.instance
+        return self.observer.listings_timed_out or any(each.role == role for each in self.observer.snapshot.access)
 
     @property
     def holds_other_name(self) -> bool:
@@ -146,14 +175,15 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.CONFLICT_DETECTED: lambda state: state.has_rival,
     Reason.TRANSFER_PENDING: lambda state: state.has_rival,
     Reason.RESOURCE_ALREADY_EXISTS: lambda state: _is_in_the_way(state) or state.login_name_in_use,
-    Reason.REPLACED: lambda state: (_is_in_the_way(state) or state.claimed_name_in_use) and state.managed is None,
-    Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.managed is None and state.instance is None,
+    Reason.REPLACED: lambda state: (_is_in_the_way(state) or state.claimed_name_in_use) and state.is_lost,
+    Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.is_lost and state.instance is None,
+    Reason.RENAMED: lambda state: state.managed in state.observer.data.displaced and state.is_lost,
     Reason.DEPENDENCY_NOT_READY: lambda state: state.link_broken,
     Reason.NOT_ALLOWED_BY_OWNER: lambda state: state.foreign_reference_missing,
     Reason.IDENTITY_CHANGED: lambda state: state.holds_other_name or state.link_broken,
     Reason.RENAMING: lambda state: state.rename_blocked and state.link_broken,
     Reason.IMMUTABLE_FIELD: lambda state: file_of(state.resource.key) == "table",
-    Reason.DELETE_BLOCKED: lambda state: state.has_contents,
+    Reason.DELETE_BLOCKED: lambda state: state.has_contents or state.may_have_undeclared_grants,
 }
 """For each reason of Ready=False, the predicate that must be true."""
 
@@ -172,19 +202,15 @@ def assert_final_state(env: ModelEnvironment, observer: Observer) -> None:
         assert is_justified(FinalState(env, observer, each)), (
             f"{each.key} wrongly reports {ready.reason}: {ready.message}"
         )
-    grants = [each for each in users.resources if gives_access(each)]
-    if all(map(is_ready, grants)):
-        left = set(observer.access.given()).difference(*(declared_access(users, snapshot, each) for each in grants))
-        assert not left, f"all grants are Ready, but the role still has {left}"
+    observer.access.check_stable_state(snapshot)
     claims = [ClaimSpec.model_validate(each.spec) for each in users.claims]
     # If the response to a CREATE was lost, the attempt is the proof until a resource declares that name again.
     blocked = (each for each in users.resources if not is_ready(each))
     moved = {each.key for each in blocked if FinalState(env, observer, each).holds_other_name}
     pending = [each for each in claims if each.in_flight and (each.released or holder_of(each) in moved)]
     owned = {each.identity.identity.parts for each in claims if each.ownership or each in pending}
-    unclaimed = [
-        each for each in snapshot.objects.values() if each in observer.data.namespaces and each.parts not in owned
-    ]
+    ours = observer.data.namespaces.keys() - observer.data.displaced
+    unclaimed = [each for each in snapshot.objects.values() if each in ours and each.parts not in owned]
     assert not unclaimed, f"no claim proves the ownership of {unclaimed}"
     unfinished = [each.identity.fqn for each in claims if each.rename or each.pointer]
     assert not unfinished, f"the rename of {unfinished} does not finish"

@@ -12,6 +12,7 @@ from freehold.kube.objects import Object
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.account import Instance, Snapshot
 from tests.reliability.model.estate.manifests import file_of
+from tests.reliability.model.estate.others import SPARE_SUFFIX
 from tests.reliability.model.estate.resources import KEPT_BY_DEFAULT, deletion_policy, object_of
 from tests.reliability.model.invariants import get_annotation
 from tests.reliability.model.statements import WriteStatement
@@ -42,6 +43,13 @@ class Request:
         others = tuple(each for each in env.users.resources if each.key != sender.key and not each.deleting)
         return cls(write, sender, deletion_policy(env.users, sender), snapshot, others, resumed)
 
+    @classmethod
+    def of_released_claim(cls, env: ModelEnvironment, write: WriteStatement, snapshot: Snapshot) -> Request:
+        """Return the request of the periodic check of Released claims, whose sender is a ProviderConfig."""
+        assert write.verb == "REVOKE", f"the check of Released claims sent {write}"
+        others = tuple(each for each in env.users.resources if not each.deleting)
+        return cls(write, env.users.config_of(write.sender), "Delete", snapshot, others, resumed=False)
+
 
 def removes_protection(write: WriteStatement) -> bool:
     return " UNSET MASKING POLICY" in write.text or " UNSET TAG " in write.text
@@ -53,6 +61,10 @@ class DataInvariant:
     Attributes:
         namespaces: The namespaces that may manage each object that Freehold created or adopted.
         managed: The object that each resource last created or was Ready for, by the resource's UID.
+        displaced: Objects that others have renamed, moved or restored, themselves or with their container.
+        renamed: The tables, roles and users among them that others have renamed or moved themselves, after a resource
+            had recorded their creation time.
+        recorded: The objects for which a resource was Ready.
         transferred: True once a namespace has transferred its objects to the other one.
         adopters: UIDs of the resources that have had the adoption policy adopt.
         racing: Objects that were created during the current reconciles. A DROP of their container cannot spare them.
@@ -64,6 +76,9 @@ class DataInvariant:
         self._env = env
         self.namespaces: dict[Instance, set[str]] = {}
         self.managed: dict[str, Instance] = {}
+        self.displaced: set[Instance] = set()
+        self.renamed: set[Instance] = set()
+        self.recorded: set[Instance] = set()
         self.transferred = False
         self.adopters: set[str] = set()
         self.racing: set[Instance] = set()
@@ -98,8 +113,20 @@ class DataInvariant:
             self._retried.update(delayed.write for delayed in self._env.delayed if delayed.write == request.write)
         # A late DROP may hit a neighbor's object that did not exist when it was sent, which is unavoidable.
         for each in (old - new) & set(request.snapshot.objects.values()):
+            is_renamed = each.type == file_of(request.sender.key) and each.parts[-1].endswith(SPARE_SUFFIX)
+            assert not is_renamed, f"{request.write} drops {each}, which others have renamed"
             if each.type in KEPT_BY_DEFAULT:
                 self._check_dropped(request, each)
+
+    def on_change_by_others(self, before: Snapshot, after: Snapshot) -> None:
+        """Record the objects that others have created, renamed, moved or restored."""
+        created = set(after.objects.values()) - set(before.objects.values())
+        self.racing |= created
+        self.unobserved |= created
+        renamed = after.renamed_since(before)
+        self.displaced |= renamed | after.restored_since(before)
+        if not any(each.type in ("database", "schema") for each in renamed):
+            self.renamed |= {each for each in renamed & self.recorded if each.has_unique_time}
 
     def on_ready(self, resource: Object, instance: Instance) -> None:
         """Check that a resource may manage the object for which it has just become Ready."""
@@ -117,7 +144,9 @@ class DataInvariant:
         """Assert that an empty object does not take the place of the resource's own."""
         write, sender = request.write, request.sender
         own = self.managed.get(sender.uid)
-        assert own not in after.objects.values(), f"{write} was sent although the resource manages {own}"
+        # Freehold looks only for tables, roles and users under another name.
+        is_lost = own in self.displaced and (own not in self.renamed or get_annotation(sender, "force-new"))
+        assert is_lost or own not in after.objects.values(), f"{write} was sent although the resource manages {own}"
         previous = request.snapshot.objects.get(
             (instance.type, (*instance.parts[:-1], sender.spec.get("previousName", "")))
         )
@@ -134,4 +163,5 @@ class DataInvariant:
         elif instance not in self.racing:
             assert get_annotation(sender, "force-destroy"), f"{write} drops {instance} without force-destroy"
         for other in request.others:
-            assert self.managed.get(other.uid) != instance, f"{write} drops {instance}, which {other.key} manages"
+            is_managed = self.managed.get(other.uid) == instance and instance not in self.displaced
+            assert not is_managed, f"{write} drops {instance}, which {other.key} manages"

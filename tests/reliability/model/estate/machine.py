@@ -1,16 +1,18 @@
-"""The state machine for commits. A failing run is printed as a sequence of calls."""
+"""The state machine for commits. A failing run is shrunk and printed as a sequence of calls."""
 
 from __future__ import annotations
 
 import asyncio
+import inspect
 import random
 import sys
 from collections import Counter
-from collections.abc import Container
+from collections.abc import Callable, Container, Sequence
 from dataclasses import replace
-from functools import partial
-from typing import Any, ClassVar
+from functools import partial, wraps
+from typing import Any, ClassVar, Concatenate, ParamSpec
 
+from hypothesis import Phase
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, precondition, rule
 
@@ -21,6 +23,7 @@ from tests.reliability.model.estate.convergence import assert_final_state
 from tests.reliability.model.estate.manifests import (
     GRANTS,
     NAMED,
+    NEIGHBORS_TABLE,
     PRIVILEGES,
     TARGETS,
     TOPICS,
@@ -29,14 +32,20 @@ from tests.reliability.model.estate.manifests import (
     file_of,
 )
 from tests.reliability.model.estate.observer import Observer
+from tests.reliability.model.estate.others import CHANGES, REVERSALS, statements
+from tests.reliability.model.estate.replay import Step, report, shrink
 from tests.reliability.model.estate.resources import gives_access, is_ready, ready_condition
 from tests.reliability.model.faults import FaultInjector, FaultType, RequestFault
-from tests.reliability.model.machine import ModelMachine
+from tests.reliability.model.machine import ModelMachine, run_machine, run_scenario
 from tests.reliability.model.strategies import EVENTS
 from tests.reliability.model.users import NAMESPACES
 
 MAX_ROUNDS = 16
 """Maximum reconcile rounds until the state must be stable."""
+
+TIME_TRAVEL_SECONDS = 86_400
+
+P = ParamSpec("P")
 
 Fault = tuple[int, str, str]
 """The request number (`RequestFault.at`), the type, and the neighbor's change if the type is an external change."""
@@ -72,27 +81,66 @@ settings = st.sampled_from((
     ("by_name", False), ("adopt", True), ("force_destroy", True), ("previous_name", None), ("namespace", "m"),
 ))  # fmt: skip
 deletion_settings = st.tuples(st.sampled_from((None, None, "Delete")), st.sampled_from((0, 15)))
+existing_grants = st.sampled_from((None, None, None, *(each for each in NEIGHBOR_CHANGES if each.startswith("grants"))))
+_SUBJECTS = {**{each: each for each in CHANGES}, "neighbor's table": "table"}
+"""The type of each object that others change."""
+_CHANGES = [(subject, each) for subject, type_ in _SUBJECTS.items() for each in CHANGES[type_]]
+changes_by_others = st.sampled_from(_CHANGES)
+reversible_changes = st.sampled_from([each for each in _CHANGES if each[1] in REVERSALS])
+
+_SIMPLEST = {"then": SETTLE, "between": SETTLE, "existing": None, "deletion": (None, 0), "order": "apply first"}
+"""The simplest value of the arguments of steps, for shrinking."""
+
+
+def _recorded(method: Callable[Concatenate[EstateMachine, P], None]) -> Callable[Concatenate[EstateMachine, P], None]:
+    """Add each call of a rule to the steps of the run, unless another rule makes it."""
+
+    @wraps(method)
+    def record(machine: EstateMachine, /, *args: P.args, **kwargs: P.kwargs) -> None:
+        if machine.in_step:
+            return method(machine, *args, **kwargs)
+        _, *arguments = inspect.signature(method).bind(machine, *args, **kwargs).arguments.items()
+        machine.steps.append(Step(method.__name__, dict(arguments)))
+        machine.trace(repr(machine.steps[-1]))
+        machine.in_step = True
+        method(machine, *args, **kwargs)
+        machine.in_step = False
+        return None
+
+    return record
 
 
 def _has_grants(machine: EstateMachine) -> bool:
     return machine.files == TOPICS["grants"]
 
 
+def _has_access(machine: EstateMachine) -> bool:
+    return "role" in machine.files
+
+
 class EstateMachine(ModelMachine):
-    """Random commits that a GitOps tool applies, with a neighbor's changes, faults and restarts.
+    """Random commits that a GitOps tool applies, with changes by others, faults and restarts.
+
+    Args:
+        trace: Receives a line for each step, write statement and change of a Ready condition.
 
     Attributes:
+        failed: The steps of the last run that has failed.
         reached: The number of runs that have reached each situation.
         history: The commits so far.
     """
 
     steps_per_run = 8
     reached: ClassVar[Counter[str]] = Counter()
+    failed: ClassVar[list[Step]] = []
 
-    def __init__(self) -> None:
+    def __init__(self, trace: Callable[[str], None] = lambda _: None) -> None:
         super().__init__()
         self._loop = asyncio.new_event_loop()
-        self.env = ModelEnvironment(EstateAccount(), self._loop)
+        self.account = EstateAccount()
+        self.env = ModelEnvironment(self.account, self._loop)
+        self.env.listener = self.observer = Observer(self.env, self.account, trace)
+        self.trace, self.steps, self.in_step = trace, list[Step](), False
         self.files: tuple[str, ...] = ()
         self.history: list[Commit] = []
         self._webhook = True
@@ -104,6 +152,8 @@ class EstateMachine(ModelMachine):
                 self._finish()
                 self.reached.update(self.observer.reached)
         finally:
+            if sys.exception() is not None:
+                self.failed[:] = self.steps
             self._loop.close()
 
     @initialize(
@@ -111,10 +161,11 @@ class EstateMachine(ModelMachine):
         deletion=deletion_settings,
         by_name=st.booleans(),
         webhook=st.booleans(),
-        baseline=st.sampled_from((None, "grants on its table", "grants on our table")),
+        existing=existing_grants,
         first=st.lists(grants, min_size=1, max_size=3),
         then=st.one_of(st.just(SETTLE), activities),
     )
+    @_recorded
     def begin(
         self,
         topic: str,
@@ -122,13 +173,12 @@ class EstateMachine(ModelMachine):
         *,
         by_name: bool,
         webhook: bool,
-        baseline: str | None,
+        existing: str | None,
         first: list[tuple[str, tuple[str, ...]]],
         then: Activity,
     ) -> None:
-        """Create the objects, and then the grants and bindings."""
+        """Create the objects, then the neighbor's `existing` grant, and then the grants and bindings."""
         self.files, self._webhook = TOPICS[topic], webhook
-        self.env.listener = self.observer = Observer(self.env, self.files)
         default, grace_period = deletion
         for each in NAMESPACES:
             self.env.users.apply_namespace(each)
@@ -140,10 +190,11 @@ class EstateMachine(ModelMachine):
             self._run([resource.key])
         changes: dict[str, dict[str, Any]] = {each: {"present": True} for each in self.files if each not in GRANTS}
         if _has_grants(self):
-            for change in filter(None, ("replaces its table", baseline)):
-                self.observer.change_as_neighbor(change)
+            self.observer.change_as_neighbor("replaces its table")
             for file, (target, privileges) in zip(GRANTS, first, strict=False):
                 changes[file] = {"present": True, "target": target, "privileges": privileges}
+        if existing:
+            self.observer.change_as_neighbor(existing)
         self._commit(changes, then)
 
     # --- Commits ---
@@ -154,6 +205,7 @@ class EstateMachine(ModelMachine):
         complete=st.sampled_from((True, True, True, False)),
         then=activities,
     )
+    @_recorded
     def rename(self, files: list[int], steps: int, complete: bool, then: Activity) -> None:
         """Rename objects. Unless the commit is `complete`, the other manifests keep the old names until the next."""
         changes = {}
@@ -163,6 +215,7 @@ class EstateMachine(ModelMachine):
         self._commit(changes, then, complete=complete)
 
     @rule(file=indexes, first=activities, revert=st.booleans(), then=activities)
+    @_recorded
     def rename_twice(self, file: int, first: Activity, revert: bool, then: Activity) -> None:
         """Rename an object, and then revert the commit or rename it again."""
         self.rename([file], 1, complete=True, then=first)
@@ -172,6 +225,7 @@ class EstateMachine(ModelMachine):
             self.rename([file], 1, complete=True, then=then)
 
     @rule(renamed=st.lists(indexes, min_size=1, max_size=2), removed=indexes, then=activities)
+    @_recorded
     def rename_and_remove(self, renamed: list[int], removed: int, then: Activity) -> None:
         """Force the deletion of an object before the other claims have followed some renames."""
         for each in renamed:
@@ -179,12 +233,14 @@ class EstateMachine(ModelMachine):
         self.remove([removed], forced=True, then=then)
 
     @rule(order=orders, then=activities)
+    @_recorded
     def revert(self, order: str, then: Activity) -> None:
         self.history.append(self.history[-2])
         self._sync(order)
         self._act(then)
 
     @rule(file=st.none() | indexes, order=orders, replaces=st.booleans(), then=activities)
+    @_recorded
     def rename_resources(self, file: int | None, order: str, replaces: bool, then: Activity) -> None:
         """Rename one resource, or all as a kustomize namePrefix does."""
         files = self.files if file is None else (self._file(file),)
@@ -192,6 +248,7 @@ class EstateMachine(ModelMachine):
         self._commit({each: {"resource": name, "replaces": replaces} for each, name in names.items()}, then, order)
 
     @rule(transfer=st.booleans(), order=orders, then=activities)
+    @_recorded
     def move_namespace(self, transfer: bool, order: str, then: Activity) -> None:
         """Move all manifests to the other namespace."""
         old = self._head.files[self.files[0]].namespace
@@ -201,10 +258,12 @@ class EstateMachine(ModelMachine):
         self._commit({each: {"namespace": new} for each in self.files}, then, order)
 
     @rule(file=indexes, setting=settings, then=activities)
+    @_recorded
     def edit(self, file: int, setting: tuple[str, Any], then: Activity) -> None:
         self._commit({self._file(file): dict([setting])}, then)
 
     @rule(files=st.lists(indexes, max_size=2), forced=st.booleans(), then=activities)
+    @_recorded
     def remove(self, files: list[int], forced: bool, then: Activity) -> None:
         """Remove some manifests, or all if the list is empty. `forced` first sets Delete and force-destroy."""
         removed = [self._file(each) for each in files] or self.files
@@ -219,6 +278,7 @@ class EstateMachine(ModelMachine):
         resource=st.sampled_from("ab"),
         then=activities,
     )
+    @_recorded
     def remove_and_restore(
         self, file: int | None, first: Activity, renamed: int | None, resource: str, then: Activity
     ) -> None:
@@ -232,6 +292,7 @@ class EstateMachine(ModelMachine):
 
     @precondition(lambda self: "table" in self.files)
     @rule(confirmed=st.booleans(), then=activities)
+    @_recorded
     def recreate_table(self, confirmed: bool, then: Activity) -> None:
         """Change a field that needs a new table, with or without force-new."""
         webhook, self._webhook = self._webhook, False
@@ -249,6 +310,7 @@ class EstateMachine(ModelMachine):
         order=orders,
         then=activities,
     )
+    @_recorded
     def grant(self, file: str, on: str | None, privileges: tuple[str, ...], order: str, then: Activity) -> None:
         """Add a grant, or change its target or privileges."""
         target = on or self._head.files[file].target
@@ -256,6 +318,7 @@ class EstateMachine(ModelMachine):
 
     @precondition(_has_grants)
     @rule(files=st.permutations(GRANTS), then=activities)
+    @_recorded
     def move_privilege(self, files: list[str], then: Activity) -> None:
         """Move the first privilege of a grant to another resource in one commit."""
         source = self._head.files[files[0]]
@@ -268,18 +331,63 @@ class EstateMachine(ModelMachine):
 
     @precondition(_has_grants)
     @rule(files=st.sets(st.sampled_from(GRANTS), min_size=1), then=activities)
+    @_recorded
     def remove_grants(self, files: set[str], then: Activity) -> None:
         self._commit({each: {"present": False} for each in files}, then)
 
-    # --- The neighbor and the controller ---
+    @precondition(_has_access)
+    @rule(then=activities)
+    @_recorded
+    def revoke_undeclared(self, then: Activity) -> None:
+        """Set `undeclared: Revoke` on the role, and let the time pass after which it acts."""
+        self._commit({"role": {"revokes_undeclared": True}}, then)
+        self.env.advance_time(600)
+        self._act(then)
 
-    @precondition(lambda self: "table" in self.files)
+    # --- Others and the controller ---
+
+    @precondition(_has_access)
+    @rule(changes=st.lists(changes_by_others, min_size=1, max_size=2), then=activities)
+    @_recorded
+    def others(self, changes: list[tuple[str, str]], then: Activity) -> None:
+        """Rename, move, swap, clone, drop or restore the objects that have the declared names."""
+        # A statement that is in flight would reach another object than the one that was observed, which is unavoidable.
+        self.env.deliver_delayed()
+        for subject, change in changes:
+            for statement in self._statements_of_others(subject, change):
+                self.observer.execute_as_others(statement)
+        self._act(then)
+
+    @precondition(_has_access)
+    @rule(change=reversible_changes, between=activities, whole=st.booleans(), then=activities)
+    @_recorded
+    def others_around_removal(self, change: tuple[str, str], between: Activity, whole: bool, then: Activity) -> None:
+        """Remove the grant resources, or only their first privileges, between a change by others and its reversal."""
+        self.others([change], between)
+        changes: dict[str, dict[str, Any]] = {}
+        for file in {*GRANTS, "assignment"}.intersection(self.files):
+            kept = () if whole else self._head.files[file].privileges[1:]
+            changes[file] = {"privileges": kept} if kept else {"present": False}
+        self._commit(changes, then)
+        self.others([(change[0], REVERSALS[change[1]])], then)
+
+    @precondition(_has_access)
+    @rule(then=activities)
+    @_recorded
+    def toggle_listing_timeout(self, then: Activity) -> None:
+        """Let SHOW GRANTS TO time out from now on, or work again."""
+        self.account.listings_time_out = not self.account.listings_time_out
+        self.observer.listings_timed_out = True
+        self._act(then)
+
     @rule(change=neighbor_changes, then=activities)
+    @_recorded
     def neighbor(self, change: str, then: Activity) -> None:
         self.observer.change_as_neighbor(change)
         self._act(then)
 
-    @rule(event=st.sampled_from((*EVENTS, 15)), then=activities)
+    @rule(event=st.sampled_from((*EVENTS, 15, "end of Time Travel")), then=activities)
+    @_recorded
     def background_event(self, event: str | int, then: Activity) -> None:
         if isinstance(event, int):
             self.env.advance_time(event)
@@ -287,6 +395,9 @@ class EstateMachine(ModelMachine):
             self.env.deliver_delayed()
         elif event == "collect claims":
             self._collect_claims()
+        elif event == "end of Time Travel":
+            self.env.advance_time(TIME_TRAVEL_SECONDS)
+            self.account.advance(TIME_TRAVEL_SECONDS)
         else:
             self.env.restart()
         self._act(then)
@@ -300,6 +411,17 @@ class EstateMachine(ModelMachine):
     def _file(self, index: int, among: tuple[str, ...] | None = None) -> str:
         files = [each for each in self.files if among is None or each in among]
         return files[index % len(files)]
+
+    def _statements_of_others(self, subject: str, change: str) -> list[str]:
+        type_ = _SUBJECTS[subject]
+        if type_ not in self.files:
+            # The topic has no such object, so the change is made to its grantee.
+            grantee = "user" if "user" in self.files else "role"
+            return self._statements_of_others(grantee, change if change in CHANGES[grantee] else "renames")
+        name = self._head.parts(type_)
+        if subject == "neighbor's table":
+            name = (*name[:-1], NEIGHBORS_TABLE)
+        return statements(change, type_, name)
 
     def _commit(
         self, changes: dict[str, dict[str, Any]], then: Activity, order: str = "apply first", *, complete: bool = True
@@ -357,10 +479,16 @@ class EstateMachine(ModelMachine):
             injector = FaultInjector(
                 RequestFault(at, FaultType(fault_type), partial(observer.change_as_neighbor, change))
             )
-        tasks = [env.reconcile_task(each, resync=resync) for each in keys]
+        finished = []
+
+        async def reconcile(key: Key) -> None:
+            await env.reconcile_task(key, resync=resync)
+            finished.append(key)
+
+        tasks = [reconcile(each) for each in keys]
         observer.begin_reconciles()
         env.run_tasks([*tasks, env.follow_pointers_task()] if follow_pointers else tasks, injector)
-        observer.end_reconciles(faulty=injector is not None and injector.triggered)
+        observer.end_reconciles(finished, faulty=injector is not None and injector.triggered, resync=resync)
 
     def _settle(self, rounds: int, seconds: int, *, resync: bool) -> bool:
         """Reconcile in rounds that are some seconds apart. Return True once the state is stable."""
@@ -386,15 +514,22 @@ class EstateMachine(ModelMachine):
 
     def _collect_claims(self) -> None:
         self.env.collect_claims()
+        self.observer.collecting = True
         self.env.run_tasks([self.env.collect_released_task()])
+        self.observer.collecting = False
 
     def _finish(self) -> None:
         """End all faults and check the stable state. Then delete all grants at once, which must leave no access."""
+        self.trace("The faults end.")
         self.env.deliver_delayed()
+        # The queries by object must be enough to converge, except to find the objects that others have renamed.
+        if self.observer.data.displaced:
+            self.account.listings_time_out = False
         self._sync()
         self._converge()
         assert_final_state(self.env, self.observer)
         if remaining := [each.key for each in self.env.users.resources if gives_access(each)]:
+            self.trace("All grant resources are deleted.")
             self._prune(remaining)
             for _ in range(MAX_ROUNDS):
                 if remaining := [each for each in remaining if self.env.users.get(each)]:
@@ -402,7 +537,34 @@ class EstateMachine(ModelMachine):
                     self.env.kube.delay_ticks = lambda: 1
                     self._run(remaining)
             assert not remaining, f"the deletion of {remaining} does not finish"
+        if self.observer.data.displaced or self.observer.access.untraceable & self.observer.snapshot.access:
+            self._converge()
+            self.observer.access.check_stable_state(self.observer.snapshot)
+            if not self.observer.listings_timed_out:
+                self.observer.access.check_reports(self.observer.snapshot)
 
     def _converge(self) -> None:
         self._collect_claims()
         assert self._settle(MAX_ROUNDS, seconds=100, resync=False), "the state does not converge"
+
+
+def play(steps: Sequence[Step], trace: Callable[[str], None] = lambda _: None) -> None:
+    """Run steps on a new machine, and then its final checks."""
+    run_scenario(EstateMachine(trace), steps)
+
+
+def run_commits(runs: int) -> None:
+    """Run the machine `runs` times.
+
+    Raises:
+        AssertionError: A run has failed. The message has its shrunk steps and the command that repeats them.
+    """
+    try:
+        run_machine(EstateMachine, runs, phases=(Phase.generate,))
+    except AssertionError as error:
+        found = str(error)
+    else:
+        return
+    # While an exception is being handled, `teardown` skips the final checks.
+    steps, message = shrink(play, list(EstateMachine.failed), _SIMPLEST)
+    raise AssertionError(report(message or found, steps, "tests.reliability.model.estate"))

@@ -57,6 +57,7 @@ class Manifest:
         previous_name: Suffix of spec.previousName.
         by_name: The spec names other objects instead of referring to their resources.
         target: For a grant, one of `TARGETS`.
+        revokes_undeclared: For a role, `undeclared` is Revoke.
     """
 
     present: bool = True
@@ -72,6 +73,7 @@ class Manifest:
     transient: bool = False
     target: str = "table"
     privileges: tuple[str, ...] = ("SELECT",)
+    revokes_undeclared: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +88,10 @@ class Commit:
         target = f"-{TARGETS.index(manifest.target)}" if file in GRANTS else ""
         kind = ACCESS if file in GRANTS and manifest.target == PATTERN else KIND_OF[file]
         return Key(kind, manifest.namespace, f"{file}-{manifest.resource}{target}")
+
+    def parts(self, file: str) -> tuple[str, ...]:
+        """Return the qualified name of the object that a file declares."""
+        return tuple(map(self._name, (*containers_of(file), file)))
 
     def annotations(self, file: str) -> dict[str, str]:
         manifest = self.files[file]
@@ -107,6 +113,8 @@ class Commit:
         """Return the fields that are specific to the kind."""
         manifest, link = self.files[file], partial(self._link, file)
         match file:
+            case "role" if manifest.revokes_undeclared:
+                return {"undeclared": {"privileges": "Revoke", "members": "Revoke"}}
             case "database" | "role" | "user":
                 return {}
             case "schema":
@@ -160,7 +168,7 @@ class Commit:
         return f"{file.upper()}_{self.files[file].name}"
 
     def _qualified(self, file: str) -> str:
-        return ".".join(map(self._name, (*containers_of(file), file)))
+        return ".".join(self.parts(file))
 
 
 def containers_of(file: str) -> tuple[str, ...]:

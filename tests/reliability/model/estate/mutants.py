@@ -8,7 +8,7 @@ from typing import Any
 from unittest.mock import AsyncMock, patch
 
 from freehold.claims import succession
-from freehold.claims.model import ClaimSpec, OwnershipProof
+from freehold.claims.model import OwnershipProof
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer import preflight
 from freehold.snowflake.planner import decide, decide_deletion, scope_grants
@@ -22,11 +22,6 @@ def _returning(owner: object, name: str, value: object) -> Callable[[], Abstract
 
 def _skipped(owner: object, name: str) -> Callable[[], AbstractContextManager[Any]]:
     return lambda: patch.object(owner, name, AsyncMock(return_value=None))
-
-
-def _keep_baseline(_scope: object, _state: object, claim: ClaimSpec, *_: object) -> ClaimSpec:
-    """Keep an object in the baseline although its grant is missing."""
-    return claim
 
 
 def _compare_creation_time(proof: OwnershipProof | None, _kind: object, observed: Observation) -> bool:
@@ -44,7 +39,5 @@ MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "a terminating resource covers a grant": lambda: patch.object(Overlap, "declared", new=True),
     "a copied grant is not revoked": lambda: patch.object(decide_deletion, "matches_ownership", _compare_creation_time),
     "covered grants are revoked": _returning(scope_grants, "covered", frozenset()),
-    "the baseline is revoked": _returning(scope_grants, "find_baseline", ()),
-    "a replaced table stays in the baseline": lambda: patch.object(scope_grants, "update_baseline", _keep_baseline),
 }
 """Patches by description of the injected bug."""

@@ -2,14 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable
+
+from freehold.api.reasons import Reason
 from freehold.claims.model import ClaimSpec
 from freehold.kube.objects import Key, Object
+from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.access import AccessInvariant
-from tests.reliability.model.estate.account import Snapshot, apply_neighbor_change
+from tests.reliability.model.estate.account import EstateAccount, Snapshot, neighbor_statement
 from tests.reliability.model.estate.data import DataInvariant, Request, removes_protection
 from tests.reliability.model.estate.manifests import ACCESS, GRANT, file_of, target_of
-from tests.reliability.model.estate.resources import gives_access, is_ready, listed_privileges, object_of
+from tests.reliability.model.estate.resources import (
+    gives_access,
+    is_ready,
+    listed_privileges,
+    object_of,
+    ready_condition,
+    references,
+)
 from tests.reliability.model.statements import DelayedStatement, ModelListener, WriteStatement
 
 SITUATIONS = (
@@ -27,7 +38,12 @@ SITUATIONS = (
     "grant moves between resources",
     "revocation beside an overlapping grant",
     "overlapping grants deleted at once",
-    "baseline",
+    "existing grant needs adoption",
+    "owned grant is renamed by others",
+    "owned grant is restored",
+    "grant cannot be followed",
+    "revocation on a renamed object",
+    "revocation while listings time out",
     "entry of a RoleAccess is edited",
     "table replaced during a reconcile",
     "grants copied",
@@ -41,14 +57,24 @@ SITUATIONS = (
 class Observer(ModelListener):
     """Keeps a current snapshot of the account.
 
+    Args:
+        trace: Receives a line for each write statement and each change of a Ready condition.
+
     Attributes:
         reached: The `SITUATIONS` of this run.
+        listings_timed_out: True once listings have timed out. Freehold may then have stopped sending them.
+        collecting: True during the periodic check of Released claims.
     """
 
-    def __init__(self, env: ModelEnvironment, files: tuple[str, ...]) -> None:
-        self._env, self._files = env, files
-        self.snapshot = Snapshot.take(env.account, files)
-        self.data, self.access = DataInvariant(env), AccessInvariant(env)
+    def __init__(self, env: ModelEnvironment, account: EstateAccount, trace: Callable[[str], None]) -> None:
+        self._env, self._account, self._trace = env, account, trace
+        self.snapshot = Snapshot.take(account.catalog)
+        self.data = DataInvariant(env)
+        self.access = AccessInvariant(env, self.data.displaced)
+        self.listings_timed_out = self.collecting = False
+        # Counts the changes of names and objects. A reconcile may have missed one that is later than its listings.
+        self._version = self._version_at_start = 0
+        self._reconciled: dict[str, int] = {}
         self.reached: set[str] = set()
         self._requests: dict[WriteStatement, Request] = {}
         self._delayed: dict[WriteStatement, Request] = {}
@@ -59,31 +85,53 @@ class Observer(ModelListener):
 
     def on_commit(self) -> None:
         """Record the state of the resources after the user has changed them."""
-        self.access.on_commit()
+        self.access.on_commit(self.snapshot)
         self.data.adopters.update(each.uid for each in self._env.users.resources if "managementPolicies" in each.spec)
 
     def begin_reconciles(self) -> None:
+        self._version_at_start = self._version
         self.data.racing.clear()
         self.data.unobserved.clear()
         claims = self._env.users.claims
         holders = (each.spec["holder"] for each in claims if ClaimSpec.model_validate(each.spec).dropping)
         self._resumed = {Key(each["kind"], each["namespace"], each["name"]) for each in holders}
 
-    def end_reconciles(self, *, faulty: bool) -> None:
-        """Check the access after reconciles. `faulty` means that one of their requests has failed."""
-        self.access.check()
+    def end_reconciles(self, finished: Iterable[Key], *, faulty: bool, resync: bool) -> None:
+        """Check the access after reconciles.
+
+        Args:
+            finished: The resources whose reconcile has raised no error.
+            faulty: One of the requests has failed.
+            resync: The reconciles could use any listing that is later than their previous one.
+        """
+        users = self._env.users
+        for resource in filter(None, map(users.get, finished)):
+            listed = self._reconciled.get(resource.uid) if resync else self._version_at_start
+            self._reconciled[resource.uid] = self._version
+            if faulty or listed != self._version or not gives_access(resource):
+                continue
+            if all(each and is_ready(each) for each in (resource, *map(users.get, references(resource).values()))):
+                self.access.on_reconciled(resource, self.snapshot)
+        self.access.after_reconciles(self.snapshot)
         renaming = any("rename" in each.spec for each in self._env.users.claims)
         self._reach("rename with a fault", faulty and renaming)
         self._reach("table replaced during a reconcile", self.data.racing - self.data.namespaces.keys())
 
     def change_as_neighbor(self, change: str) -> None:
-        apply_neighbor_change(self._env.account, self.snapshot, change)
+        self.execute_as_others(neighbor_statement(self.snapshot, change))
+
+    def execute_as_others(self, statement: str) -> None:
+        """Execute a statement with Freehold's role, so that the owner of an object does not give it away."""
+        succeeded = self._account.sql(statement, OUR_ROLE)
+        self._trace(f"    others: {statement}{'' if succeeded else ' (fails)'}")
         before, after = self._refresh()
-        self.access.on_neighbor_change(change, before, after)
-        created = set(after.objects.values()) - set(before.objects.values())
-        self.data.racing |= created
-        self.data.unobserved |= created
-        self._reach("grants copied", change.endswith("copies grants") and after.access - before.access)
+        self.data.on_change_by_others(before, after)
+        self.access.on_change_by_others(statement, before, after)
+        owned = {each.on for each in self.access.owned} | {each.role for each in self.access.owned}
+        self._reach("grants copied", statement.endswith("COPY GRANTS") and after.access - before.access)
+        self._reach("owned grant is renamed by others", owned & after.renamed_since(before))
+        self._reach("owned grant is restored", owned & after.restored_since(before))
+        self._reach("grant cannot be followed", self.access.untraceable & after.access)
 
     def on_read(self, text: str) -> None:
         if text.startswith("SHOW TABLES"):
@@ -99,12 +147,20 @@ class Observer(ModelListener):
         self._requests[delayed.write], self._late = self._delayed[delayed.write], True
 
     def on_executed(self, write: WriteStatement) -> None:
+        self._trace(f"    {write}")
         request, (before, after) = self._requests[write], self._refresh()
         self.data.on_effect(request, before, after, late=self._late)
         self.access.on_effect(request, before, after, late=self._late)
         self._record_statement(request, before, after)
 
     def on_resource_write(self, before: Object | None, after: Object) -> None:
+        ready = ready_condition(after)
+        if ready and ready != (before and ready_condition(before)):
+            self._trace(f"    {after.key} is {ready.reason}: {ready.message}")
+            exists = ready.reason == Reason.RESOURCE_ALREADY_EXISTS
+            self._reach("existing grant needs adoption", exists and gives_access(after))
+        if is_ready(after) and (instance := object_of(self._env.users, self.snapshot, after)):
+            self.data.recorded.add(instance)
         if not is_ready(after) or (before and is_ready(before)):
             return
         if gives_access(after):
@@ -124,7 +180,6 @@ class Observer(ModelListener):
             new["holder"]["kind"] in (GRANT, ACCESS),
             "ownership" in old and old["holder"] != new["holder"],
         )
-        self._reach("baseline", "baseline" in new)
         self._reach("grant follows a rename", not old and is_grant)
         self._reach("Released claim follows a rename", not old and "released" in new)
         self._reach("binding to a Released claim", "released" in old and "released" not in new)
@@ -135,6 +190,8 @@ class Observer(ModelListener):
             self.reached.add("binding under another name" if "released" in old else by_kind)
 
     def _check_request(self, write: WriteStatement) -> Request:
+        if self.collecting:
+            return Request.of_released_claim(self._env, write, self.snapshot)
         request = Request.of(self._env, write, self.snapshot, resumed=write.sender in self._resumed)
         self.data.on_send(request)
         if removes_protection(write):
@@ -142,14 +199,18 @@ class Observer(ModelListener):
         return request
 
     def _refresh(self) -> tuple[Snapshot, Snapshot]:
-        before, self.snapshot = self.snapshot, Snapshot.take(self._env.account, self._files)
+        before, self.snapshot = self.snapshot, Snapshot.take(self._account.catalog)
+        self._version += before.objects != self.snapshot.objects
         return before, self.snapshot
 
     def _record_statement(self, request: Request, before: Snapshot, after: Snapshot) -> None:
         write = request.write
         self._reach("user disabled", "DISABLED = TRUE" in write.text)
         self._reach("data dropped", write.verb == "DROP" and len(after.of("table")) < len(before.of("table")))
-        if write.verb == "REVOKE" and write.sender.kind in (GRANT, ACCESS):
+        revoked = before.grants.keys() - after.grants.keys() if write.verb == "REVOKE" else set()
+        self._reach("revocation on a renamed object", any(each.on in self.data.displaced for each in revoked))
+        self._reach("revocation while listings time out", revoked and self._account.listings_time_out)
+        if write.verb == "REVOKE" and request.sender.kind in (GRANT, ACCESS):
             grants = [each for each in self._env.users.resources if each.kind in (GRANT, ACCESS) and each.status]
             others = [each for each in grants if each.key != write.sender and _overlap(each, request.sender)]
             self._reach("entry of a RoleAccess is edited", write.sender.kind == ACCESS and not request.sender.deleting)
@@ -161,7 +222,7 @@ class Observer(ModelListener):
         if " RENAME TO " in write.text and moved:
             renamed = min(moved, key=lambda each: len(each.parts))
             old = next(each for each in before.objects.values() if each == renamed)
-            names = self._names.setdefault(renamed.created_on, [old.parts[-1]])
+            names = self._names.setdefault(renamed.id, [old.parts[-1]])
             self.reached.add("rename")
             self._reach("rename of a container with contents", len(moved) > 1)
             self._reach("rename back to an earlier name", renamed.parts[-1] in names)

@@ -1,4 +1,4 @@
-"""The meaning of a resource for its author. These functions read only the manifests and the Ready condition."""
+"""The meaning of a resource for its author. These functions read only the manifests and the conditions."""
 
 from __future__ import annotations
 
@@ -9,12 +9,11 @@ from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
 from tests.reliability.model.estate.account import Access, Instance, Snapshot
 from tests.reliability.model.estate.manifests import ACCESS, GRANT, KIND_OF, NAMED, PATTERN, file_of, target_of
+from tests.reliability.model.estate.others import Parts
 from tests.reliability.model.users import SimulatedUsers
 
 KEPT_BY_DEFAULT = frozenset({"database", "schema", "table", "user", "masking", "tagging"})
 """The files whose objects hold data or protect it."""
-
-Parts = tuple[str, ...]
 
 _FIELDS = {
     "database": (("databaseName", "databaseRef"), ("inDatabase", "inDatabaseRef")),
@@ -37,6 +36,10 @@ def ready_condition(resource: Object) -> Condition | None:
 def is_ready(resource: Object) -> bool:
     ready = ready_condition(resource)
     return ready is not None and ready.status == "True" and not resource.deleting
+
+
+def has_condition(resource: Object, type_: str) -> bool:
+    return any(each.type == type_ and each.status == "True" for each in get_conditions(resource))
 
 
 def gives_access(resource: Object) -> bool:

@@ -6,10 +6,10 @@ import json
 import sys
 from operator import methodcaller as step
 
-from tests.reliability.model.estate.machine import SETTLE, EstateMachine
+from tests.reliability.model.estate.machine import SETTLE, EstateMachine, run_commits
 from tests.reliability.model.estate.manifests import TOPICS
 from tests.reliability.model.estate.observer import SITUATIONS
-from tests.reliability.model.machine import COMMIT_RUNS, run_machine, run_scenario
+from tests.reliability.model.machine import COMMIT_RUNS, run_scenario
 
 RUNS_FOR_ALL_SITUATIONS = 1000
 """With fewer runs, a rare situation may be missed by chance."""
@@ -18,14 +18,14 @@ RUNS_FOR_ALL_SITUATIONS = 1000
 def test_commits_lose_no_data_and_leave_no_access() -> None:
     reached = EstateMachine.reached
     reached.clear()
-    run_machine(EstateMachine, COMMIT_RUNS)
+    run_commits(COMMIT_RUNS)
     sys.stdout.write(json.dumps({"runs": COMMIT_RUNS, **{each: reached[each] for each in SITUATIONS}}) + "\n")
     if COMMIT_RUNS >= RUNS_FOR_ALL_SITUATIONS:
         assert [each for each in SITUATIONS if not reached[each]] == []
 
 
 def test_new_resource_waits_for_a_released_claim_that_is_two_renames_behind() -> None:
-    options = {"by_name": True, "webhook": False, "baseline": None, "first": [("table", ("SELECT",))]}
+    options = {"by_name": True, "webhook": False, "existing": None, "first": [("table", ("SELECT",))]}
     steps = [
         step("begin", topic="grants", deletion=(None, 15), **options, then=SETTLE),
         step("edit", file=57, setting=("adopt", True), then=SETTLE),
@@ -36,7 +36,7 @@ def test_new_resource_waits_for_a_released_claim_that_is_two_renames_behind() ->
 
 
 def test_attempt_under_a_reverted_name_does_not_replace_the_proof_of_ownership() -> None:
-    options = {"by_name": True, "webhook": False, "baseline": None, "first": [("neighbor's table", ("SELECT",))] * 2}
+    options = {"by_name": True, "webhook": False, "existing": None, "first": [("neighbor's table", ("SELECT",))] * 2}
     late = (-1, "timeout, late delivery", "drops its table")
     steps = [
         step("begin", topic="grants", deletion=(None, 15), **options, then=SETTLE),
@@ -47,7 +47,7 @@ def test_attempt_under_a_reverted_name_does_not_replace_the_proof_of_ownership()
 
 
 def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
-    options = {"by_name": True, "webhook": True, "baseline": None, "first": [("all in database", ("SELECT", "INSERT"))]}
+    options = {"by_name": True, "webhook": True, "existing": None, "first": [("all in database", ("SELECT", "INSERT"))]}
     steps = [
         step("begin", topic="grants", deletion=("Delete", 0), **options, then=SETTLE),
         step("move_privilege", files=["grant2", "grant3", "grant1"], then=SETTLE),
@@ -56,9 +56,9 @@ def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
     run_scenario(EstateMachine(), steps)
 
 
-def test_single_grant_does_not_take_over_a_baseline_that_has_yet_to_follow_a_rename() -> None:
+def test_single_grant_does_not_take_over_an_existing_grant_that_has_yet_to_follow_a_rename() -> None:
     first = [("all in database", ("SELECT",)), ("neighbor's table", ("SELECT", "INSERT"))]
-    options = {"by_name": False, "webhook": True, "baseline": "grants on its table", "first": first}
+    options = {"by_name": False, "webhook": True, "existing": "grants on its table", "first": first}
     steps = [
         step("begin", topic="grants", deletion=(None, 15), **options, then=("changed", 13, None)),
         step("rename_and_remove", removed=19, renamed=[37], then=("settle", 538, None)),
@@ -66,9 +66,9 @@ def test_single_grant_does_not_take_over_a_baseline_that_has_yet_to_follow_a_ren
     run_scenario(EstateMachine(), steps)
 
 
-def test_grant_that_is_copied_after_the_future_grant_was_revoked_stays_in_the_baseline() -> None:
+def test_existing_grant_that_is_copied_after_the_resource_was_deleted_stays() -> None:
     first = [("all and future", ("SELECT", "INSERT"))]
-    options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
+    options = {"by_name": True, "webhook": False, "existing": "grants on its table", "first": first}
     late = (-2, "timeout, late delivery", "revokes on its table")
     steps = [
         step("begin", topic="grants", deletion=(None, 15), **options, then=("concurrent", 106, late)),
@@ -80,7 +80,7 @@ def test_grant_that_is_copied_after_the_future_grant_was_revoked_stays_in_the_ba
 
 def test_table_that_is_replaced_after_the_last_check_is_a_known_limit() -> None:
     first = [("all in schema", ("INSERT",)), ("all in database", ("SELECT",))]
-    options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
+    options = {"by_name": True, "webhook": False, "existing": "grants on its table", "first": first}
     steps = [
         step("begin", topic="masking", deletion=("Delete", 0), **options, then=SETTLE),
         step("remove", files=[15, 8], forced=True, then=("idle", 449, None)),
@@ -94,7 +94,7 @@ def test_table_that_is_replaced_after_the_last_check_is_a_known_limit() -> None:
 
 def test_grant_is_revoked_although_a_resource_with_a_terminating_role_declares_it() -> None:
     first = [("all and future", ("SELECT", "INSERT")), *[("all and future", ("SELECT",))] * 2]
-    options = {"by_name": False, "webhook": False, "baseline": None, "first": first}
+    options = {"by_name": False, "webhook": False, "existing": None, "first": first}
     steps = [
         step("begin", topic="grants", deletion=("Delete", 0), **options, then=SETTLE),
         step("remove", files=[*map(TOPICS["grants"].index, ("role", "grant1", "grant2"))], forced=False, then=SETTLE),
@@ -104,7 +104,7 @@ def test_grant_is_revoked_although_a_resource_with_a_terminating_role_declares_i
 
 def test_removed_entry_does_not_revoke_a_future_grant_that_a_new_resource_is_applying() -> None:
     first = [("future", ("SELECT",)), ("all and future", ("SELECT",)), ("all in schema", ("INSERT",))]
-    options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
+    options = {"by_name": True, "webhook": False, "existing": None, "first": first}
     change, late = ("external change", "drops its table"), ("timeout, late delivery", "drops its table")
     restore = {"file": None, "renamed": None, "resource": "a", "then": ("concurrent", 381, (12, *late))}
     steps = [
@@ -117,7 +117,7 @@ def test_removed_entry_does_not_revoke_a_future_grant_that_a_new_resource_is_app
 
 def test_grant_on_a_table_that_was_recreated_under_an_entry_needs_no_adoption() -> None:
     first = [("all and future", ("SELECT", "INSERT"))]
-    options = {"by_name": True, "webhook": False, "baseline": "grants on our table", "first": first}
+    options = {"by_name": True, "webhook": False, "existing": "grants on our table", "first": first}
     steps = [
         step("begin", topic="grants", deletion=("Delete", 0), **options, then=SETTLE),
         step("recreate_table", confirmed=True, then=SETTLE),
@@ -128,7 +128,7 @@ def test_grant_on_a_table_that_was_recreated_under_an_entry_needs_no_adoption() 
 
 def test_privilege_that_moves_to_an_entry_without_a_claim_is_not_revoked() -> None:
     first = [("all and future", ("SELECT", "INSERT"))]
-    options = {"by_name": True, "webhook": False, "baseline": None, "first": first}
+    options = {"by_name": True, "webhook": False, "existing": None, "first": first}
     steps = [
         step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE),
         step("move_privilege", files=["grant1", "grant2", "grant3"], then=SETTLE),
@@ -138,7 +138,7 @@ def test_privilege_that_moves_to_an_entry_without_a_claim_is_not_revoked() -> No
 
 def test_grant_is_revoked_although_a_resource_that_is_bound_to_another_table_declares_it() -> None:
     first = [("all and future", ("SELECT", "INSERT")), ("neighbor's table", ("INSERT",))]
-    options = {"by_name": True, "webhook": False, "baseline": "grants on its table", "first": first}
+    options = {"by_name": True, "webhook": False, "existing": None, "first": first}
     changed, concurrent = ("changed", 0, None), ("concurrent", 0, None)
     steps = [
         step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE),

@@ -18,9 +18,9 @@ DATABASE, SCHEMA, TABLE = map(TOPICS["grants"].index, ("database", "schema", "ta
 ACCESS_REMAINS = "the role still has"
 
 
-def begin(*targets: str, default: str | None = None, grace_period: int = 0, baseline: str | None = None) -> Step:
+def begin(*targets: str, default: str | None = None, grace_period: int = 0) -> Step:
     first = [(each, ("SELECT",)) for each in targets]
-    options = {"by_name": False, "webhook": True, "baseline": baseline, "first": first}
+    options = {"by_name": False, "webhook": True, "existing": None, "first": first}
     return step("begin", topic="grants", deletion=(default, grace_period), **options, then=SETTLE)
 
 
@@ -66,14 +66,6 @@ SCENARIOS: Mapping[str, tuple[str, Sequence[Step]]] = {
         [begin("neighbor's table"), step("neighbor", change="replaces its table and copies grants", then=IDLE)],
     ),
     "covered grants are revoked": ("revokes what", [begin("all in schema", "table"), remove_grants("grant1")]),
-    "the baseline is revoked": ("which no resource gave", [begin("all in schema", baseline="grants on its table")]),
-    "a replaced table stays in the baseline": (
-        ACCESS_REMAINS,
-        [
-            begin("all in schema", baseline="grants on its table"),
-            step("neighbor", change="replaces its table", then=SETTLE),
-        ],
-    ),
 }
 """For each mutant, a part of the violation's message and the steps."""
 

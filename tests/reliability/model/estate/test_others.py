@@ -1,0 +1,100 @@
+"""A fixed scenario for each change by others. The machine's invariants and final checks decide."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.reliability.model.estate.machine import IDLE, SETTLE, EstateMachine, play
+from tests.reliability.model.estate.manifests import GRANTS, PRIVILEGES
+from tests.reliability.model.estate.replay import Step
+from tests.reliability.model.machine import run_scenario
+
+EXACT_OBJECTS = {
+    "table": "table",
+    "all in schema": "schema",
+    "all in database": "database",
+    "future": "schema",
+    "all and future": "schema",
+}
+"""The object that each target names exactly."""
+
+REMOVE_GRANTS = Step("remove_grants", {"files": set(GRANTS), "then": SETTLE})
+
+
+def begin(*targets: str, topic: str = "grants", existing: str | None = None) -> Step:
+    options = {"topic": topic, "deletion": (None, 0), "by_name": True, "webhook": True, "existing": existing}
+    return Step("begin", {**options, "first": [(each, PRIVILEGES) for each in targets], "then": SETTLE})
+
+
+def others(subject: str, change: str) -> Step:
+    return Step("others", {"changes": [(subject, change)], "then": SETTLE})
+
+
+def neighbor(change: str) -> Step:
+    return Step("neighbor", {"change": change, "then": SETTLE})
+
+
+@pytest.mark.parametrize("change", ["renames", "swaps", "clones and swaps"])
+@pytest.mark.parametrize("target", EXACT_OBJECTS)
+def test_exactly_named_object_keeps_its_grants_until_the_rule_is_removed(target: str, change: str) -> None:
+    play([begin(target), others(EXACT_OBJECTS[target], change)])
+
+
+@pytest.mark.parametrize("whole", [True, False], ids=["resource", "privilege"])
+@pytest.mark.parametrize("change", ["swaps", "drops"])
+@pytest.mark.parametrize("target", EXACT_OBJECTS)
+def test_removed_access_does_not_return_with_its_object(target: str, change: str, whole: bool) -> None:
+    arguments = {"change": (EXACT_OBJECTS[target], change), "between": IDLE, "whole": whole, "then": SETTLE}
+    play([begin(target), Step("others_around_removal", arguments)])
+
+
+@pytest.mark.parametrize("target", ["all in schema", "all in database", "all and future"])
+def test_table_that_leaves_a_pattern_loses_its_grants(target: str) -> None:
+    play([begin(target), others("neighbor's table", "moves to another database")])
+
+
+@pytest.mark.parametrize("grantee", ["role", "user"])
+def test_assignment_is_revoked_after_a_rename(grantee: str) -> None:
+    play([begin(topic="users"), others(grantee, "renames")])
+
+
+def test_privileges_of_a_renamed_role_are_revoked() -> None:
+    play([begin("table", "all and future"), others("role", "renames and creates another")])
+
+
+def test_role_reports_the_grants_on_a_clone() -> None:
+    play([begin("table"), others("database", "clones")])
+
+
+def test_role_reports_the_grants_on_a_restored_table_that_only_a_pattern_matched() -> None:
+    play(
+        [
+            begin("all in schema"),
+            others("table", "drops"),
+            REMOVE_GRANTS,
+            others("table", "undrops"),
+            others("table", "moves"),
+        ]
+    )
+
+
+@pytest.mark.parametrize("target", ["table", "all in schema", "all and future"])
+def test_existing_grant_needs_adoption(target: str) -> None:
+    machine = EstateMachine()
+    run_scenario(machine, [begin(target, existing="grants on our table")])
+    assert "existing grant needs adoption" in machine.observer.reached
+
+
+def test_future_grant_is_revoked_from_the_tables_that_it_reached() -> None:
+    play([begin("future"), neighbor("replaces its table")])
+
+
+@pytest.mark.parametrize("target", EXACT_OBJECTS)
+def test_grants_are_revoked_while_their_listing_times_out(target: str) -> None:
+    play([begin(target), Step("toggle_listing_timeout", {"then": SETTLE})])
+
+
+def test_undeclared_grant_is_revoked_on_request() -> None:
+    machine = EstateMachine()
+    run_scenario(machine, [begin(existing="grants on our table"), Step("revoke_undeclared", {"then": SETTLE})])
+    assert machine.observer.snapshot.access == frozenset()

@@ -1,0 +1,1 @@
+"""The same access, written with different kinds, must end in the same account."""

@@ -6,4 +6,3 @@ spec:
   roleRef: {name: analyst}
   warehouses: [{name: LOADING, level: Use}]
   databases: [{name: SALES, level: Read}]
-  undeclared: Ignore

@@ -18,6 +18,7 @@ from freehold.claims.model import (
     ClaimSpec,
     CreateAttempt,
     CreatedFields,
+    GrantRecord,
     Holder,
     Intent,
     OwnershipProof,
@@ -32,7 +33,7 @@ from freehold.claims.model import (
 from freehold.claims.store import ClaimStore
 from freehold.kube.objects import NAMESPACES
 
-_Record = OwnershipProof | CreateAttempt | CreatedFields | Intent | Rename
+_Record = GrantRecord | OwnershipProof | CreateAttempt | CreatedFields | Intent | Rename
 _FieldValue = _Record | list[AccessRule] | bool | tuple[str, ...] | datetime | None
 
 

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from freehold.claims.model import CLAIM, Claim, ClaimSpec
-from freehold.claims.renames import NameChange, bound_objects, followed_objects, is_needed
+from freehold.claims.renames import NameChange, followed_objects, is_needed
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import ApiError
 from freehold.kube.informer import Reflector
@@ -50,7 +50,7 @@ async def follow_pointers(store: ClaimStore, index: ClaimIndex, claim: Claim) ->
 
 async def is_being_renamed(store: ClaimStore, claim: ClaimSpec) -> bool:
     """Return True if a claim, or a live read of those that it follows, shows an unfinished rename."""
-    followed = await store.read_all([each.hash for each in bound_objects(claim)])
+    followed = await store.read_all([each.hash for each in followed_objects(claim)])
     return any(each.rename or each.pointer for each in (claim, *(other.spec for other in followed.values() if other)))
 
 

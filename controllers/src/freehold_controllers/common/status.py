@@ -48,6 +48,8 @@ MATCHES_SKIPPED = "MatchesSkipped"
 """True on a RoleAccess with a pattern that matches objects on which it may not grant."""
 EXCEPTION_UNMATCHED = "ExceptionUnmatched"
 """True on a RoleAccess with a name in `except` that matches no object, and so leaves nothing out."""
+RENAMED = "Renamed"
+"""True on a grant resource whose grantee or exactly named object now has another name."""
 CIRCUIT_OPEN = "CircuitOpen"
 """True on a ProviderConfig whose circuit breaker is open, at least in the controller that reconciles it."""
 
@@ -60,6 +62,7 @@ NOTICES = frozenset(
         PRIVILEGES_SKIPPED,
         ACCESS_IGNORED,
         UNDECLARED_GRANTS,
+        RENAMED,
         FUTURE_GRANTS_SKIPPED,
         MATCHES_SKIPPED,
         EXCEPTION_UNMATCHED,

@@ -15,8 +15,10 @@ from freehold.api.reasons import Reason
 from freehold.base.clock import monotonic
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import LoginFailed, NotSent, OutcomeUnknown, SnowflakeError
-from freehold.snowflake.observer.scope_grants import ObjectReads
-from freehold.snowflake.planner.scope_grants import ScopeState
+from freehold.snowflake.observer.grant_listings import ObjectReads
+from freehold.snowflake.planner.grants.decision import Step
+from freehold.snowflake.planner.grants.listings import ListingKey
+from freehold.snowflake.planner.grants.statements import Splits
 from freehold_controllers.common.errors import ReconcileError
 
 SLICE_SECONDS = 15.0
@@ -38,19 +40,21 @@ class Work:
     Attributes:
         request: Identifies the spec.
         reads: Grants that were read object by object.
-        attempts: The statements that were sent, each with its error. One that is needed again had no effect.
+        attempts: The steps that were sent, each with its error. One that is needed again had no effect.
+        searched: As in `GrantPlanner`.
+        splits: The steps that must be sent again in smaller statements.
         visited: Names of the claims that earlier batches have dealt with.
         failure: The first failure of an earlier batch.
-        shared: A large observation of the current slice, from which the other privileges are revoked too.
         unfinished: The current slice has ended before the work.
     """
 
     request: Hashable
     reads: ObjectReads = field(default_factory=dict)
-    attempts: dict[Hashable, SnowflakeError | None] = field(default_factory=dict)
+    attempts: dict[Step, SnowflakeError | None] = field(default_factory=dict)
+    searched: set[ListingKey] = field(default_factory=set)
+    splits: Splits = field(default_factory=Splits)
     visited: set[str] = field(default_factory=set)
     failure: ReconcileError | SnowflakeError | None = None
-    shared: ScopeState | None = None
     unfinished: bool = False
     _requests: int = 0
     _started_at: float = 0.0
@@ -71,7 +75,7 @@ class Work:
         return True
 
     def start_slice(self) -> None:
-        self._requests, self.shared, self.unfinished = 0, None, False
+        self._requests, self.unfinished = 0, False
 
     def in_progress(self, message: str, *, keeps_ready: bool = False) -> ReconcileError:
         """Return the error that ends the slice and requests the next one."""

@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, Generic, TypeVar
 
-from freehold.admission import checks, checks_access, checks_registry, claim, identity, permissions
+from freehold.admission import checks, checks_registry, claim, identity, permissions
 from freehold.admission import checks_custom as custom
 from freehold.admission import checks_postgres as postgres
 from freehold.admission.result import Finding, warning
@@ -28,7 +28,6 @@ from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.postgres.api.cluster import PostgresClusterSpec
 from freehold.postgres.api.database import PostgresDatabaseSpec
-from freehold.snowflake.kinds.grants.role_access import RoleAccessSpec
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import RenamableSpec, SnowflakeSpec
 from freehold.snowflake.provider.config import ProviderConfigSpec
@@ -102,7 +101,6 @@ REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
     Check(checks.parents_exist, Kind),
     Check(checks.references_in_schema, Kind),
     Check(permissions.owners_consent, Kind),
-    Check(checks_access.role_owned, RoleAccessSpec),
     # First, so that the state of a cluster is not revealed to a namespace that it rejects.
     Check(postgres.namespace_allowed, PostgresDatabaseSpec),
     Check(postgres.class_exists, PostgresClusterSpec),

@@ -18,6 +18,9 @@ class Reason(StrEnum):
     """The object was created."""
     RENAMED = "Renamed"
     """The object was renamed."""
+    RENAMED_EXTERNALLY = "RenamedExternally"
+    """An object was renamed, moved or swapped outside Freehold. Remedy: Rename it back, or change the spec to its new
+    name."""
     RENAMING = "Renaming"
     """The object, its container or an object that the spec names is being renamed. Remedy: Wait. If it lasts, check the
     resource of the renamed object."""

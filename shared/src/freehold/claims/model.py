@@ -282,10 +282,8 @@ class GrantRecord(OwningRecord):
     """True once all grants of the rule have been observed."""
     newest: datetime | None = None
     """The created_on time of the newest matching object when all grants of the rule were last observed."""
-    unlisted: bool | None = None
-    """True if Snowflake accepted a GRANT that SHOW GRANTS does not list."""
-    unsupported_at: datetime | None = None
-    """Time at which the account last rejected the privilege as unsupported."""
+    ineffective: IneffectiveGrant | None = None
+    """Set if a GRANT had no visible effect, until all grants of the rule are observed."""
     grant_option: bool | None = None
     """True if the rule also selects the grant option."""
     future_since: datetime | None = None
@@ -304,6 +302,11 @@ class GrantRecord(OwningRecord):
     """
 
     @property
+    def unlisted(self) -> bool:
+        """True if Snowflake accepted a GRANT that SHOW GRANTS does not list."""
+        return self.ineffective is not None and self.ineffective.cause == "unlisted"
+
+    @property
     def in_flight(self) -> bool:
         return bool(self.pending)
 
@@ -314,10 +317,6 @@ class GrantRecord(OwningRecord):
     @property
     def removing(self) -> bool:
         return "REVOKE" in (self.pending or ())
-
-    def recorded_objects(self, identity: Identity) -> list[Identity]:
-        keys = (Identity.parse(identity.account, "", key) for key in self.created_on or ())
-        return [each for key in keys for each in key.named_objects]
 
     def follow(self, identity: Identity, rename: Callable[[Identity], Identity]) -> Self:
         created_on: dict[str, str] = {}
@@ -512,19 +511,6 @@ class ClaimSpec(Model):
     """True if Freehold disabled the user when its holder was deleted. Written before the statement. The next holder
     enables the user again, unless its spec disables it.
     """
-    baseline: tuple[str, ...] | None = None
-    """For a grant on all objects, the quoted names of those on which the grantee had the privilege before, without any
-    claim. It is not revoked there. An object leaves the list when its grant is found missing. Unset if there are none.
-    For an entry of a RoleAccess, it lists the grants themselves.
-    """
-    grant_option_baseline: tuple[str, ...] | None = None
-    """The objects of the baseline on which the grantee also had the grant option. Unset unless the holder gives it."""
-    matches: dict[str, str] | None = None
-    """For a pattern of a RoleAccess, the quoted names of the objects that it grants on, by type, database and creation
-    time. An object that is renamed so that it no longer matches loses these grants.
-    """
-    skipped_matches: dict[str, str] | None = None
-    """Like matches, for the objects that the pattern was never allowed to grant on. Nothing is revoked there."""
     released: Released | None = None
     """Set while the claim is in phase Released. A resource of the same kind and namespace can bind to it."""
     withdrawn_at: datetime | None = None
@@ -543,10 +529,6 @@ class ClaimSpec(Model):
     """A rename that is in progress, from or to the claimed name."""
     previous_name: str | None = None
     """Name of the object before its last rename. If the holder returns to that name, the object is renamed back."""
-    moved_from: str | None = None
-    """For an entry of a RoleAccess, its identity before an object that it names was renamed. Unset once the holder's
-    spec has the new name. Until then, the entry does not count as removed.
-    """
 
     def created_by(self, holder_uid: str, current_hash: str = "") -> Mapping[str, str] | None:
         """Return the tracked fields of a holder whose status has none, or None if its CREATE recorded none.

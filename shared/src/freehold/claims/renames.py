@@ -6,17 +6,14 @@ then moved to its new identity. The pointer reserves the old name until no such 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import TypeVar
 
 from freehold.base.identifiers import qualified, split
-from freehold.base.identity import Binding, Identity, Name, containers_of, is_entry, namespace_class_of, parse_binding
+from freehold.base.identity import Binding, Identity, Name, containers_of, parse_binding
 from freehold.claims.model import ClaimSpec, CreateAttempt, OwnershipProof, PointerRecord
-
-_ON_ALL = re.compile(r" ON ALL (.{1,255})S IN ")
 
 R = TypeVar("R", OwnershipProof, CreateAttempt)
 
@@ -61,15 +58,7 @@ class NameChange:
             "ownership": claim.ownership and self._values(identity, claim.ownership),
             "create_attempt": claim.create_attempt and self._values(identity, claim.create_attempt),
             "suspended": claim.suspended and tuple(map(self._inside, claim.suspended)),
-            "skipped_matches": claim.skipped_matches
-            and {key: self._inside(name) for key, name in claim.skipped_matches.items()},
-            "baseline": claim.baseline and self._baseline(identity, claim.baseline),
-            "grant_option_baseline": claim.grant_option_baseline
-            and self._baseline(identity, claim.grant_option_baseline),
         }
-        if is_entry(identity.name) and (moved := self.apply(identity)) != identity:
-            original = claim.moved_from or identity.fqn
-            changes["moved_from"] = None if original == moved.fqn else original
         return claim.map_record(lambda record: record.follow(identity, self.apply)).model_copy(update=changes)
 
     def _name(self, namespace_class: str, name: Name) -> Name:
@@ -83,11 +72,8 @@ class NameChange:
         return Binding(tuple(next(names) if isinstance(each, Name) else each for each in binding.elements))
 
     def _inside(self, name: str) -> str:
-        # Tasks, alerts and pipes cannot be renamed themselves, and a renamed match is found by its creation time.
+        # Tasks, alerts and pipes cannot be renamed themselves.
         return qualified(self._name("", Name(split(name))).parts)
-
-    def _baseline(self, identity: Identity, names: Iterable[str]) -> tuple[str, ...]:
-        return tuple(sorted({self.apply(each).fqn for each in _baseline_items(identity, names)}))
 
     def _values(self, identity: Identity, record: R) -> R:
         def moved(value_hash: str) -> str:
@@ -113,32 +99,8 @@ def _value_object(identity: Identity, value_hash: str) -> Identity | None:
     return Identity(identity.account, namespace_class, name)
 
 
-def baseline_objects(identity: Identity, names: Iterable[str]) -> Iterator[Identity]:
-    """Yield the objects in some items of the baseline of a grant on all objects, or of an entry."""
-    for each in _baseline_items(identity, names):
-        yield from each.named_objects[-1:] if isinstance(each.name, Binding) else (each,)
-
-
-def _baseline_items(identity: Identity, names: Iterable[str]) -> Iterator[Identity]:
-    if is_entry(identity.name):
-        yield from (Identity.parse(identity.account, "", each) for each in names)
-    elif scope := _ON_ALL.search(identity.fqn.partition('"')[0]):
-        object_class = namespace_class_of(re.sub("IE$", "Y", scope[1]))
-        yield from (Identity.parse(identity.account, object_class, each) for each in names)
-
-
 def followed_objects(claim: ClaimSpec) -> tuple[Identity, ...]:
     """Return the other objects whose rename changes a claim, each after its containers."""
-    if claim.record:
-        return tuple(dict.fromkeys((*bound_objects(claim), *claim.record.recorded_objects(claim.identity.identity))))
-    if not claim.baseline:
-        return bound_objects(claim)
-    baseline = with_containers(baseline_objects(claim.identity.identity, claim.baseline))
-    return tuple(dict.fromkeys((*bound_objects(claim), *baseline)))
-
-
-def bound_objects(claim: ClaimSpec) -> tuple[Identity, ...]:
-    """Return the `followed_objects` in a claim's identity and value. Unlike a baseline, they are few."""
     identity = claim.identity.identity
     hashes = (
         each for record in (claim.ownership, claim.create_attempt) if record for each in record.value_hashes or ()
@@ -169,12 +131,6 @@ def later_identities(identity: Identity, changes: Sequence[NameChange]) -> set[I
         found |= latest
         latest = {change.apply(each) for each in latest for change in changes} - found
     return found
-
-
-def renamed_baseline(claim: ClaimSpec, changes: Sequence[NameChange]) -> frozenset[str]:
-    """Return the quoted names that the objects of a claim's baseline get through renames that it has yet to follow."""
-    objects = _baseline_items(claim.identity.identity, claim.baseline or ()) if changes else ()
-    return frozenset(later.fqn for each in objects for later in later_identities(each, changes) if later != each)
 
 
 def is_needed(pointer: NameChange, claim: ClaimSpec) -> bool:

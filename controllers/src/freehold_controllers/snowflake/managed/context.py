@@ -37,8 +37,8 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
+from freehold.snowflake.observer.grant_planner import Listings
 from freehold.snowflake.observer.lockout import account_logins
-from freehold.snowflake.observer.role_access import Listings
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
@@ -209,7 +209,7 @@ class Dependencies(CommonDependencies):
         content_locks: Local locks under which the contents of a database or schema are listed, by ProviderConfig.
         locks: Locks that all replicas share.
         work: Progress of the work that takes more than one reconcile.
-        listings: The listings of objects that the patterns of all roles share.
+        listings: The listings that all grant rules share.
     """
 
     namespace: str
@@ -287,6 +287,12 @@ class Dependencies(CommonDependencies):
         protected = {managed.object.namespace, managed.provider[0], *self.platform_namespaces}
         configs = self.reflectors[PROVIDER_CONFIG.kind].store.values()
         return [each for each in configs if each.namespace in protected]
+
+    def protected_logins(self, managed: ManagedResource, account: str) -> frozenset[tuple[str, str]]:
+        """Return the user and the role of each of the `protected_configs` in the account with this key."""
+        statuses = (each.status for each in self.protected_configs(managed))
+        in_account = (each for each in statuses if (each.get("account") or {}).get("key") == account)
+        return frozenset((each["user"], each["role"]) for each in in_account if each.get("user") and each.get("role"))
 
     def counts_for(self, managed: ManagedResource, other: Object) -> bool:
         """Return True if the spec of `other` may affect `managed`, or learn of it.

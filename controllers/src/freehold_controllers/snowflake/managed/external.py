@@ -278,9 +278,8 @@ class ExternalClient(Observer):
         )
 
 
-StatementId = int | Literal["DROP", "RENAME", "CREATE OR ALTER"]
-"""Identifies a statement of a claim: the number of a create attempt, the intended DROP or RENAME, or a CREATE OR
-ALTER.
+StatementId = int | Literal["DROP", "RENAME", "CREATE OR ALTER", "GRANT", "REVOKE"]
+"""Identifies a statement of a claim: the number of a create attempt, or the type of another statement.
 
 CREATE OR ALTER is tracked because it can create a missing object.
 """

@@ -29,14 +29,12 @@ from freehold.claims.acquire import Acquired, AcquireMode, TransferPending, acqu
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder, Rename, new_claim
 from freehold.claims.renames import (
     NameChange,
-    baseline_objects,
-    bound_objects,
     earlier_identities,
+    followed_objects,
     is_renamed_by,
     later_identities,
     pointer_claim,
     renamed_claim,
-    with_containers,
 )
 from freehold.claims.reverts import find_revert, had_name, is_name_owned
 from freehold.kube.conditions import STALLED, get_conditions
@@ -511,19 +509,13 @@ async def check_not_renaming(
         ReconcileError: The resource must wait.
     """
     identity = subject if isinstance(subject, Identity) else subject.identity.identity
-    objects = subject.named_objects if isinstance(subject, Identity) else bound_objects(subject)
+    objects = subject.named_objects if isinstance(subject, Identity) else followed_objects(subject)
     claims = await _read_claims(deps, managed, objects)
     _wait_for_pointers(deps, managed, claims)
     if nested and (changes := await _unfinished_changes(deps, claims)):
         raise _waiting_for(changes[0].old)
     if isinstance(subject, ClaimSpec) and subject.ownership is None:
         await _wait_for_earlier_claims(deps, managed, claims, [identity])
-
-
-async def check_baseline(deps: Dependencies, managed: ManagedResource, claim: ClaimSpec, names: Iterable[str]) -> None:
-    """Like `check_not_renaming`, for the entries of a baseline that were not observed. `names` are quoted."""
-    objects = dict.fromkeys(with_containers(baseline_objects(claim.identity.identity, names)))
-    _wait_for_pointers(deps, managed, await _read_claims(deps, managed, list(objects)))
 
 
 def check_claims_moved(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:

@@ -101,7 +101,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         self.updated = False
         self.settled: Settled | None = None
         self.resync = ResyncState()
-        self._revoke_pending: ConditionUpdates = {}
+        self._revoke_pending: dict[str, ConditionUpdate] = {}
         self._notices: dict[str, ConditionUpdate | None] = dict.fromkeys(NOTICES)
         self._deferred = False
 
@@ -275,9 +275,9 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         self._notices |= self.warning_condition(type_, reason, message)
 
     def report_pending_revokes(self, grants: Sequence[str], cause: str) -> None:
-        """Set the RevokePending condition. If this is not called, the condition is removed."""
+        """Set the RevokePending condition to the first cause. If this is not called, the condition is removed."""
         message = f"removed from the spec, but not revoked yet: {format_names(grants)}. Cause: {cause}"
-        self._revoke_pending = {REVOKE_PENDING: ConditionUpdate("True", Reason.PRIVILEGE_NOT_REVOKED, message)}
+        self._revoke_pending.setdefault(REVOKE_PENDING, ConditionUpdate("True", Reason.PRIVILEGE_NOT_REVOKED, message))
 
     def report_update(self, update: Update) -> None:
         """Record Events for corrected drift and for applied spec changes."""

@@ -42,7 +42,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import find_references, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff
-from freehold.snowflake.planner.role_access import offline_statements
+from freehold.snowflake.planner.grants.statements import offline_statements
 from freehold.snowflake.planner.simulate import plan_create
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
@@ -104,7 +104,7 @@ def _create_statements(
     if entries := list(filter(None, map(parse_entry, names))):
         if any(is_pattern(each.parts) for each in entries):
             warnings.append("a pattern also gets grants on the objects that it matches, which are not known offline")
-        return tuple(offline_statements(entries)), tuple(warnings)
+        return tuple(offline_statements(each.binding for each in entries)), tuple(warnings)
     for name in names:
         if bulk_grant := bulk_grants.parse_bulk_grant(name):
             warnings.append(f"{name} is granted on each object separately; list the objects with {bulk_grant.query}")

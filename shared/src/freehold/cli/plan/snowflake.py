@@ -13,15 +13,15 @@ from graphlib import CycleError, TopologicalSorter
 from itertools import groupby
 from typing import TypeVar
 
+from freehold.admission.grant_rules import ClusterRules
 from freehold.admission.permissions import with_deletion_denials
-from freehold.admission.subject import Subject
 from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION, is_force_destroy
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName
-from freehold.base.identity import Binding, Identity, Name, containers_of, is_entry
+from freehold.base.identity import Binding, Identity, Name, containers_of
 from freehold.base.text import format_names
 from freehold.catalog import column_renames, reservations
 from freehold.catalog.conflicts import OwnerDetail, describe, identity_changed_message
@@ -36,12 +36,11 @@ from freehold.claims.store import ClaimStore
 from freehold.claims.succession import pass_on, takes_reservation
 from freehold.cli.explanation import ANY_INSTALLATION
 from freehold.cli.login.provider import LoginResolver, PlanLogin
-from freehold.cli.plan.grants import plan_scope
+from freehold.cli.plan.grants import GrantPlans
 from freehold.cli.plan.manifests import check_admission, overlay_manifests, with_access_change
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.cli.plan.registry import PlanRegistries
 from freehold.cli.plan.renames import PlannedRenames, merge_with_rename, plan_rename
-from freehold.cli.plan.role_access import AccessPlans
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import get_conditions
 from freehold.kube.errors import Forbidden
@@ -61,7 +60,7 @@ from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.observer import preflight, retained, scope_grants
+from freehold.snowflake.observer import preflight, retained
 from freehold.snowflake.observer.dry_run import dry_run
 from freehold.snowflake.observer.grants import GrantExpansion, expand_identities
 from freehold.snowflake.observer.observer import Observer, future_owner, inherits_role
@@ -77,9 +76,9 @@ from freehold.snowflake.planner.decide_deletion import (
 )
 from freehold.snowflake.planner.decide_rename import check_rename_lockout
 from freehold.snowflake.planner.diff import required_detail_queries, with_spec_changes
+from freehold.snowflake.planner.grants.reports import check_spelling
+from freehold.snowflake.planner.grants.rule import is_withdrawn
 from freehold.snowflake.planner.overlap import overlap_state
-from freehold.snowflake.planner.role_access import check_spelling
-from freehold.snowflake.planner.scope_grants import with_withdrawal
 from freehold.snowflake.planner.state import (
     Absence,
     Create,
@@ -185,11 +184,11 @@ class SnowflakePlanner:
     claimants: dict[str, Key] = field(default_factory=dict)
     removed: dict[Key, Sequence[Claim]] = field(default_factory=dict)
     started_at: float = field(default_factory=monotonic)
-    access: AccessPlans = field(init=False)
+    grants: GrantPlans = field(init=False)
     _logins: dict[tuple[str, str, str | None, str], PlanLogin] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.access = AccessPlans(self.manifests, self.resources, self.started_at)
+        self.grants = GrantPlans(self.resources, self.started_at)
 
     @property
     def get(self) -> ResourceGetter:
@@ -225,7 +224,7 @@ class SnowflakePlanner:
 
     async def prune(self, resources: Sequence[Object], on_progress: Callable[[], None]) -> Sequence[PlanEntry]:
         """Plan the deletion of resources that no manifest declares: bindings, then objects from the inside out."""
-        self.access.pruned.update(each.key for each in resources)
+        self.grants.pruned.update(each.key for each in resources)
         referrers = {needed: key for key, dependencies in sorted(self.dependencies.items()) for needed in dependencies}
 
         async def plan_one(resource: Object) -> None:
@@ -356,9 +355,9 @@ class SnowflakePlanner:
             yield _plan_identity_change(key, stale.pinned[0], identities[0], tracked or {}, prepared)
             return
         self.removed |= {key: stale.bound} if stale.bound else {}
-        if is_entry(identities[0].name):
+        if kind.is_grant and not kind.transfer:
             observer = observer_for(identities[0].name)
-            entry = await self._plan_access(resource, resolved, observer, identities, stale.bound, takeover)
+            entry = await self._plan_grants(resource, resolved, observer, identities, stale.bound, takeover)
             yield replace(entry, notes=(*notes, *entry.notes))
             return
         for identity in identities:
@@ -412,7 +411,7 @@ class SnowflakePlanner:
             entry = await self._apply_drop_limit(kind, entry, resolved.provider)
             yield replace(entry, notes=(*notes, *entry.notes))
 
-    async def _plan_access(
+    async def _plan_grants(
         self,
         resource: Object,
         resolved: Resolved,
@@ -421,19 +420,23 @@ class SnowflakePlanner:
         stale: Sequence[Claim],
         takeover: datetime | None,
     ) -> PlanEntry:
-        """Plan all entries of a RoleAccess together."""
+        """Plan all rules of a resource together."""
         if blocked := check_spelling(stale, identities):
             raise ResourceDenied(blocked.message)
-        spec, store = resource.parsed(resolved.kind.spec), claim_store(self.kube, self.get)
-        claims: dict[Identity, ClaimSpec | None] = dict.fromkeys(identities)
-        for identity in () if spec.management_policies.observe_only else identities:
-            claims[identity] = await self._dry_run_claim(identity, resolved, resource)
+        spec = resource.parsed(resolved.kind.spec)
+        if blocked := check_paused(spec):
+            return PlanEntry(resource.key, str(observer.target), PlanAction.NONE, reason=blocked.message)
+        claims: dict[Binding, ClaimSpec | None] = {}
+        for identity in identities:
+            if isinstance(identity.name, Binding):
+                is_claimed = not spec.management_policies.observe_only
+                claims[identity.name] = await self._dry_run_claim(identity, resolved, resource) if is_claimed else None
+        cluster = self._cluster(resource, identities[0].account)
+        return await self.grants.plan(cluster, observer, claims, takeover=takeover is not None)
+
+    def _cluster(self, resource: Object, account: str) -> ClusterRules:
         policy = replace(ANY_INSTALLATION, registries=lambda: declarations(self.logins.configs, None))
-        subject, config = (
-            Subject(resolved.kind, resource, spec, self.get, policy),
-            await self._get_provider_config(resolved.provider),
-        )
-        return await self.access.plan(store, subject, observer, claims, takeover, config)
+        return ClusterRules(claim_store(self.kube, self.get), self.get, policy, account, resource)
 
     async def _check_registry(
         self, resource: Object, spec: SnowflakeSpec, resolved: Resolved, notes: list[str]
@@ -547,12 +550,13 @@ class SnowflakePlanner:
             reconcile_input = await self._apply_annotations(
                 ReconcileInput(kind, spec, target, claim.spec, login.role, tracked), resource, resolved
             )
-            reconcile_input = with_withdrawal(reconcile_input, resource)
+            if claim.spec.grant and is_withdrawn(resource, target.binding, claim.spec.grant.moved_from):
+                reconcile_input = replace(reconcile_input, withdrawn=True, abandoned=False)
             reconcile_input = await with_deletion_denials(reconcile_input, resource, self.get, ANY_INSTALLATION)
-            if is_entry(target.binding) and isinstance(decide_deletion(reconcile_input, None), Observe):
-                store = claim_store(self.kube, self.get)
-                if sent := await self.access.plan_removal(store, resource, observer, claim.spec, force=force):
-                    yield PlanEntry(resource.key, str(target), PlanAction.DROP, statements=sent)
+            if claim.spec.grant and isinstance(decide_deletion(reconcile_input, None), Observe):
+                cluster = self._cluster(resource, claim.spec.identity.account.key)
+                if entry := await self.grants.plan_removal(cluster, observer, claim.spec, force=force):
+                    yield entry
             elif entry := await _plan_deletion(
                 resource.key,
                 observer,
@@ -768,8 +772,6 @@ async def _plan_reconcile(
     """
     if blocked := check_paused(subject.spec):
         return PlanEntry(resource, str(subject), PlanAction.NONE, reason=blocked.message)
-    if scope := bulk_grants.parse_scope(subject.target.binding):
-        return await plan_scope(store, resource, observer, subject, scope, not_before)
     # A read-only role cannot see some objects. Do not predict a failure for an owned object because of that.
     proof = subject.claim.ownership if subject.claim else None
     uses_other_role = proof is not None and observer.settings.role not in (None, login.role)
@@ -791,7 +793,7 @@ async def _plan_reconcile(
 
     plan = await dry_run(
         observer,
-        await scope_grants.with_overlaps(store, observer, subject, observed),
+        subject,
         observed,
         login=CurrentLogin(login.user, login.fingerprint),
         check_recreate=check_recreate,
@@ -842,9 +844,6 @@ async def _plan_deletion(
     """Predict a deletion or the removal of a binding. Return None if there is nothing to remove or keep."""
     decision = decide_deletion(subject, None)
     if isinstance(decision, Observe):
-        if (revokes := await scope_grants.plan_removal(store, observer, subject, force=force)) is not None:
-            sent = tuple(each.for_review for each in revokes)
-            return PlanEntry(resource, str(subject), PlanAction.DROP, statements=sent) if sent else None
         observed = await observer.observe_ignoring_parent(subject.claim.ownership if subject.claim else None)
         decision = decide_deletion(subject, observed)
         if isinstance(decision, Drop) and isinstance(observed, Observation):

@@ -50,7 +50,7 @@ class Coverage:
         if not held.inherited:
             databases = (grant.parts[0], WILDCARD) if grant.parts else ()
             selectors = (each for name in databases for each in self._selectors.get((held.grantee, name), ()))
-            found += (holder for selector, holder in selectors if selector.includes(grant, listed))
+            found += (holder for selector, holder in selectors if selector.selects(grant, listed))
         unique = {each.key: each for each in found or self._future_holders(held)}
         return [unique[key] for key in sorted(unique)]
 

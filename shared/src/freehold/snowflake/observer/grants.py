@@ -26,8 +26,8 @@ from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import Step
+from freehold.snowflake.observer.object_listings import list_objects
 from freehold.snowflake.observer.observer import Observer
-from freehold.snowflake.observer.scope_grants import list_objects
 from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.state import has_pending_create, matches_ownership
 from freehold.snowflake.sql import bindings

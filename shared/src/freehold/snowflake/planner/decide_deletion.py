@@ -25,7 +25,6 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, has_grant_option
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.planner.scope_grants import GRANT_OPTION_FIELD
 from freehold.snowflake.planner.state import (
     Absence,
     Disable,
@@ -246,7 +245,7 @@ def drop_blocker(
         return Blocked(
             Reason.DELETE_BLOCKED,
             f"role {subject.role} cannot verify that {subject} is empty. Run "
-            f"{format_resolve_all_grant(subject)}.{force_hint}",
+            f"{format_resolve_all_grant(subject.role)}.{force_hint}",
             retryable=True,
             needs_grant=True,
         )
@@ -264,7 +263,7 @@ def blocked_revoke_ineffective(target: Target, role: str, observed: Observation)
 
 def check_option_revoked(subject: ReconcileInput, sent: Iterable[FieldDiff], observed: ObservedState) -> Blocked | None:
     """Return a blocker if a grant still has the grant option that an update with the diffs `sent` has revoked."""
-    revoked = any(each.name == GRANT_OPTION_FIELD and not each.desired for each in sent)
+    revoked = any(each.name == "withGrantOption" and not each.desired for each in sent)
     if not (revoked and isinstance(observed, Observation) and has_grant_option(observed.row)):
         return None
     return Blocked(

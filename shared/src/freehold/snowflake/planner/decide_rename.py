@@ -93,7 +93,7 @@ def _decide_without_object(
         return Blocked(
             Reason.NOT_VISIBLE,
             f"{subject} no longer exists, and role {subject.role} cannot verify that its new name {name!r} is free. "
-            f"Revert spec.name until the object is recreated, or run {format_resolve_all_grant(subject)}.",
+            f"Revert spec.name until the object is recreated, or run {format_resolve_all_grant(subject.role)}.",
         )
     return MoveProof() if proof and not isinstance(new, Observation) else NothingToRename()
 

@@ -307,12 +307,12 @@ def format_not_visible(subject: ReconcileInput) -> str:
 
 def visibility_hint(subject: ReconcileInput) -> str:
     """Return the remedy for an object that the role cannot see."""
-    return f"Grant the role a privilege on it, or run {format_resolve_all_grant(subject)}"
+    return f"Grant the role a privilege on it, or run {format_resolve_all_grant(subject.role)}"
 
 
-def format_resolve_all_grant(subject: ReconcileInput) -> str:
+def format_resolve_all_grant(role: str) -> str:
     """Return the GRANT that lets the role see all objects."""
-    return f"GRANT RESOLVE ALL ON ACCOUNT TO ROLE {sql.identifier(subject.role)}"
+    return f"GRANT RESOLVE ALL ON ACCOUNT TO ROLE {sql.identifier(role)}"
 
 
 def apply_annotations(

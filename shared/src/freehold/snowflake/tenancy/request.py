@@ -105,7 +105,7 @@ class AccessRequest:
         """
         containers = self.own_object.name[:-1] if self.own_object else ()
         declared = (_completed(each, containers) for each in self.touched if _needs_permission(each))
-        bound = (each for name in self.bindings for each in _bound_objects(self.kind, name))
+        bound = (each for name in self.bindings for each in _followed_objects(self.kind, name))
         found: dict[tuple[object, ...], TouchedObject] = {}
         overloads: dict[tuple[object, ...], dict[tuple[str, ...], None]] = {}
         for each in (*declared, *bound):
@@ -234,7 +234,7 @@ def _completed(touched: TouchedObject, containers: Collection[str]) -> TouchedOb
     return replace(touched, name=(*(*containers, WILDCARD, WILDCARD)[:missing], *name)) if missing > 0 else touched
 
 
-def _bound_objects(kind: Kind | CustomKind, binding: Binding) -> Iterable[TouchedObject]:
+def _followed_objects(kind: Kind | CustomKind, binding: Binding) -> Iterable[TouchedObject]:
     for keywords, name in pairwise(binding.elements):
         if isinstance(keywords, str) and isinstance(name, Name) and keywords not in _PARTS_OF_TABLES:
             verb: Verb = "grantOn" if isinstance(kind, Kind) and kind.is_grant else "attachTo"

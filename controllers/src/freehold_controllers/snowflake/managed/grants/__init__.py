@@ -1,1 +1,1 @@
-"""Grants that overlap: grants on all objects, and the removal of privileges."""
+"""The shell of the grant engine. The rules are in `freehold.snowflake.planner.grants.decision`."""

@@ -1,195 +1,429 @@
-"""The handler of grants: single ones, those on all objects, and the entries of a RoleAccess."""
+"""The handler of all grant kinds. It turns the claims of a resource into rules, and their decisions into its status."""
 
 from __future__ import annotations
 
-import math
-from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
 from functools import partial
+from typing import ClassVar
 
-from freehold.api.reasons import Blocked, Reason
+from freehold.admission.grant_rules import ClusterRules, declared_rule, rule_of
+from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import qualified
-from freehold.base.identity import Binding, Identity, Name
-from freehold.claims.model import Claim, ClaimSpec
-from freehold.kube.objects import Key
+from freehold.base.identity import Binding, Identity
+from freehold.base.text import format_names, pluralize
+from freehold.catalog.resolve import Resolved, resolve
+from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder
+from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold.snowflake.kinds.grants.access_entries import Entry
-from freehold.snowflake.model import bulk_grants
-from freehold.snowflake.model.property import Target
-from freehold.snowflake.observer import scope_grants
+from freehold.snowflake.kinds.grants.access_entries import parse_entry
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
+from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
 from freehold.snowflake.observer.observer import Observer
-from freehold.snowflake.observer.role_access import AccessReader, Extent
-from freehold.snowflake.planner.role_access import AccessState, check_spelling
-from freehold.snowflake.planner.scope_grants import is_withdrawn
-from freehold.snowflake.sql import bindings
-from freehold_controllers.common.errors import raise_if_blocked
-from freehold_controllers.common.status import PRIVILEGES_SKIPPED
-from freehold_controllers.snowflake.managed.claims import HeldClaims
-from freehold_controllers.snowflake.managed.grants import access, changes, scope
-from freehold_controllers.snowflake.managed.grants.access import AccessReconciler
-from freehold_controllers.snowflake.managed.grants.removed import find_removed
-from freehold_controllers.snowflake.managed.grants.scope import HeldScope, ScopeReconciler
-from freehold_controllers.snowflake.managed.grants.single import HeldGrant, RemovedGrant, is_skipped
-from freehold_controllers.snowflake.managed.handlers.future_grants import FutureGrantPlan, report_overriding_schemas
-from freehold_controllers.snowflake.managed.handlers.held_object import observe_only
-from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult, ScopeReads
-from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler, ObjectPlan, Operation
+from freehold.snowflake.planner.grants import reports
+from freehold.snowflake.planner.grants.decision import Action, Decision, remaining_record
+from freehold.snowflake.planner.grants.rule import GrantRule, is_withdrawn
+from freehold.snowflake.planner.state import InSync, format_resolve_all_grant
+from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.common.status import (
+    EXCEPTION_UNMATCHED,
+    FUTURE_GRANTS_SKIPPED,
+    MATCHES_SKIPPED,
+    PRIVILEGES_SKIPPED,
+    RENAMED,
+)
+from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, reconcile_request
+from freehold_controllers.snowflake.managed.errors import merge_failures, try_all
+from freehold_controllers.snowflake.managed.grants import sending
+from freehold_controllers.snowflake.managed.grants.rules import UNLISTED_ATTEMPTS, ClaimedRule, RuleSet
+from freehold_controllers.snowflake.managed.handlers.future_grants import report_overriding_schemas
+from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult, ReconcileContext, ScopeReads
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
 from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ObjectResult
 
+MAX_WAIT = timedelta(minutes=10)
+"""Time for which a terminating resource waits for rules that are not applied yet."""
 
-@dataclass(frozen=True, slots=True)
-class _Together:
-    """An operation on several claims. In ReadOnly mode, it raises `ReconcileError` with its statements."""
-
-    apply: Callable[[], Awaitable[ObjectResult]]
-
-    async def preview(self, _recorder: Recorder) -> ObjectResult:
-        return await self.apply()
+_UNSUPPORTED_RETRY_INTERVAL = timedelta(hours=6)
+"""Time after which a skipped privilege is tried again, because the account may have been upgraded."""
 
 
-class GrantHandler(ObjectHandler):
-    """The `Handler` of grants."""
+class GrantHandler:
+    """The `Handler` of grants, role assignments and RoleAccess."""
 
-    _access: AccessReconciler | None = None
+    removal_batch: ClassVar[int | None] = None
+
+    def __init__(self, ctx: ReconcileContext) -> None:
+        self.ctx = ctx
 
     async def claim(self, resource: PreparedResource, identities: Sequence[Identity]) -> HeldClaims:
-        self._name_role(resource)
-        held = await super().claim(resource, identities)
-        raise_if_blocked(check_spelling(held.stale, identities))
-        if await changes.await_revocations(self.ctx.deps, resource.managed.object, identities):
-            self.ctx.not_before = math.inf
+        _name_role(self.ctx, resource)
+        held = await acquire_claims(self.ctx.deps, resource.managed, sorted(identities), resource.login.account.name)
+        raise_if_blocked(reports.check_spelling(held.stale, identities))
         return held
 
-    async def plan(self, held: Held | None, removed: Sequence[RemovedClaim]) -> ObjectPlan:
-        ctx, removals = self.ctx, [RemovedGrant(each) for each in removed]
-        if held is None:
-            return ObjectPlan(ctx, None, removals)
-        resource, managed = held.resource, held.resource.managed
-        self._name_role(resource)
-        if entries := access.entries_in(resource.resolved.names):
-            self._access = AccessReconciler.of(
-                ctx.deps,
-                managed,
-                ctx.writer,
-                resource.subject,
-                resource.login.account.key,
-                resource.client_for(resource.resolved.names[0]),
-                not_before=ctx.not_before,
-                takeover=managed.takeover,
-            )
-        if resource.observe_only:
-            self._report_skipped(held)
-            if self._access:
-                return ObjectPlan(ctx, held, observations=[partial(self._access.observe_only, entries)])
-            observations = [partial(self._observe_only, resource, each) for each in resource.resolved.names]
-            return ObjectPlan(ctx, held, observations=observations)
-        # Revoke stale bindings after adding the new ones, so that access is never interrupted.
-        return FutureGrantPlan(ctx, held, [*self._operations(held), *removals])
+    async def plan(self, held: Held | None, removed: Sequence[RemovedClaim]) -> ResourcePlan:
+        """Collect the rules. They are decided under the grantee's lock, when the plan is applied or previewed."""
+        plan = ResourcePlan(self.ctx, held.resource if held else None)
+        if held:
+            _name_role(self.ctx, held.resource)
+            plan.add_declared(held)
+        _, plan.failures = await try_all([partial(plan.add_removed, each) for each in removed])
+        return plan
 
-    async def apply(self, plan: ObjectPlan) -> PlanResult:
-        result = await super().apply(plan)
-        if (held := plan.held) is None:
-            return result
-        if self._access and await self._access.can_grant_deferred():
-            result = plan.result([await self._access.reconcile(held.handles)])
-        await report_overriding_schemas(self.ctx, held.resource)
-        return replace(result, fingerprint=None) if self._report_skipped(held) else result
+    async def apply(self, plan: ResourcePlan) -> PlanResult:
+        return await plan.apply()
 
     def is_withdrawn(self, claim: ClaimSpec) -> bool:
-        return is_withdrawn(self.ctx.writer.resource, claim.identity.identity.name, claim.moved_from)
+        rule = rule_of(claim)
+        return is_withdrawn(self.ctx.writer.resource, rule.binding, rule.record.moved_from)
 
     async def find_withdrawn(self, failure: Blocked) -> Sequence[Claim]:
-        resource = self.ctx.writer.resource
+        deps, resource = self.ctx.deps, self.ctx.writer.resource
         # An entry whose object is about to be renamed only looks as if it were removed.
         if failure.reason is Reason.RENAMING and "privileges" not in resource.spec:
             return ()
-        return await find_removed(self.ctx.deps, resource)
+        holder = Holder.of(KINDS[resource.kind].resource.path, resource)
+        cached = deps.claim_index.identities_of(holder)
+        if deps.reflectors[CLAIM.kind].complete and not any(is_withdrawn(resource, each.name) for each in cached):
+            return ()
+        held = await deps.store.list_by_holder(holder)
+        return [each for each in held if rule_of(each.spec).is_applied and self.is_withdrawn(each.spec)]
 
     @staticmethod
     async def fingerprint(reads: ScopeReads, identities: Mapping[Key, Sequence[Identity]]) -> Mapping[Key, str]:
-        singles, together = {}, {}
-        for key, own in identities.items():
-            if entries := access.entries_in(each.name for each in own):
-                together[key] = partial(_hash_access, reads, key, entries)
-            elif any(bulk_grants.parse_scope(each.name) for each in own):
-                together[key] = partial(_hash_scope_grant, reads, [reads.kind.target_for(each.name) for each in own])
-            else:
-                singles[key] = own
-        hashed = zip(together, await run_concurrently(list(together.values())), strict=True)
-        return {**{key: value for key, value in hashed if value}, **await ObjectHandler.fingerprint(reads, singles)}
+        deps, login = reads.deps, reads.login
 
-    def _name_role(self, resource: PreparedResource) -> None:
-        if entries := access.entries_in(resource.resolved.names[:1]):
-            self.ctx.writer.name = qualified(entries[0].role)
+        async def read(key: Key) -> str | None:
+            resource = deps.reflectors[key.kind].store.get((key.namespace, key.name))
+            names = [each.name for each in identities[key] if isinstance(each.name, Binding)]
+            if resource is None or not names:
+                return None
+            rules = [GrantRule(each, key, grant_option=resource.spec.get("withGrantOption")) for each in names]
+            target = reads.kind.target_for(names[0])
+            observer = Observer(deps.snowflake, login.settings, login.role, reads.kind, target, reads.tag)
+            # The queries that replace an unusable listing are left to the reconcile, which runs them in slices.
+            reader = GrantReader(observer, deps.listings.grants, reads.started, proceed=lambda: False)
+            try:
+                return await GrantPlanner(reader, deps.listings.objects, reads.started).fingerprint(rules)
+            except ReadUnfinished:
+                return None
+            except SnowflakeError as error:
+                if not error.outcome_known:
+                    raise
+                return None
 
-    def _operations(self, held: Held) -> list[Operation]:
-        if self._access:
-            return [_Together(partial(self._access.reconcile, held.handles))]
-        ctx, managed = self.ctx, held.resource.managed
-        operations: list[Operation] = []
-        scopes = []
-        for handle in held.handles:
-            name = handle.spec.identity.identity.name
-            if (on_all := bulk_grants.parse_scope(name)) is None:
-                operations.append(HeldGrant(ctx, held, handle))
-            elif not is_skipped(ctx.deps, managed, handle.spec):
-                scopes.append(HeldScope(on_all, held.resource.client_for(name), handle))
-        if scopes:
-            # READ on a stage must precede WRITE.
-            scopes.sort(key=lambda each: each.scope.privilege)
-            operations.append(_Together(partial(ScopeReconciler(ctx.deps, managed, scopes).reconcile, ctx.not_before)))
-        return operations
+        hashes = await run_concurrently([partial(read, each) for each in identities])
+        return {key: each for key, each in zip(identities, hashes, strict=True) if each}
 
-    async def _observe_only(self, resource: PreparedResource, name: Name | Binding) -> ObjectResult | None:
-        ctx = self.ctx
-        if on_all := bulk_grants.parse_scope(name):
-            return await scope.observe_only(
-                ctx.deps, resource.managed, resource.client_for(name), on_all, ctx.not_before
+
+def _name_role(ctx: ReconcileContext, resource: PreparedResource) -> None:
+    if entry := parse_entry(resource.resolved.names[0]):
+        ctx.writer.name = qualified(entry.role)
+
+
+@dataclass
+class ResourcePlan:
+    """The rules of one resource.
+
+    Attributes:
+        resource: None if only the deletion spec is known.
+        skipped: The rules whose privileges the account does not support.
+        failures: The reasons that removed claims are not among the rules.
+    """
+
+    ctx: ReconcileContext
+    resource: PreparedResource | None
+    rules: dict[Binding, ClaimedRule] = field(default_factory=dict)
+    removed: dict[Binding, RemovedClaim] = field(default_factory=dict)
+    skipped: list[GrantRule] = field(default_factory=list)
+    failures: Sequence[ReconcileError | SnowflakeError] = ()
+
+    def add_declared(self, held: Held) -> None:
+        """Add the rules in the spec."""
+        resource, managed = held.resource, held.resource.managed
+        handles = {rule_of(each.spec).binding: each for each in held.handles}
+        request = reconcile_request(managed.object)
+        for name in handles or [each for each in resource.resolved.names if isinstance(each, Binding)]:
+            handle = handles.get(name)
+            rule = declared_rule(
+                managed.object, name, handle.spec if handle else None, takeover=managed.takeover is not None
             )
-        return await observe_only(ctx, resource, name)
+            if self._is_skipped(rule):
+                self.skipped.append(rule)
+            else:
+                self.rules[name] = ClaimedRule(rule, handle, resource.client_for(name), request)
 
-    def _report_skipped(self, held: Held) -> bool:
-        """Set the PrivilegesSkipped condition. Return True if the account does not support some privileges."""
-        deps, managed = self.ctx.deps, held.resource.managed
-        skipped = [each.spec.identity.identity.name for each in held.handles if is_skipped(deps, managed, each.spec)]
-        names = sorted({bindings.parse_grant(each).privilege for each in skipped if isinstance(each, Binding)})
-        message = f"the account does not support these privileges, so they are not granted: {', '.join(names)}"
-        self.ctx.writer.report_notice(PRIVILEGES_SKIPPED, Reason.PRIVILEGE_NOT_SUPPORTED, message if names else "")
-        return bool(names)
+    def _is_skipped(self, rule: GrantRule) -> bool:
+        """Return True if the account does not support a rule's privilege, and it is not yet time to try again."""
+        record, managed = rule.record.ineffective, self._managed
+        if record is None or rule.record.unlisted or not managed.kind.skips_unsupported(managed.spec):
+            return False
+        is_requested = record.request != reconcile_request(managed.object)
+        return not is_requested and self.ctx.deps.now < record.time + _UNSUPPORTED_RETRY_INTERVAL
 
+    async def add_removed(self, removed: RemovedClaim) -> None:
+        """Add the rule of a removed claim. Raise `ReconcileError` if its login may not be used."""
+        deleted = removed.managed.object.deleted
+        waits = deleted is None or self.ctx.deps.now < deleted + MAX_WAIT
+        rule = replace(rule_of(removed.handle.spec), declared=False, waits=waits)
+        async with removed.attempt():
+            self.rules[rule.binding] = ClaimedRule(rule, removed.handle, await removed.connect())
+            self.removed[rule.binding] = removed
 
-async def _hash_scope_grant(reads: ScopeReads, targets: Sequence[Target]) -> str | None:
-    scopes = [scope for each in targets if (scope := bulk_grants.parse_scope(each.binding))]
-    login, kind = reads.login, reads.kind
-    observer = Observer(reads.deps.snowflake, login.settings, login.role, kind, targets[0], reads.tag)
-    try:
-        objects = await scope_grants.list_objects(observer, scopes[0], reads.started)
-        state = await scope_grants.list_grants(observer, scopes[0], objects, reads.started)
-    except SnowflakeError as error:
-        if not error.outcome_known:
-            raise
+    async def preview(self, recorder: Recorder) -> PlanResult:
+        """See `Plan.preview`."""
+        if not self.rules:
+            return self._finish(None, ())
+        rules = self._rule_set()
+        plan = await rules.plan()
+        await self._report_notices(plan, rules)
+        steps = {step for each in plan.decisions for step in each.steps}
+        if self.resource and self.resource.observe_only:
+            raise_if_blocked(reports.check_observed(plan.decisions))
+        elif steps or any(
+            each.record.proof != self.rules[each.rule.binding].current.record.proof for each in plan.decisions
+        ):
+            recorder.record([each.sql for each in rules.statements(plan, steps)])
+        return self._finish(plan, list(reports.find_problems(plan.decisions, rules.client.role)))
+
+    async def apply(self) -> PlanResult:
+        """See `Handler.apply`."""
+        if not self.rules:
+            return self._finish(None, ())
+        rules = self._rule_set()
+        proofs = {binding: each.current.record.proof for binding, each in self.rules.items()}
+        async with self._locked():
+            try:
+                plan = await rules.converge()
+            finally:
+                self._report_adopted(proofs)
+            removals = [
+                (each, await self._conclude(rules, plan, each)) for each in plan.decisions if not each.rule.declared
+            ]
+        self._report_changes(plan, rules)
+        await self._report_notices(plan, rules)
+        pending = [(each, blocked) for each, blocked in removals if blocked]
+        if pending:
+            self.ctx.writer.report_pending_revokes([str(each.rule) for each, _ in pending], pending[0][1].message)
+        return self._finish(plan, [*self._find_problems(plan, rules), *(blocked for _, blocked in pending)])
+
+    @property
+    def _managed(self) -> ManagedResource:
+        return self.resource.managed if self.resource else next(iter(self.removed.values())).managed
+
+    def _rule_set(self) -> RuleSet:
+        deps, managed = self.ctx.deps, self._managed
+        handle = next(iter(self.rules.values())).handle
+        account = (
+            self.resource.login.account.key if self.resource else handle.spec.identity.account.key if handle else ""
+        )
+        cluster = ClusterRules(
+            deps.claim_lister(handle) if handle else deps.store,
+            deps.getter_for(managed.key),
+            deps.policy,
+            account,
+            managed.object,
+            self.rules.keys(),
+            partial(_find_unclaimed, deps, managed.object, account),
+        )
+        return RuleSet(deps, managed, self.rules, cluster, self.ctx.not_before)
+
+    @asynccontextmanager
+    async def _locked(self) -> AsyncIterator[None]:
+        """Hold the lock of each grantee whose grants one resource may revoke while another one applies them.
+
+        The live read of the claims decides what is revoked. The lock only keeps a new rule from observing a grant that
+        is about to go, so the cache may decide where it is needed.
+        """
+        deps, grantees = self.ctx.deps, set[str]()
+        for claimed in self.rules.values():
+            if claimed.handle is None or (claimed.rule.declared and claimed.rule.is_applied):
+                continue
+            identity, rule = claimed.handle.spec.identity.identity, claimed.rule
+            others = [each for each in deps.claim_index.may_overlap(identity) if each[1] != rule.holder]
+            if not rule.declared:
+                needs_lock = bool(others) or rule.is_bulk
+            else:
+                others = [each for each in others if _is_being_removed(deps, *each)]
+                needs_lock = bool(others)
+                for other, _ in others:
+                    deps.tracker.track(rule.holder, Key(CLAIM.kind, "", other.hash))
+            if needs_lock:
+                grantees.add((identity.grantee_hash or "")[:32])
+        async with AsyncExitStack() as stack:
+            for each in sorted(grantees):
+                await stack.enter_async_context(deps.locks.lock(f"grants-{each}", lambda _annotation: None))
+            yield
+
+    async def _conclude(self, rules: RuleSet, plan: GrantPlan, decision: Decision) -> Blocked | None:
+        """Release the claim of a removed rule after every step was tried, or return the reason that it must stay."""
+        deps, removed, rule = self.ctx.deps, self.removed[decision.rule.binding], decision.rule
+        handle, in_flight = removed.handle, rules.in_flight[rule.binding]
+        if blocked := await self._check_revoked(rules, plan, decision):
+            if handle.spec.grant:
+                await handle.update(
+                    grant=handle.spec.grant.model_copy(update={"pending": tuple(sorted(in_flight)) or None})
+                )
+            return blocked
+        revoked = (
+            step for step, error in rules.work.attempts.items() if step.action is Action.REVOKE and error is None
+        )
+        selectors = (*decision.selection.trace.selectors, *decision.selection.trace.departed)
+        gone = sum(
+            any(each.may_select(step.grant) for each in selectors) for step in revoked if step not in decision.steps
+        )
+        remaining = remaining_record(decision, plan.account)
+        message = reports.removal_note(decision, plan.account, gone, restorable=remaining is not None)
+        if gone or not rule.record.revoked:
+            deps.record_event(removed.managed.object, Reason.REVOKED if gone else Reason.RELEASED, message)
+        if remaining is None:
+            await handle.release()
+            return None
+        await handle.update(grant=remaining.model_copy(update={"pending": None}))
+        if removed.managed.object.deleting:
+            await handle.mark_released(removed.managed.object.uid, None)
         return None
-    return state.hash(scopes) if state else None
+
+    async def _check_revoked(self, rules: RuleSet, plan: GrantPlan, decision: Decision) -> Blocked | None:
+        rule, account, client = decision.rule, plan.account, rules.client
+        listed = [each for each in decision.steps if account.grants_of(each.grantee).find(each.grant)]
+        if listed:
+            return sending.explain_not_revoked(rules.work, listed, account, client.role)
+        if in_flight := rules.in_flight[rule.binding]:
+            return Blocked(
+                Reason.DELETING, f"Waiting for an earlier {min(in_flight)} of {rule}, which may still be running."
+            )
+        if blocked := reports.check_removed(decision):
+            for each in decision.awaited:
+                self.ctx.deps.tracker.track(rule.holder, each.holder)
+            deleted = self._managed.object.deleted
+            if deleted and decision.awaited:
+                return replace(blocked, retry_after=min(deleted + MAX_WAIT - self.ctx.deps.now, timedelta(seconds=30)))
+            return blocked
+        trace = decision.selection.trace
+        is_explained = trace.renamed or any(each.instance in account.restorable for each in trace.missing)
+        if account.grants_of(rule.grantee).is_readable(rule.prefix) or is_explained or await client.can_see_all():
+            return None
+        message = (
+            f"role {client.role} cannot see the grantee or the object of {rule}, so Freehold cannot confirm that the "
+            f"grant is gone. Grant the role a privilege on them, or run {format_resolve_all_grant(client.role)}"
+        )
+        return Blocked(Reason.NOT_VISIBLE, message, retryable=True, needs_grant=True)
+
+    def _find_problems(self, plan: GrantPlan, rules: RuleSet) -> Iterator[Blocked]:
+        """Yield the reasons that declared rules are not in effect."""
+        work, role = rules.work, rules.client.role
+        current = {binding: each.current for binding, each in self.rules.items() if each.rule.declared}
+        skipped = {binding for binding, each in current.items() if self._is_skipped(each)}
+        self.skipped += [current.pop(each) for each in skipped]
+        declared = [each for each in plan.decisions if each.rule.binding in current]
+        for each in declared:
+            if "REVOKE" in rules.in_flight[each.rule.binding]:
+                yield Blocked(
+                    Reason.DELETING, f"Waiting for an earlier REVOKE of {each.rule}, which may still be running."
+                )
+        steps = {step for each in declared for step in each.steps}
+        if revokes := {each for each in steps if not each.action.is_grant}:
+            blocked = sending.explain_not_revoked(work, revokes, plan.account, role)
+            yield replace(blocked, reason=Reason.PRIVILEGE_NOT_REVOKED, retryable=True)
+        if grants := steps - revokes:
+            blocked = sending.explain_not_granted(work, grants, role)
+            records = (each.record.ineffective for each in current.values() if each.record.unlisted)
+            retries = any(each and each.count < UNLISTED_ATTEMPTS for each in records)
+            yield replace(blocked, retryable=blocked.retryable or retries)
+        yield from reports.find_problems(declared, role)
+        yield from filter(None, map(reports.check_removed, declared))
+
+    def _report_adopted(self, earlier: Mapping[Binding, object]) -> None:
+        proofs = {binding: each.current.record.proof for binding, each in self.rules.items()}
+        adopted = [
+            str(key) for key, each in proofs.items() if each and each != earlier[key] and each.origin == "adopted"
+        ]
+        if adopted:
+            self.ctx.writer.record_event(Reason.ADOPTED, f"adopted the existing grants of {format_names(adopted)}")
+
+    def _report_changes(self, plan: GrantPlan, rules: RuleSet) -> None:
+        """Record Events for the changes that were observed to be in effect, other than those of the spec."""
+        writer, unmet = self.ctx.writer, {step for each in plan.decisions for step in each.steps}
+        if restored := rules.restored - unmet:
+            writer.record_event(Reason.DRIFT_CORRECTED, f"missing and granted again: {reports.format_steps(restored)}")
+        if departed := rules.departed - unmet:
+            message = f"revoked {pluralize(len(departed), 'grant')} on renamed or moved objects that no longer match"
+            writer.record_event(Reason.REVOKED, f"{message}: {reports.format_steps(departed)}")
+
+    async def _report_notices(self, plan: GrantPlan, rules: RuleSet) -> None:
+        writer, declared = self.ctx.writer, [each for each in plan.decisions if each.rule.declared]
+        for problem in sorted({each.problem for each in plan.account.grants.values() if each.problem}):
+            rules.warn_unusable(problem)
+        if self.resource is None:
+            return
+        own = [each.rule for each in declared]
+        unmatched = format_names(reports.unmatched_notes(own, plan.account.objects))
+        writer.report_notice(FUTURE_GRANTS_SKIPPED, Reason.GRANTED_AT_RESYNC, plan.limits.note(rules.client.role))
+        writer.report_notice(MATCHES_SKIPPED, Reason.NOT_ALLOWED_BY_OWNER, reports.refusal_note(own))
+        writer.report_notice(EXCEPTION_UNMATCHED, Reason.NO_MATCH, unmatched)
+        writer.report_notice(RENAMED, Reason.RENAMED_EXTERNALLY, reports.renamed_note(declared))
+        self.ctx.observed_deep = self.ctx.depth == "deep"
+        await report_overriding_schemas(self.ctx, self.resource)
+
+    def _finish(self, plan: GrantPlan | None, problems: Sequence[Blocked]) -> PlanResult:
+        """Return the result, or raise the first problem. It is retried as soon as any of them may be resolved."""
+        if self.resource:
+            names = sorted(each.selectors[0].privileges[0] for each in self.skipped)
+            message = f"the account does not support these privileges, so they are not granted: {', '.join(names)}"
+            self.ctx.writer.report_notice(PRIVILEGES_SKIPPED, Reason.PRIVILEGE_NOT_SUPPORTED, message if names else "")
+        if problems:
+            retryable = any(each.retryable or each.reason in RETRYABLE for each in problems)
+            first = ReconcileError.of(replace(problems[0], retryable=retryable))
+            raise merge_failures([first, *self.failures])
+        if self.failures:
+            raise merge_failures(self.failures)
+        if plan is None or self.resource is None:
+            return PlanResult()
+        skipped = {each.binding for each in self.skipped}
+        declared = [each for each in plan.decisions if each.rule.declared and each.rule.binding not in skipped]
+        target = next(iter(self.rules.values())).client.target
+        rows = [
+            ObjectResult(target, InSync(), Observation(each)) for each in reports.status_rows(declared, plan.account)
+        ]
+        has_moved = any(each.selection.trace.renamed or each.selection.departed for each in declared)
+        if skipped or has_moved:
+            return PlanResult(rows)
+        return PlanResult(rows, reports.fingerprint([each.rule for each in declared], plan.account))
 
 
-async def _hash_access(reads: ScopeReads, key: Key, entries: Sequence[Entry]) -> str | None:
-    deps, login, kind = reads.deps, reads.login, reads.kind
-    if (resource := deps.reflectors[key.kind].store.get((key.namespace, key.name))) is None:
-        return None
-    target = kind.target_for(entries[0].binding)
-    observer = Observer(deps.snowflake, login.settings, login.role, kind, target, reads.tag)
-    # Reads by object are left to the reconcile.
-    reader = AccessReader(observer, deps.listings, reads.started, proceed=lambda: False)
-    try:
-        state = await reader.observe(entries, Extent.of(resource.spec))
-    except SnowflakeError as error:
-        if not error.outcome_known:
-            raise
-        return None
-    if isinstance(state, AccessState) and state.complete:
-        return access.state_hash(deps, key, login.account.key, entries, state)
-    return None
+def _is_being_removed(deps: Dependencies, grant: Identity, key: Key) -> bool:
+    cache = deps.reflectors.get(key.kind)
+    holder = cache.store.get((key.namespace, key.name)) if cache else None
+    return holder is not None and (holder.deleting or is_withdrawn(holder, grant.name))
+
+
+async def _find_unclaimed(deps: Dependencies, resource: Object, account: str) -> list[GrantRule]:
+    """Return the rules of a resource, and of the others in its namespace that are not Ready.
+
+    The webhook claims a rule only if its references exist by then.
+    """
+    kinds = [name for name, each in KINDS.items() if each.is_grant and not each.transfer and name not in deps.disabled]
+    keys = (key for each in kinds for key in deps.unready.find(each, resource.namespace) if key != resource.key)
+    others = filter(None, (deps.reflectors[key.kind].store.get((key.namespace, key.name)) for key in keys))
+    rules, get = [], deps.getter_for(resource.key)
+    for each in (each for each in (resource, *others) if not each.deleting):
+        kind = KINDS[each.kind]
+        try:
+            resolved = await resolve(kind, each.namespace, each.parsed(kind.spec), get)
+        except (ValueError, ReconcileError):
+            continue
+        if isinstance(resolved, Resolved) and all(
+            identity.account == account for identity in resolved.identities or ()
+        ):
+            rules += [GrantRule(name, each.key) for name in resolved.names if isinstance(name, Binding)]
+    return rules

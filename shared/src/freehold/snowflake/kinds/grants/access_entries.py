@@ -13,9 +13,8 @@ from itertools import takewhile
 
 from freehold.api.access import WILDCARD, matches
 from freehold.base.identity import ENTRY_KEYWORDS, Binding, Name, is_entry, namespace_class_of
-from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, parse_binding, role_part
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, role_part
 from freehold.snowflake.kinds.grants.access_levels import LEVELS, PARENT_PRIVILEGES, SCHEMA_CONTENTS
-from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.privileges import show_grants_names
 from freehold.snowflake.sql.securables import SECURABLES
 
@@ -112,9 +111,12 @@ class Selector:
 
     Attributes:
         excluded: Patterns of objects, or of their containers, that are left out.
-        with_future: Also selects the future objects in each container whose objects all match.
+        with_future: Also selects the future grant on each container whose objects all match.
         parent_of: For a pattern of databases that a level on schemas implies, the selector of those schemas.
         refused: Like `excluded`, but exact names, in which `*` is no wildcard.
+        literal: The number of leading `parts` in which `*` is no wildcard.
+        on_container: `parts` name a container, and only its future or inherited grant is selected.
+        only_later: Selects only the objects that were created after the future grant on their container.
     """
 
     privileges: tuple[str, ...]
@@ -125,10 +127,20 @@ class Selector:
     with_future: bool = True
     parent_of: Selector | None = None
     refused: tuple[Parts, ...] = ()
+    literal: int = 0
+    on_container: bool = False
+    only_later: bool = False
+
+    @cached_property
+    def prefix(self) -> Parts:
+        """The leading parts that are exact: the name of the object, or of the container of all matches."""
+        if MEMBER in self.privileges or self.type in ROLE_TYPES:
+            return self.parts
+        return (*self.parts[: self.literal], *exact_prefix(self.parts[self.literal :]))
 
     @cached_property
     def is_pattern(self) -> bool:
-        return MEMBER not in self.privileges and self.type not in ROLE_TYPES and is_pattern(self.parts)
+        return self.prefix != self.parts
 
     @cached_property
     def shown_privileges(self) -> Mapping[str, str]:
@@ -140,10 +152,41 @@ class Selector:
         """The name lengths of the containers that can get a future grant: 1 for a database, 2 for a schema."""
         if not (self.with_future and self.is_pattern and SECURABLES[self.type].supports_future):
             return ()
-        return tuple(depth for depth in range(1, len(self.parts)) if set(self.parts[depth:]) == {WILDCARD})
+        depths = range(max(self.literal, 1), len(self.parts))
+        return tuple(depth for depth in depths if set(self.parts[depth:]) == {WILDCARD})
+
+    def matches(self, parts: Parts) -> bool:
+        """Return True if the name of an object or container matches, as far as both have parts."""
+        return parts[: len(self.prefix)] == self.prefix[: len(parts)] and matches_parts(self.parts, parts)
+
+    def has_class_of(self, grant: Grant) -> bool:
+        """Return True if a grant has one of the privileges, on a type whose objects share names with this one."""
+        return grant.privilege in self.shown_privileges and namespace_class_of(grant.type) == self._object_class
+
+    @cached_property
+    def _object_class(self) -> str:
+        return namespace_class_of(self.type)
+
+    def moved(self, old: Parts, new: Name) -> Selector:
+        """Return the selector of the same grants after a matching object or container has got another name."""
+        depth = len(old)
+        excluded = ((*new.parts, *each[depth:]) for each in self.excluded if matches_parts(each, old))
+        refused = ((*new.parts, *each[depth:]) for each in self.refused if each[:depth] == old)
+        return replace(
+            self,
+            parts=(*new.parts, *self.parts[depth:]),
+            arguments=self.arguments if new.arguments is None else new.arguments,
+            excluded=tuple(excluded),
+            refused=tuple(refused),
+            parent_of=None,
+            literal=max(self.literal, depth),
+            only_later=self.only_later and depth < len(self.parts),
+        )
 
     def leaves_out(self, parts: Parts) -> bool:
         """Return True if an object is left out, or anything that a container can have."""
+        if not (self.excluded or self.refused):
+            return False
         prefixes, containers, others = self._exclusions
         if parts in containers or is_within(parts, prefixes):
             return True
@@ -156,43 +199,59 @@ class Selector:
         containers = {each[:depth] for each in prefixes for depth in range(1, len(each))}
         return prefixes, containers, [each for each in self.excluded if not is_plain(each)]
 
-    def selects_all(self, object_type: str, schema: Parts) -> bool:
-        """Return True if every object of a type in a schema is selected."""
-        whole = self.type == object_type and self.parts[2:] == (WILDCARD,)
-        return whole and matches_parts(self.parts, schema) and not self.leaves_out(schema)
+    def selects_all(self, object_type: str, container: Parts) -> bool:
+        """Return True if every object of a type in a database or schema is selected."""
+        if self.type != object_type or self.only_later or len(container) < len(self.prefix):
+            return False
+        whole = set(self.parts[len(container) :]) == {WILDCARD}
+        return whole and self.matches(container) and not self.leaves_out(container)
+
+    def find_objects(self, inventory: Inventory) -> Iterator[Name]:
+        """Yield the listed objects that a pattern matches."""
+        for name in inventory.find(self.type, self.parts):
+            if name.parts[: self.literal] == self.prefix[: self.literal] and not self.leaves_out(name.parts):
+                yield name
+
+    def find_containers(self, inventory: Inventory, depth: int) -> list[Parts]:
+        """Return the matching databases for a `depth` of 1, or the schemas for 2. An exact name need not be listed."""
+        if depth <= len(self.prefix):
+            return [self.prefix[:depth]]
+        return list(filter(self.matches, inventory.containers(self.parts[:depth])))
 
     def expand(self, inventory: Inventory) -> Iterator[Grant]:
-        """Yield the grants."""
+        """Yield the grants on the listed objects. Those of an exact name need no listing."""
         if not self.is_pattern:
-            yield from (Grant(each, self.type, self.parts, False, self.arguments) for each in self.privileges)
-            return
-        for name in inventory.find(self.type, self.parts):
-            if not ((self.excluded or self.refused) and self.leaves_out(name.parts)):
+            if not self.leaves_out(self.parts):
                 for each in self.privileges:
-                    if self.type != "STAGE" or (each == "USAGE") == (name in inventory.external_stages):
-                        yield Grant(each, self.type, name.parts, False, name.arguments)
+                    yield Grant(each, self.type, self.parts, self.on_container, self.arguments)
+            return
+        for name in self.find_objects(inventory):
+            for each in self.privileges:
+                if self.type != "STAGE" or (each == "USAGE") == (name in inventory.external_stages):
+                    yield Grant(each, self.type, name.parts, False, name.arguments)
+        yield from self.future_grants(inventory)
+
+    def future_grants(self, inventory: Inventory) -> Iterator[Grant]:
+        """Yield the future grants that a pattern implies."""
         for depth in self.future_depths:
-            for container in inventory.containers(self.parts[:depth]):
+            for container in self.find_containers(inventory, depth):
                 if not self.leaves_out(container):
                     yield from (Grant(each, self.type, container, True) for each in self.privileges)
 
-    def may_include(self, grant: Grant) -> bool:
-        """Like `includes`, but judge only by the names. A view may then count as a table."""
-        if grant.privilege not in self.shown_privileges:
+    def may_select(self, grant: Grant) -> bool:
+        """Like `selects`, but judge only by the names. A view may then count as a table."""
+        if not self.has_class_of(grant) or (grant.future and grant.type != self.type):
             return False
-        if grant.future:
-            applies = grant.type == self.type and len(grant.parts) in self.future_depths
-        elif not self.is_pattern:
-            same_class = namespace_class_of(grant.type) == namespace_class_of(self.type)
-            return same_class and (grant.parts, grant.arguments) == (self.parts, self.arguments)
+        if not self.is_pattern:
+            applies = (grant.parts, grant.arguments, grant.future) == (self.parts, self.arguments, self.on_container)
         else:
-            applies = namespace_class_of(grant.type) == namespace_class_of(self.type)
-        return applies and matches_parts(self.parts, grant.parts) and not self.leaves_out(grant.parts)
+            applies = self.matches(grant.parts) and (not grant.future or len(grant.parts) in self.future_depths)
+        return applies and not self.leaves_out(grant.parts)
 
-    def includes(self, grant: Grant, inventory: Inventory) -> bool:
+    def selects(self, grant: Grant, inventory: Inventory) -> bool:
         """Return True if an existing grant is selected, even if its object is not in the inventory."""
         is_listed = self.is_pattern and not grant.future
-        if not self.may_include(grant) or (is_listed and not inventory.is_of_type(grant, self.type)):
+        if not self.may_select(grant) or (is_listed and not inventory.is_of_type(grant, self.type)):
             return False
         return self.parent_of is None or self.parent_of.may_select_in(grant.parts, inventory)
 
@@ -212,7 +271,6 @@ class Entry:
         parts: Name parts. Except in a membership, `*` matches any characters.
         privileges: Sorted privileges. A membership has the privilege of its `Grant`.
         excluded: Sorted patterns of the `except` field.
-        refused: The names that `without` has left out. They are no part of the binding.
     """
 
     role: Parts
@@ -222,74 +280,35 @@ class Entry:
     privileges: tuple[str, ...] = ()
     excluded: tuple[Parts, ...] = ()
     arguments: tuple[str, ...] | None = None
-    refused: tuple[Parts, ...] = ()
 
     @cached_property
     def selectors(self) -> tuple[Selector, ...]:
-        """The grants that the entry means. Those on its own objects come first."""
+        """The selectors of the entry. That of its own objects comes first."""
         if not self.type:
             return ()
         privileges = LEVELS[self.type][self.level] if self.level else self.privileges
-        own = Selector(privileges, self.type, self.parts, self.excluded, self.arguments, refused=self.refused)
+        own = Selector(privileges, self.type, self.parts, self.excluded, self.arguments)
         if not (self.level and self.type == "SCHEMA"):
             return (own,)
         whole = tuple(each[:1] for each in self.excluded if set(each[1:]) <= {WILDCARD})
         contents = (
-            Selector(LEVELS[each][self.level], each, (*self.parts, WILDCARD), self.excluded, refused=self.refused)
-            for each in SCHEMA_CONTENTS
+            Selector(LEVELS[each][self.level], each, (*self.parts, WILDCARD), self.excluded) for each in SCHEMA_CONTENTS
         )
         child = own if is_pattern(self.parts[:1]) else None
-        databases = tuple(each for each in self.refused if not each[1:])
-        parent = Selector(PARENT_PRIVILEGES, "DATABASE", self.parts[:1], whole, parent_of=child, refused=databases)
+        parent = Selector(PARENT_PRIVILEGES, "DATABASE", self.parts[:1], whole, parent_of=child)
         return own, parent, *contents
 
     def expand(self, inventory: Inventory) -> frozenset[Grant]:
-        """Return the grants that the entry means."""
-        if (grants := inventory.expansions.get(self)) is None:
-            grants = inventory.expansions[self] = frozenset(self._expand(inventory))
-        return grants
-
-    def _expand(self, inventory: Inventory) -> set[Grant]:
-        grants = {grant for each in self.selectors for grant in each.expand(inventory)}
-        if any(each.parent_of for each in self.selectors):
-            # A database without a matching schema is no parent.
-            parents = {each.parts[:1] for each in grants if each.type != "DATABASE"}
-            return {each for each in grants if each.parts[:1] in parents}
-        return grants
-
-    def includes(self, grant: Grant, inventory: Inventory) -> bool:
-        """Return True if the entry means an existing grant."""
-        return any(each.includes(grant, inventory) for each in self.selectors)
-
-    def may_overlap(self, other: Entry) -> bool:
-        """Return True if two entries may mean the same grant. Names are not compared, because objects get renamed."""
-        if self.grantee != other.grantee or (role := granted_role(self.binding)) != granted_role(other.binding):
-            return False
-        own, others = ({name for e in each.selectors for name in e.shown_privileges} for each in (self, other))
-        return role is not None or not own.isdisjoint(others)
-
-    @cached_property
-    def renamable_depths(self) -> tuple[int, ...]:
-        """The name lengths of the objects that can leave the pattern by a rename that keeps them in their database."""
-        if not (self.type and self.selectors[0].is_pattern):
-            return ()
-        outer = (1,) if is_pattern(self.parts[:1]) else ()
-        return (*outer, 2, 3) if self.excluded or set(self.parts[1:]) - {WILDCARD} else outer
-
-    def without(self, names: Iterable[Parts]) -> Entry:
-        """Return the entry with further objects or containers left out."""
-        return replace(self, refused=(*self.refused, *added)) if (added := tuple(names)) else self
+        """Return the grants that the entry selects on the listed objects."""
+        if self not in inventory.expansions:
+            inventory.expansions[self] = frozenset(expand(self.selectors, inventory))
+        return inventory.expansions[self]
 
     @property
     def written_grants(self) -> Iterator[Grant]:
         """The grants on the entry's own name and on its database, with any wildcard as part of the name."""
         for each in self.selectors[:2]:
             yield from (Grant(name, each.type, each.parts, False, each.arguments) for name in each.privileges)
-
-    @property
-    def grantee(self) -> BindingPart:
-        """The user or role that receives something."""
-        return (self.type, Name(self.parts)) if MEMBER in self.privileges else role_part(self.role)
 
     @property
     def binding(self) -> Binding:
@@ -324,37 +343,14 @@ def parse_entry(name: Name | Binding | None) -> Entry | None:
     return Entry(role.parts, object_type, own.parts, level, privileges, tuple(e.parts for e in excluded), own.arguments)
 
 
-def granted_role(name: Name | Binding) -> Parts | None:
-    """Return the role that an entry or an assignment grants, or None for privileges.
+def expand(selectors: Collection[Selector], inventory: Inventory) -> set[Grant]:
+    """Return the grants that the selectors of one rule select on the listed objects, with the future grants.
 
-    Two claims of a grantee overlap only if this is equal. SYSADMIN is often the grantee of every role in the account.
+    A pattern for everything in a database has future grants on the database and on each schema, as in Permifrost.
     """
-    if entry := parse_entry(name):
-        return entry.role if MEMBER in entry.privileges else entry.parts if entry.type in ROLE_TYPES else None
-    parsed = parse_binding(name) if isinstance(name, Binding) else None
-    return parsed[1].parts if parsed and parsed[1].is_membership else None
-
-
-def expand(entries: Iterable[Entry], inventory: Inventory) -> set[Grant]:
-    """Return the present and future grants that entries mean. `role_access.entries_of` returns those of a spec.
-
-    A pattern for everything in a database means future grants on the database and on each schema, as in Permifrost.
-    `shut_out` selects the ones that are not made.
-    """
-    return set[Grant]().union(*(each.expand(inventory) for each in entries))
-
-
-def shut_out(missing: Iterable[Grant], existing: Collection[tuple[str, Parts]]) -> set[Grant]:
-    """Return the missing future grants on schemas that would disable the future grants on their database.
-
-    The first future grant on a schema disables those on the database for that type, whichever role has them
-    ("Considerations" for future grants in the Snowflake documentation). `existing` has the type and the container of
-    the future grants of all roles.
-    """
-    futures = [each for each in missing if each.future]
-    on_databases = {(each.type, each.parts) for each in futures if len(each.parts) == 1}.union(existing)
-    return {
-        each
-        for each in futures
-        if each.parts[1:] and (each.type, each.parts[:1]) in on_databases and (each.type, each.parts) not in existing
-    }
+    grants = {grant for each in selectors for grant in each.expand(inventory)}
+    if not any(each.parent_of for each in selectors):
+        return grants
+    # A database without a matching schema is no parent.
+    parents = {each.parts[:1] for each in grants if each.type != "DATABASE"}
+    return {each for each in grants if each.parts[:1] in parents}

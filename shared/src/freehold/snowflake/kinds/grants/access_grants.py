@@ -1,4 +1,4 @@
-"""One grant of a role, in the form in which RoleAccess compares thousands of them, and its SHOW rows."""
+"""Grantees and grants, in the form in which thousands of them are compared, and their SHOW rows."""
 
 from __future__ import annotations
 
@@ -28,18 +28,48 @@ def role_part(parts: tuple[str, ...]) -> BindingPart:
     return bindings.object_part(ROLE_TYPES[len(parts) - 1], *parts)
 
 
+CONTAINER_TYPES = ("ACCOUNT", "DATABASE", "SCHEMA")
+"""The types of container, by the number of parts in their names."""
+
+
+def container_part(parts: tuple[str, ...]) -> BindingPart:
+    """Return `ACCOUNT` for no name part, `DATABASE "DB"` for one, and `SCHEMA "DB"."S"` for two."""
+    return bindings.object_part(CONTAINER_TYPES[len(parts)], *parts) if parts else bindings.ACCOUNT
+
+
 def depth_of(object_type: str) -> int:
     """Return the number of parts in the name of a securable."""
     return _DEPTHS[SECURABLES[object_type].scope]
 
 
+class Grantee(NamedTuple):
+    """A role, database role, user or share that receives grants. `type` is SQL keywords, and `parts` the exact name."""
+
+    type: str
+    parts: tuple[str, ...]
+
+    @classmethod
+    def role(cls, parts: tuple[str, ...]) -> Grantee:
+        """Return the account role with one name part, or the database role with two."""
+        return cls(ROLE_TYPES[len(parts) - 1], parts)
+
+    @property
+    def part(self) -> BindingPart:
+        """The part of the statement that follows TO."""
+        return self.type, Name(self.parts)
+
+    def __str__(self) -> str:
+        return f"{self.type.lower()} {Name(self.parts)}"
+
+
 class Grant(NamedTuple):
-    """One privilege or membership of a role.
+    """One privilege or membership of a grantee.
 
     Attributes:
         privilege: USAGE on a role means that the role is a member of it. See also `MEMBER`.
         type: Keyword of the securable type, or ACCOUNT.
         parts: Exact name parts of the object, or of the container if the grant is on future objects.
+        future: True for a future grant, and for an inherited grant, whose privilege starts with INHERITED.
         arguments: Argument types of a function or procedure.
     """
 
@@ -60,11 +90,16 @@ class Grant(NamedTuple):
         return self.privilege == MEMBER or (self.privilege == "USAGE" and self.type in ROLE_TYPES)
 
     @property
+    def is_inherited(self) -> bool:
+        """True for one grant on a container that all its objects inherit."""
+        return self.privilege.startswith(f"{bindings.INHERITED} ")
+
+    @property
     def securable(self) -> BindingPart:
         """The part of the statement that follows ON."""
         if self.future:
-            container = bindings.object_part("SCHEMA" if self.parts[1:] else "DATABASE", *self.parts)
-            return bindings.future_in(SECURABLES[self.type].plural, container)
+            build = bindings.all_in if self.is_inherited else bindings.future_in
+            return build(SECURABLES[self.type].plural, container_part(self.parts))
         if not self.parts:
             return bindings.ACCOUNT
         return bindings.object_part(self.type, *self.parts, arguments=self.arguments)
@@ -82,11 +117,6 @@ class Grant(NamedTuple):
         if self.privilege == MEMBER:
             return f"GRANTED TO {securable}"
         return f"MEMBER OF {securable}" if self.is_membership else f"{self.privilege} ON {securable}"
-
-
-def baseline_item(grant: Grant) -> str:
-    """Return a grant as the baseline of a claim records it. The text is a binding, so it can follow renames."""
-    return str(grant.canonical)
 
 
 def parse_binding(binding: Binding) -> tuple[BindingPart, Grant] | None:
@@ -151,6 +181,16 @@ def parse_future_row(row: Row) -> Grant | None:
         return None
     parts = _parse_name(container, 2) or _parse_name(container, 1)
     return Grant(str(row["privilege"]), object_type, parts, future=True) if parts else None
+
+
+def parse_inherited_row(row: Row) -> Grant | None:
+    """Parse a row of SHOW GRANTS TO for an inherited grant. Return None if it is not recognized."""
+    object_type, level = _TYPE_BY_SHOWN.get(normalize_type(row.get("granted_on"))), row.get("inherited_from")
+    if not (object_type and row.get("privilege") and level in CONTAINER_TYPES):
+        return None
+    columns = ("inherited_from_database", "inherited_from_schema")[: CONTAINER_TYPES.index(str(level))]
+    parts = tuple(unquote(str(row.get(each) or "")) for each in columns)
+    return Grant(f"{bindings.INHERITED} {row['privilege']}", object_type, parts, future=True) if all(parts) else None
 
 
 def parse_member_row(role: tuple[str, ...], row: Row) -> Grant | None:

@@ -176,11 +176,6 @@ class RoleAccessSpec(SnowflakeSpec):
     """Access to schemas. A pattern also applies to schemas that are created later, from the next resync on."""
     objects: list[ObjectAccess] | None = _items()
     """Access to objects of all other types."""
-    undeclared: Literal["Ignore", "Report", "Revoke"] = "Report"
-    """Action to take on grants to the role that no resource declares, and on its other members if members is set.
-    Report lists them in the UndeclaredGrants condition. Revoke also revokes them, except for ownership, and requires an
-    AccountRole or DatabaseRole in this namespace that manages the role.
-    """
 
 
 def entries_of(spec: RoleAccessSpec, role: Parts) -> dict[Entry, str]:
@@ -396,7 +391,7 @@ ROLE_ACCESS = BindingKind(
     namespace="ROLE ACCESS",
     short_names=("ra",),
     bindings=_bindings,
-    # `planner/role_access.py` builds the statements of whole entries. General code uses those of the first grant.
+    # The grant engine builds the statements of whole entries. General code uses those of the first grant.
     statements=BindingStatements(
         list_query=_for_first_grant("list_query"),
         matches=_for_first_grant("matches"),
@@ -408,7 +403,6 @@ ROLE_ACCESS = BindingKind(
     columns=(
         PrinterColumn("ROLE", ".status.fullyQualifiedName"),
         PrinterColumn("GRANTS", ".status.showOutput.grants"),
-        PrinterColumn("UNDECLARED", ".status.showOutput.undeclared"),
     ),
     rules=(exactly_one("roleName", "roleRef", "databaseRole", "databaseRoleRef"),),
     validate=_validate,

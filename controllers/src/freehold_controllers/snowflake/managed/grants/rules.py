@@ -1,0 +1,264 @@
+"""The rules of one resource with their claims, and the rounds of planning and sending that bring them into effect.
+
+A claim gets its proof before the first GRANT, so a crash leaves no grant without a claim. Its `pending` statements are
+written before they are sent, so the claim outlasts a statement whose response was lost.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from functools import cached_property, partial
+from typing import Literal
+
+from freehold.admission.grant_rules import ClusterRules
+from freehold.api.reasons import Reason
+from freehold.base import context
+from freehold.base.clock import monotonic
+from freehold.base.concurrency import run_concurrently
+from freehold.base.identity import Binding
+from freehold.base.text import pluralize
+from freehold.claims.model import GrantRecord, IneffectiveGrant, Proof
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
+from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
+from freehold.snowflake.planner.grants.decision import Action, Decision, Step, next_steps
+from freehold.snowflake.planner.grants.rule import GrantRule
+from freehold.snowflake.planner.grants.statements import Statement, build_statements
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.runtime.fair_queue import Priority
+from freehold_controllers.snowflake.managed import rename
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, reconcile_request
+from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.grants import sending
+from freehold_controllers.snowflake.slices import Work
+
+_MAX_ROUNDS = 12
+"""Number of times that one slice plans. An edit takes three, and objects may be replaced in between."""
+
+UNLISTED_ATTEMPTS = 2
+"""Number of times that a GRANT is sent before SHOW must list it. After that, it is sent once per resync."""
+
+Pending = Literal["GRANT", "REVOKE"]
+
+
+@dataclass(frozen=True, slots=True)
+class ClaimedRule:
+    """A rule with its claim, which an observe-only resource lacks, and the client that sends its statements.
+
+    `request` is the reconcile-now annotation of the resource.
+    """
+
+    rule: GrantRule
+    handle: ClaimHandle | None
+    client: ExternalClient
+    request: str | None = None
+
+    @property
+    def waits_for_resync(self) -> bool:
+        """True if a GRANT that Snowflake accepts and does not list must not be sent in this reconcile."""
+        record = self.rule.record.ineffective
+        if record is None or not self.rule.record.unlisted or context.current_priority().rank == Priority.RESYNC:
+            return False
+        return record.count >= UNLISTED_ATTEMPTS and record.request == self.request
+
+    @property
+    def current(self) -> GrantRule:
+        """The rule with the record that its claim has now."""
+        record = self.handle.spec.grant if self.handle else None
+        return replace(self.rule, record=record or GrantRecord())
+
+
+@dataclass
+class RuleSet:
+    """The declared and removed rules of one resource. They share their listings.
+
+    Attributes:
+        not_before: Shared listings that were read after this monotonic time are acceptable for the first plan.
+        in_flight: The statements of each rule that were sent earlier and could still run when the last plan began.
+        restored: The steps that were sent for grants which were revoked outside Freehold.
+        departed: The REVOKEs that were sent for matches which have left a pattern.
+    """
+
+    deps: Dependencies
+    managed: ManagedResource
+    rules: Mapping[Binding, ClaimedRule]
+    cluster: ClusterRules
+    not_before: float
+    in_flight: dict[Binding, set[Pending]] = field(default_factory=dict)
+    restored: set[Step] = field(default_factory=set)
+    departed: set[Step] = field(default_factory=set)
+
+    @cached_property
+    def _started(self) -> datetime:
+        return self.deps.now
+
+    @property
+    def work(self) -> Work:
+        return self.deps.work.of(self.managed.object)
+
+    @property
+    def client(self) -> ExternalClient:
+        """The client that reads. All rules have the same login."""
+        return next(iter(self.rules.values())).client
+
+    async def plan(self, objects_since: float | None = None) -> GrantPlan:
+        """Decide about all rules. Raise `ReconcileError` if the reads need another slice."""
+        deps, work, client = self.deps, self.work, self.client
+        self.in_flight = {binding: set(self._find_in_flight(each)) for binding, each in self.rules.items()}
+        rules = [each.current for each in self.rules.values()]
+        # A shared listing of grants is enough to find a rule in effect, but cannot justify a proof or a release.
+        is_settled = not work.attempts and all(
+            each.declared and (each.is_applied or not each.corrects) for each in rules
+        )
+        since = self.not_before if is_settled and objects_since is None else math.inf
+        reader = GrantReader(client, deps.listings.grants, since, work.reads, work.proceed)
+        planner = GrantPlanner(reader, deps.listings.objects, objects_since or self.not_before, searched=work.searched)
+        proof = Proof(origin="created", role=client.role, time=deps.now, provider=client.settings.provider)
+        failed = [step.grant for step, error in work.attempts.items() if sending.lacks_privilege(error)]
+        observe_only = self.managed.spec.management_policies.observe_only
+        logins = deps.protected_logins(self.managed, self.cluster.account)
+        try:
+            return await planner.plan(rules, self.cluster, proof, logins, None if observe_only else failed)
+        except ReadUnfinished as error:
+            self.warn_unusable(error.problem)
+            raise work.in_progress(str(error), keeps_ready=True) from None
+
+    def warn_unusable(self, problem: str) -> None:
+        """Record an Event about the listing of a grantee that cannot be used."""
+        message = f"{problem}, so its grants are read object by object"
+        self.deps.record_event(self.managed.object, Reason.LISTING_INCOMPLETE, message, type_="Warning")
+
+    def statements(self, plan: GrantPlan, steps: Collection[Step]) -> list[Statement]:
+        """Return the statements for some steps of a plan."""
+        return build_statements(
+            steps, plan.account, plan.decisions, self.work.splits, cascade=self.managed.force_destroy
+        )
+
+    async def converge(self) -> GrantPlan:
+        """Plan, record and send until every step was tried, and return the last plan.
+
+        Raises:
+            ReconcileError: Another slice follows, or a rename must finish first.
+        """
+        work, objects_since, is_live = self.work, None, False
+        for _ in range(_MAX_ROUNDS):
+            plan = await self.plan(objects_since)
+            await self._check_not_renaming(plan)
+            untried = {step for each in plan.decisions for step in self._sendable(each) if step not in work.attempts}
+            if untried and work.exhausted:
+                break
+            steps = next_steps(untried)
+            await run_concurrently([partial(self._record, each, steps) for each in plan.decisions])
+            if steps:
+                await self._send(plan, steps)
+                objects_since, is_live = objects_since or self.not_before, False
+                if any(each.grant.future for each in steps):
+                    objects_since, is_live = monotonic(), True
+            elif is_live or not any(each.steps for each in plan.decisions):
+                return plan
+            else:
+                # An older listing may have objects that were dropped or replaced since.
+                objects_since, is_live = monotonic(), True
+        raise work.in_progress(self._format_progress(plan))
+
+    def _sendable(self, decision: Decision) -> Iterator[Step]:
+        claimed = self.rules[decision.rule.binding]
+        # A late REVOKE would undo the GRANT.
+        may_grant = not claimed.waits_for_resync and "REVOKE" not in self.in_flight[decision.rule.binding]
+        return (each for each in decision.steps if may_grant or not each.action.is_grant)
+
+    def _find_in_flight(self, claimed: ClaimedRule) -> Iterator[Pending]:
+        if claimed.handle:
+            for each in claimed.current.record.pending or ():
+                if self.deps.in_flight.is_in_flight(claimed.handle.uid, each):
+                    yield each
+
+    async def _check_not_renaming(self, plan: GrantPlan) -> None:
+        """Wait if a rename by Freehold may explain what a rule has found. Its claim is about to follow."""
+        for each in plan.decisions:
+            rule, trace, handle = each.rule, each.selection.trace, self.rules[each.rule.binding].handle
+            is_surprised = each.conflicts or each.absent or each.restored or each.drifted or trace.renamed
+            # Under its new name, an exception would match the pattern.
+            may_grant_exception = each.steps and any(selector.excluded for selector in rule.selectors)
+            if handle and (is_surprised or may_grant_exception or each.selection.departed or not rule.declared):
+                await rename.check_not_renaming(self.deps, self.managed, handle.spec)
+
+    async def _record(self, decision: Decision, steps: Collection[Step]) -> None:
+        """Write the record of a rule, with the statements that are about to be sent."""
+        claimed, rule, record = self.rules[decision.rule.binding], decision.rule, decision.record
+        due = {_pending_type(each) for each in decision.steps if each in steps}
+        if claimed.handle is None or record.proof is None or not (due or rule.declared):
+            return
+        pending = tuple(sorted(due | self.in_flight[rule.binding])) or None
+        ineffective = self._find_ineffective(claimed, decision) or record.ineffective
+        record = record.model_copy(update={"pending": pending, "ineffective": ineffective})
+        errors = [self.work.attempts.get(each) for each in decision.steps]
+        if errors and all(errors) and not (decision.selection.grants or record.applied or record.unlisted or pending):
+            # Every GRANT was rejected. The object may still appear with grants of others, which the rule must not own.
+            await claimed.handle.update(grant=GrantRecord(ineffective=ineffective))
+            return
+        if decision.adopted and not claimed.current.is_applied:
+            await claimed.client.authorize()
+        if rule.declared:
+            record = record.model_copy(update={"moved_from": None})
+        await claimed.handle.update(grant=record, released=None)
+
+    def _find_ineffective(self, claimed: ClaimedRule, decision: Decision) -> IneffectiveGrant | None:
+        """Return the record of the GRANTs that this reconcile has sent without a visible effect, or None."""
+        attempts, earlier, managed = self.work.attempts, claimed.rule.record.ineffective, self.managed
+        errors = [attempts[each] for each in decision.steps if each.action.is_grant and each in attempts]
+        # If other objects have the privilege, the account supports it.
+        is_unsupported = bool(errors) and not decision.selection.grants.keys() - decision.selection.unlisted
+        is_unsupported &= all(each is not None and each.error_class is ErrorClass.UNSUPPORTED for each in errors)
+        cause: Literal["unsupported", "unlisted"] = "unlisted"
+        if is_unsupported and managed.kind.skips_unsupported(managed.spec):
+            cause = "unsupported"
+        elif None not in errors and (decision.rule.declared or not decision.selection.unlisted):
+            return None
+        count = earlier.count + 1 if earlier and earlier.cause == cause else 1
+        return IneffectiveGrant(cause=cause, count=count, time=self._started, request=reconcile_request(managed.object))
+
+    async def _send(self, plan: GrantPlan, steps: Collection[Step]) -> None:
+        clients, marks = dict[Step, ExternalClient](), set[tuple[str, Pending]]()
+        earlier = set[tuple[str, Pending]]()
+        for decision in plan.decisions:
+            claimed = self.rules[decision.rule.binding]
+            for step in (each for each in decision.steps if each in steps):
+                clients[step] = claimed.client
+                if step.grant in decision.restored:
+                    self.restored.add(step)
+                elif step.action is Action.REVOKE and decision.rule.declared:
+                    self.departed.add(step)
+                if claimed.handle:
+                    marks.add((claimed.handle.uid, _pending_type(step)))
+                    earlier.update((claimed.handle.uid, each) for each in self.in_flight[decision.rule.binding])
+        is_answered = False
+        try:
+            await sending.send(self.work, clients, self.statements(plan, steps))
+            is_answered = True
+        except (ReconcileError, SnowflakeError) as error:
+            is_answered = isinstance(error, ReconcileError) or error.outcome_known
+            raise
+        finally:
+            for mark in marks:
+                if not is_answered:
+                    self.deps.in_flight.begin(*mark)
+                elif mark not in earlier:
+                    # An earlier statement with a lost response stays in flight, whatever became of this one.
+                    self.deps.in_flight.finish(*mark)
+
+    def _format_progress(self, plan: GrantPlan) -> str:
+        untried = {step for each in plan.decisions for step in each.steps if step not in self.work.attempts}
+        is_granting = any(each.action.is_grant for each in untried)
+        done = sum(each.action.is_grant == is_granting for each in self.work.attempts)
+        total = done + sum(each.action.is_grant == is_granting for each in untried)
+        return f"{'made' if is_granting else 'revoked'} {done} of {pluralize(total, 'grant')}"
+
+
+def _pending_type(step: Step) -> Pending:
+    return "GRANT" if step.action.is_grant else "REVOKE"

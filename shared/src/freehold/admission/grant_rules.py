@@ -1,0 +1,188 @@
+"""The grant rules in a cluster: their claims, the state of their resources, and where they are permitted."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+
+from pydantic import ValidationError
+
+from freehold.admission.owners import OwnerLookup
+from freehold.admission.permissions import access_denial
+from freehold.admission.subject import Policy
+from freehold.api.access import WILDCARD
+from freehold.api.text import Verb
+from freehold.base.identity import Binding, Identity, Name, namespace_class_of
+from freehold.catalog.resolve import Provider, resolve_provider
+from freehold.claims.model import Claim, ClaimSpec, GrantRecord
+from freehold.claims.store import ClaimLister
+from freehold.kube.getter import ResourceGetter
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.grants.access_entries import Inventory, Parts, Selector
+from freehold.snowflake.kinds.grants.access_grants import Grantee
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.touched import TouchedObject
+from freehold.snowflake.planner.grants.listings import Objects
+from freehold.snowflake.planner.grants.rule import GrantRule, is_withdrawn
+from freehold.snowflake.registry.protection import reached_part
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.tenancy import consent
+from freehold.snowflake.tenancy.consent import Consent
+from freehold.snowflake.tenancy.request import AccessRequest
+
+
+def rule_of(claim: ClaimSpec) -> GrantRule:
+    """Return the rule of a claim of a grant kind, without the state of its resource."""
+    name = claim.identity.identity.name
+    if not isinstance(name, Binding):
+        raise TypeError(f"{name} is not a grant")
+    return GrantRule(name, claim.holder.resource_key, claim.grant or GrantRecord())
+
+
+def declared_rule(resource: Object, binding: Binding, claim: ClaimSpec | None, *, takeover: bool) -> GrantRule:
+    """Return a rule in the valid spec of a resource. `takeover` means that another installation has made its grants."""
+    policies = resource.parsed(KINDS[resource.kind].spec).management_policies
+    corrects = policies.drift_policy == "correct"
+    return GrantRule(
+        binding,
+        resource.key,
+        rule_of(claim).record if claim else GrantRecord(),
+        resource.spec.get("withGrantOption"),
+        adopts=policies.observe_only or policies.adoption_policy == "adopt" or takeover,
+        restores=policies.missing_policy == "Recreate" or (corrects and not policies.missing_policy),
+        corrects=corrects and not policies.observe_only,
+    )
+
+
+def with_resource(rule: GrantRule, resource: Object | None) -> GrantRule:
+    """Return a rule with the state of its resource, which is None if it is gone. The spec may be invalid."""
+    if resource is None:
+        return replace(rule, declared=False)
+    observe_only = (resource.spec.get("managementPolicies") or {}).get("observeOnly")
+    removed = resource.deleting or is_withdrawn(resource, rule.binding, rule.record.moved_from)
+    return replace(
+        rule,
+        declared=not (removed or observe_only),
+        paused=bool(resource.spec.get("paused")),
+        grant_option=resource.spec.get("withGrantOption"),
+    )
+
+
+async def _no_rules() -> Sequence[GrantRule]:
+    return ()
+
+
+@dataclass(frozen=True)
+class ClusterRules:
+    """The `Cluster` of the grant planner.
+
+    Attributes:
+        lister: Reads claims and their holders live.
+        get: Reads ProviderConfigs and the claims that decide about consent.
+        account: Key of the account.
+        resource: The resource that plans.
+        own: The names of the rules that it plans for.
+        unclaimed: Returns the rules of the resources in its namespace that may not have claimed them yet.
+    """
+
+    lister: ClaimLister
+    get: ResourceGetter
+    policy: Policy
+    account: str
+    resource: Object
+    own: Collection[Binding] = ()
+    unclaimed: Callable[[], Awaitable[Sequence[GrantRule]]] = _no_rules
+
+    async def list_rules(self, grantees: Collection[Grantee], *, only_bulk: bool) -> list[GrantRule]:
+        """See `Cluster.list_rules`."""
+        claims: list[Claim] = []
+        for each in sorted(grantees):
+            any_grant = Identity(self.account, "", bindings.grant("USAGE", bindings.ACCOUNT, each.part))
+            claims += await self.lister.list_by_grantee(any_grant, bulk_only=only_bulk)
+        rules = [rule_of(each.spec) for each in claims if not each.spec.pointer]
+        claimed = {(each.holder, each.binding) for each in rules}
+        unclaimed = (each for each in await self.unclaimed() if each.grantee in grantees)
+        rules += [each for each in unclaimed if (each.holder, each.binding) not in claimed]
+        return [each for each in rules if each.holder != self.resource.key or each.binding not in self.own]
+
+    async def with_holder(self, rule: GrantRule) -> GrantRule:
+        """See `Cluster.with_holder`."""
+        return with_resource(rule, await self._read_holder(rule.holder, self.lister.get))
+
+    async def _read_holder(self, key: Key, get: ResourceGetter) -> Object | None:
+        if key == self.resource.key:
+            return self.resource
+        return await get(KINDS[key.kind].resource.path, key.namespace, key.name)
+
+    async def find_refused(self, rule: GrantRule, objects: Objects) -> tuple[Parts, ...]:
+        """See `Cluster.find_refused`. The checks of admission have passed for the declared rules among `own`.
+
+        A match needs no check against the allow-lists, which allow a pattern only with every name that it can match.
+        """
+        owners = OwnerLookup(self.get, self.account, rule.holder.namespace)
+        is_refused = partial(_is_refused, owners, objects)
+        is_own = rule.holder == self.resource.key and rule.binding in self.own
+        if not (is_own and rule.declared) and await self._is_denied(rule, is_refused):
+            return ((),)
+        observe_only = is_own and (self.resource.spec.get("managementPolicies") or {}).get("observeOnly")
+        verb: Verb = "observe" if observe_only else "grantOn"
+        registries = [each.spec for each in self.policy.registries() if each.account == self.account]
+        only_usage = all(each.type != "DATABASE" or each.privileges == ("USAGE",) for each in rule.selectors)
+        refused = []
+        for touched in dict.fromkeys(_matches(rule.selectors, objects.inventory)):
+            is_reserved = any(reached_part(each, touched, grants_only_usage=only_usage) for each in registries)
+            if is_reserved or await is_refused(replace(touched, verb=verb)):
+                refused.append(touched.name)
+        return tuple(refused)
+
+    async def _is_denied(self, rule: GrantRule, is_refused: Callable[[TouchedObject], Awaitable[bool]]) -> bool:
+        """Return True if the lists or an owner refuse the names in a rule. An unknown answer is no refusal."""
+        kind, resource = KINDS[rule.holder.kind], await self._read_holder(rule.holder, self.lister.get)
+        if resource is None:
+            return False
+        login = {name: resource.spec[name] for name in ("providerRef", "useRole") if name in resource.spec}
+        try:
+            spec = kind.deletion_spec.model_validate(login)
+        except ValidationError:
+            return False
+        provider = await resolve_provider(resource.namespace, spec, self.get)
+        if not isinstance(provider, Provider):
+            return False
+        request = AccessRequest(kind, resource.namespace, (rule.binding,), spec.use_role)
+        if await access_denial(provider, request, self.get, self.policy):
+            return True
+        return any([await is_refused(each) for each in consent.actions(request, provider.role)])
+
+
+async def _is_refused(owners: OwnerLookup, objects: Objects, touched: TouchedObject) -> bool:
+    async def is_current(claim: ClaimSpec) -> bool:
+        identity, proof = claim.identity.identity, claim.ownership
+        types = {each for each, _ in objects.listings if namespace_class_of(each) == identity.namespace_class}
+        names = [identity.name] if isinstance(identity.name, Name) else []
+        listed = {objects.created_on(each, name) for each in types for name in names} - {None}
+        return not listed or (proof is not None and proof.created_on in listed)
+
+    answer = await owners.ask(touched)
+    return answer.consent is Consent.REFUSED or await owners.find_outdated(touched, is_current) is not None
+
+
+def _matches(selectors: Iterable[Selector], inventory: Inventory) -> Iterator[TouchedObject]:
+    """Yield the matches whose owners decide. Where a whole schema is selected, its contents are not asked."""
+    for selector in (each for each in selectors if each.is_pattern and not each.only_later):
+        names = list(selector.find_objects(inventory))
+        if selector.parts[2:] != (WILDCARD,):
+            object_class = namespace_class_of(selector.type)
+            yield from (TouchedObject(object_class, each.parts, "grantOn", "", None, each.arguments) for each in names)
+        else:
+            # The listing of the contents may be newer than that of the schemas.
+            schemas = {*selector.find_containers(inventory, 2), *(each.parts[:2] for each in names)}
+            whole = replace(selector, excluded=tuple(each for each in selector.excluded if set(each[2:]) <= {WILDCARD}))
+            yield from (
+                TouchedObject("SCHEMA", each, "grantOn", "") for each in sorted(schemas) if not whole.leaves_out(each)
+            )
+        if selector.parts[1:] and 1 in selector.future_depths:
+            # A future grant is made on the database itself.
+            yield from (
+                TouchedObject("DATABASE", each, "grantOn", "") for each in selector.find_containers(inventory, 1)
+            )

@@ -1,0 +1,327 @@
+"""Reads of the grants of a grantee: from its own listing, or object by object if that is cheaper or unusable."""
+
+from __future__ import annotations
+
+import math
+from collections import defaultdict
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, MutableMapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from functools import partial
+
+from freehold.base import sql
+from freehold.base.clock import monotonic
+from freehold.base.concurrency import run_concurrently
+from freehold.base.identifiers import InvalidName, printed_forms, split
+from freehold.base.identity import Binding, Name
+from freehold.base.sql import Sql
+from freehold.snowflake.client.client import inherited_roles
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError, unrecognized_row_error
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.client.reads.user_grantees import with_exact_users
+from freehold.snowflake.kinds.common.grant_rows import (
+    is_granted_to,
+    is_inherited,
+    is_system_grant,
+    matches_future_type,
+    normalize_type,
+    show_grants_on,
+    show_grants_to,
+)
+from freehold.snowflake.kinds.grants.access_entries import Inventory, Selector
+from freehold.snowflake.kinds.grants.access_grants import (
+    ROLE_TYPES,
+    Grant,
+    Grantee,
+    parse_future_row,
+    parse_grant_row,
+    parse_inherited_row,
+)
+from freehold.snowflake.model.observation import Row, UnrecognizedRow, has_grant_option, select_rows
+from freehold.snowflake.observer.object_listings import Demand, SharedReads, is_unusable, read_complete
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner.grants.listings import GranteeGrants, GrantRow
+from freehold.snowflake.planner.grants.rule import GrantRule
+
+_MAX_CACHED_ROWS = 50_000
+_MIN_OBJECTS = 3
+"""The number of objects from which the listing of their grantee is cheaper than a query for each."""
+
+_UNUSABLE_SECONDS = 6 * 3600.0
+"""Time for which a listing that timed out or was refused is not sent again."""
+
+_RowsByGrantee = Mapping[str, Sequence[Row]]
+ObjectReads = MutableMapping[tuple[Grantee, Grant], Mapping[Grant, GrantRow] | None]
+"""The grants that were read by object, by grantee and `target_of`. None if the object is absent or invisible."""
+
+
+class ReadUnfinished(Exception):
+    """The limit on requests was reached while grants were read by object. The message gives the progress."""
+
+    def __init__(self, grantee: Grantee, done: int, total: int, problem: str) -> None:
+        super().__init__(f"{grantee}: read the grants on {done} of {total} objects, because {problem}")
+        self.problem = problem
+
+
+def target_of(grant: Grant) -> Grant:
+    """Return the object or container of a grant as a key of `ObjectReads`."""
+    return grant._replace(privilege="USAGE" if grant.is_membership else "")
+
+
+def _count_rows(by_grantee: _RowsByGrantee | None) -> int:
+    return len(by_grantee or ()) + 1
+
+
+@dataclass(frozen=True)
+class GrantListings:
+    """The listings of grants that the rules of a process share.
+
+    Attributes:
+        unusable: By login and statement, the monotonic time until which a listing is not sent, and the reason.
+    """
+
+    by_grantee: SharedReads[GranteeGrants] = field(
+        default_factory=lambda: SharedReads(lambda each: len(each.rows) + 1, _MAX_CACHED_ROWS)
+    )
+    by_object: SharedReads[_RowsByGrantee | None] = field(
+        default_factory=lambda: SharedReads(_count_rows, _MAX_CACHED_ROWS // 10)
+    )
+    demand: Demand = field(default_factory=Demand)
+    unusable: dict[Hashable, tuple[float, str]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class GrantReader:
+    """Reads grants with one login.
+
+    Attributes:
+        not_before: Shared listings that were read after this monotonic time are acceptable.
+        reads: Keeps the queries by object for a later reader.
+        proceed: Is called before each query by object, and returns False if no further one is allowed.
+    """
+
+    observer: Observer
+    shared: GrantListings
+    not_before: float = math.inf
+    reads: ObjectReads = field(default_factory=dict)
+    proceed: Callable[[], bool] = lambda: True
+
+    async def read(
+        self,
+        grantee: Grantee,
+        selectors: Collection[Selector],
+        inventory: Inventory,
+        *,
+        whole: bool = False,
+        options: bool = False,
+    ) -> GranteeGrants:
+        """Return at least those grants of a grantee that some selectors can match.
+
+        Args:
+            whole: Read all its grants if that is possible.
+            options: The grant options of roles are needed.
+
+        Raises:
+            ReadUnfinished: `proceed` has returned False.
+            SnowflakeError: A query has failed for another reason than a missing object or grantee.
+        """
+        exact = {target_of(grant) for each in selectors if not each.is_pattern for grant in each.expand(inventory)}
+        needs_listing = whole or any(each.is_pattern or _is_inherited(each) for each in selectors)
+        # One query lists all members of a role, and SYSADMIN's listing can take minutes.
+        objects = [each for each in exact if not each.is_membership]
+        is_cheaper = bool(objects) and self.shared.demand.is_high(
+            (self.observer.settings, grantee), objects, self.not_before, _MIN_OBJECTS
+        )
+        listed = GranteeGrants(complete=False)
+        if not (needs_listing or is_cheaper):
+            listed = await self._add_objects(listed, grantee, exact, options=options)
+            if not listed.unreadable:
+                return listed
+        has_futures = any(each.future_depths or (each.on_container and not _is_inherited(each)) for each in selectors)
+        listed = await self.read_listing(grantee, futures=has_futures)
+        if listed.complete and not listed.unknown:
+            return listed
+        if listed.unreadable:
+            # The objects may still show whether a grantee that is not visible has the grants.
+            listed = listed if needs_listing else GranteeGrants(complete=False)
+            return await self._add_objects(listed, grantee, exact, options=options)
+        if listed.problem and any(map(_is_inherited, selectors)):
+            message = f"{listed.problem}, and no other query shows an inherited grant"
+            raise SnowflakeError(message, error_class=ErrorClass.TERMINAL)
+        grants = (grant for each in selectors if not _is_inherited(each) for grant in each.expand(inventory))
+        targets = set(map(target_of, grants))
+        if listed.complete:
+            targets = _may_be_among(listed.unknown, targets)
+        return await self._add_objects(listed, grantee, targets, options=options)
+
+    async def read_listing(self, grantee: Grantee, *, futures: bool) -> GranteeGrants:
+        """Return the grantee's own listing, with its future grants if asked. It may be unreadable or not complete."""
+        key = self.observer.settings, grantee, futures
+        return await self.shared.by_grantee.get(key, self.not_before, partial(self._list, grantee, futures=futures))
+
+    async def _list(self, grantee: Grantee, *, futures: bool) -> GranteeGrants:
+        queries = [show_grants_to((f"TO {grantee.type}", Name(grantee.parts)))]
+        if futures:
+            queries.append(sql.sql("SHOW FUTURE GRANTS TO {it}", it=sql.name_sql(Binding(grantee.part))))
+        try:
+            results = await run_concurrently([partial(self._query_unless_unusable, each) for each in queries])
+        except SnowflakeError as error:
+            if error.error_class is not ErrorClass.MISSING:
+                raise
+            return GranteeGrants(complete=False, unreadable=frozenset({()}))
+        grants, unknown = defaultdict[Grant, list[Row]](list), list[Row]()
+        for row in (row for rows, _ in results for row in rows):
+            if grant := _parse_row(row):
+                grants[grant].append(row)
+            else:
+                unknown.append(row)
+        problem = next((each for _, each in results if each), "")
+        merged = {grant: merge_rows(grantee, rows) for grant, rows in grants.items()}
+        return GranteeGrants(merged, not problem, unknown, problem=problem)
+
+    async def _query_unless_unusable(self, query: Sql) -> tuple[Sequence[Row], str]:
+        """Return the rows of a grantee's listing, and the reason if they are not all."""
+        key, unusable = (self.observer.settings, query.text), self.shared.unusable
+        if key in unusable and monotonic() < unusable[key][0]:
+            return (), unusable[key][1]
+        try:
+            rows = await self.observer.query(query)
+        except SnowflakeError as error:
+            if error.error_class is ErrorClass.MISSING or not is_unusable(error):
+                raise
+            problem = f"{query} was refused" if error.outcome_known else f"{query} timed out"
+            unusable[key] = monotonic() + _UNUSABLE_SECONDS, problem
+            return (), problem
+        return rows, f"{query} reached its limit of {SHOW_ROW_LIMIT} rows" if len(rows) == SHOW_ROW_LIMIT else ""
+
+    async def _add_objects(
+        self, listed: GranteeGrants, grantee: Grantee, targets: Collection[Grant], *, options: bool
+    ) -> GranteeGrants:
+        """Add the results of one query for each object."""
+        if grantee.type == "DATABASE ROLE":
+            # A row does not name the database of its grantee.
+            targets = [each for each in targets if each.parts[:1] == grantee.parts[:1]]
+
+        async def read(target: Grant) -> None:
+            self.reads[grantee, target] = await self._read_object(grantee, target, options=options)
+
+        # The members of a role share one query, so only the reads that replace a listing count as requests.
+        proceed = self.proceed if listed.problem else lambda: True
+        await run_concurrently([partial(read, each) for each in targets if (grantee, each) not in self.reads], proceed)
+        if (done := sum((grantee, each) in self.reads for each in targets)) < len(targets):
+            raise ReadUnfinished(grantee, done, len(targets), listed.problem)
+        results = {each: self.reads[grantee, each] for each in targets}
+        rows = {grant: row for each in results.values() for grant, row in (each or {}).items()}
+        absent = () if listed.complete else (target.parts for target, each in results.items() if each is None)
+        earlier = {grant: row for grant, row in listed.rows.items() if target_of(grant) not in results}
+        return replace(listed, rows=earlier | rows, unreadable=listed.unreadable.union(absent))
+
+    async def _read_object(self, grantee: Grantee, target: Grant, *, options: bool) -> dict[Grant, GrantRow] | None:
+        query = show_grants_on(target.securable)
+        lists_members = target.is_membership and not (options and grantee.type in ROLE_TYPES)
+        if lists_members:
+            query = sql.sql("SHOW GRANTS OF {role}", role=sql.name_sql(Binding(target.securable)))
+        key = self.observer.settings, query.text
+        by_grantee = await self.shared.by_object.get(key, self.not_before, partial(self._query_object, query))
+        if by_grantee is None:
+            return None
+        names = {*printed_forms(*grantee.parts), *printed_forms(grantee.parts[-1]), ""}
+        defaults = {"privilege": "USAGE"} if lists_members else {}
+        candidates = [{**defaults, **row} for name in names for row in by_grantee.get(name, ())]
+
+        def is_own(row: Row) -> bool:
+            is_of_type = not target.future or matches_future_type(target.type, row)
+            return (
+                is_of_type
+                and is_granted_to((f"TO {grantee.type}", Name(grantee.parts)), row)
+                and bool(row["privilege"])
+            )
+
+        grants = defaultdict[Grant, list[Row]](list)
+        try:
+            for row in select_rows(candidates, is_own):
+                grants[target._replace(privilege=str(row["privilege"]))].append(row)
+        except UnrecognizedRow as error:
+            raise unrecognized_row_error(query, error) from error
+        return {grant: merge_rows(grantee, rows) for grant, rows in grants.items()}
+
+    async def _query_object(self, query: Sql) -> _RowsByGrantee | None:
+        try:
+            rows = await with_exact_users(await read_complete(self.observer, query), self.observer.query)
+        except SnowflakeError as error:
+            if error.number not in NOT_VISIBLE_NUMBERS:
+                raise
+            return None
+        by_grantee = defaultdict[str, list[Row]](list)
+        for row in rows:
+            name, grantee_type = str(row.get("grantee_name") or ""), row.get("granted_to") or row.get("grant_to")
+            # Snowflake prefixes a share with its account.
+            for each in {name, name.partition(".")[2] or name} if grantee_type == "SHARE" else (name,):
+                by_grantee[each].append({**row, "granted_to": grantee_type})
+        return by_grantee
+
+
+def _is_inherited(selector: Selector) -> bool:
+    return selector.on_container and Grant(selector.privileges[0], selector.type, ()).is_inherited
+
+
+def _parse_row(row: Row) -> Grant | None:
+    if "grant_on" in row:
+        return parse_future_row(row)
+    return parse_inherited_row(row) if is_inherited(row) else parse_grant_row(row)
+
+
+def merge_rows(grantee: Grantee, rows: Sequence[Row]) -> GrantRow:
+    """Merge the rows of one grant, of which each grantor has its own."""
+    times = [each for row in rows if isinstance(each := row.get("created_on"), datetime)]
+    grantors = sorted({str(row["granted_by"]) for row in rows if row.get("granted_by")})
+    built_in = all(is_system_grant(grantee.type, Name(grantee.parts), row) for row in rows)
+    return GrantRow(min(times, default=None), any(map(has_grant_option, rows)), ", ".join(grantors), built_in)
+
+
+def _may_be_among(unknown: Iterable[Row], targets: Collection[Grant]) -> set[Grant]:
+    """Return the objects that rows which are not recognized may be about. Snowflake adds object types often."""
+    shown = {str(row.get("name") or "").partition("(")[0].partition(".<")[0] for row in unknown}
+    if "" in shown:
+        return set(targets)
+    # The database roles that Snowflake grants to PUBLIC are printed without their database.
+    return {
+        each for each in targets if each.parts and not shown.isdisjoint((*printed_forms(*each.parts), each.parts[-1]))
+    }
+
+
+async def read_grantable(observer: Observer, rule: GrantRule, role: str) -> frozenset[str] | None:
+    """Return the `grantable` of a rule that acts as a role, including what that role inherits."""
+    shown = {name for each in rule.selectors for name in each.shown_privileges}
+    database = next(iter(rule.prefix or rule.grantee.parts))
+    roles, names = list(dict.fromkeys([Name((role,)), Name(("PUBLIC",))])), set()
+    # The list grows as inherited roles are found.
+    for each in roles:
+        try:
+            rows = await observer.query(
+                show_grants_to(("TO ROLE" if len(each.parts) == 1 else "TO DATABASE ROLE", each))
+            )
+            inherited = [Name((name,)) for name in inherited_roles(rows)]
+            inherited += [Name(split(str(row["name"]))) for row in rows if _is_database_role_in(database, row)]
+        except InvalidName:
+            return None
+        except SnowflakeError as error:
+            if error.error_class is not ErrorClass.MISSING and error.number not in NOT_VISIBLE_NUMBERS:
+                raise
+            return None
+        if len(rows) == SHOW_ROW_LIMIT or any(row["privilege"] == "MANAGE GRANTS" for row in rows):
+            return None
+        roles += set(inherited).difference(roles)
+        names |= {
+            str(row["name"])
+            for row in rows
+            if row["privilege"] == "OWNERSHIP" or (row["privilege"] in shown and has_grant_option(row))
+        }
+    return frozenset(names)
+
+
+def _is_database_role_in(database: str, row: Row) -> bool:
+    prefixes = tuple(f"{each}." for each in printed_forms(database))
+    is_role = normalize_type(row["granted_on"]) == "DATABASE ROLE" and row["privilege"] == "USAGE"
+    return is_role and str(row["name"]).startswith(prefixes)

@@ -1,0 +1,225 @@
+"""The reads that `planner/grants/decision.py` needs for the rules of one resource. Nothing is written."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import Protocol
+
+from freehold.base.concurrency import run_concurrently
+from freehold.base.identity import Name
+from freehold.claims.model import Proof
+from freehold.snowflake.kinds.grants.access_entries import Parts, Selector
+from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee
+from freehold.snowflake.observer.future_grants import find_limits
+from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader, read_grantable
+from freehold.snowflake.observer.object_listings import ObjectListings
+from freehold.snowflake.planner.grants import instances, reports
+from freehold.snowflake.planner.grants.decision import Decision, Held, decide, select
+from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, ListingKey, Objects
+from freehold.snowflake.planner.grants.reports import FutureGrantLimits
+from freehold.snowflake.planner.grants.rule import GrantRule
+
+
+@dataclass(frozen=True)
+class Listings:
+    """The listings that all rules of a process share."""
+
+    objects: ObjectListings = field(default_factory=ObjectListings)
+    grants: GrantListings = field(default_factory=GrantListings)
+
+
+class Cluster(Protocol):
+    """The claims, resources and permissions that concern the rules of one resource."""
+
+    async def list_rules(self, grantees: Collection[Grantee], *, only_bulk: bool) -> list[GrantRule]:
+        """Read live the rules of other resources, with only their claims. Add those that have yet to claim.
+
+        With `only_bulk`, rules on one object each may be left out.
+        """
+
+    async def with_holder(self, rule: GrantRule) -> GrantRule:
+        """Return a result of `list_rules` with the state of its resource."""
+
+    async def find_refused(self, rule: GrantRule, objects: Objects) -> tuple[Parts, ...]:
+        """Return the `refused` of a rule."""
+
+
+@dataclass(frozen=True)
+class GrantPlan:
+    """The decision for each rule of a resource, and the state that it was made on."""
+
+    decisions: Sequence[Decision]
+    account: Account
+    limits: FutureGrantLimits
+
+
+@dataclass(frozen=True)
+class GrantPlanner:
+    """Reads and decides with the login of one resource. Methods raise as `GrantReader.read` and `list_objects` do.
+
+    Attributes:
+        not_before: Listings of objects that were read after this monotonic time are acceptable.
+        searched: The listings in which earlier plans have looked for objects. A REVOKE removes the only other trace.
+        planned: The objects that are about to be created, by listing.
+    """
+
+    reader: GrantReader
+    listings: ObjectListings
+    not_before: float
+    planned: Mapping[ListingKey, Collection[Name]] = field(default_factory=dict)
+    searched: set[ListingKey] = field(default_factory=set)
+
+    async def plan(
+        self,
+        rules: Sequence[GrantRule],
+        cluster: Cluster,
+        proof: Proof,
+        logins: frozenset[tuple[str, str]] = frozenset(),
+        forbidden: Collection[Grant] | None = (),
+    ) -> GrantPlan:
+        """Decide about the rules. Other claims are read only for a conflict, a REVOKE or an object that has moved.
+
+        Args:
+            proof, logins: As for `decide` and `Account`.
+            forbidden: The future grants that Snowflake has refused for lack of privileges. None if nothing is sent,
+                so that the privileges of the role do not matter.
+        """
+        account = replace(await self._observe(rules, cluster), logins=logins)
+        rules = [replace(each, refused=await cluster.find_refused(each, account.objects)) for each in rules]
+        limits = await find_limits(self.reader, rules, account, forbidden)
+        account = replace(account, skipped_futures=limits.skipped)
+        decisions = decide(rules, (), account, proof)
+        if contested := {held for each in decisions for held in each.contested}:
+            # A proof precedes its GRANT, so the claims are read after the grants.
+            only_bulk = not any(each.selection.trace.renamed or each.rule.is_bulk for each in decisions)
+            others = await cluster.list_rules({grantee for grantee, _ in contested}, only_bulk=only_bulk)
+            account = await self.with_objects_of(contested, others, account)
+            overlapping = [each for each in others if _may_concern(each, contested, account)]
+            complete = partial(self._complete, cluster, account.objects, rules[0].holder.namespace)
+            others = await run_concurrently([partial(complete, each) for each in overlapping])
+            decisions = decide(rules, others, account, proof) if others else decisions
+        return GrantPlan(decisions, account, limits)
+
+    async def fingerprint(self, rules: Sequence[GrantRule]) -> str | None:
+        """Return the `reports.fingerprint` of the rules, from as few listings as possible. They need no record."""
+        selectors = [each for rule in rules for each in rule.selectors]
+        objects = await self._load(Objects(), partial(instances.listings_for, selectors), selectors)
+        grants = await self._read_grants(rules, objects)
+        return reports.fingerprint(rules, Account(objects, grants))
+
+    async def _observe(self, rules: Sequence[GrantRule], cluster: Cluster) -> Account:
+        # The objects are listed first, so that a future grant has already applied to each of them.
+        objects = await self._follow(rules, await self._load(Objects(), lambda _: self.searched))
+        grants = await self._read_grants(rules, objects)
+        if keys := await self._search(rules, Account(objects, grants), cluster):
+            self.searched.update(keys)
+            objects = await self._follow(rules, await self._load(objects, lambda _: keys))
+            if not all(each.complete for each in grants.values()):
+                grants = await self._read_grants(rules, objects)
+        restorable = set()
+        for rule in rules:
+            for item in instances.trace_rule(rule, objects).missing:
+                is_exact = instances.is_exact(rule, item)
+                if is_exact and await self.listings.is_restorable(self.reader.observer, item, self.not_before):
+                    restorable.add(item.instance)
+        return Account(objects, grants, frozenset(restorable))
+
+    async def _follow(self, rules: Sequence[GrantRule], objects: Objects) -> Objects:
+        def wanted(known: Objects) -> set[ListingKey]:
+            return {key for each in rules for key in instances.listings_to_follow(each, known)}
+
+        return await self._load(objects, wanted, [each for rule in rules for each in rule.selectors])
+
+    async def _load(
+        self, objects: Objects, wanted: Callable[[Objects], set[ListingKey]], selectors: Iterable[Selector] = ()
+    ) -> Objects:
+        """Add listings until none is wanted. Those of the patterns among `selectors` must be complete."""
+        patterns = [each for each in selectors if each.is_pattern and not each.only_later]
+        while keys := wanted(objects) - objects.listings.keys():
+            required = instances.listings_for(patterns, objects)
+            added = await self.listings.read(self.reader.observer, keys, self.not_before, required)
+            for key in keys & self.planned.keys():
+                added[key] = replace(added[key], objects=added[key].objects.union(self.planned[key]))
+            objects = Objects({**objects.listings, **added})
+        return objects
+
+    async def _read_grants(self, rules: Sequence[GrantRule], objects: Objects) -> dict[Grantee, GranteeGrants]:
+        selectors: dict[Grantee, list[Selector]] = {}
+        searching = set[Grantee]()
+        for rule in rules:
+            trace = instances.trace_rule(rule, objects)
+            for grantee in trace.grantees:
+                selectors.setdefault(grantee, []).extend((*trace.selectors, *trace.departed))
+            if trace.to_search:
+                searching.update(trace.grantees)
+        options = any(each.grant_option is not None or each.record.grant_option for each in rules)
+
+        async def read(grantee: Grantee) -> GranteeGrants:
+            whole = grantee in searching
+            return await self.reader.read(grantee, selectors[grantee], objects.inventory, whole=whole, options=options)
+
+        return dict(zip(selectors, await run_concurrently([partial(read, each) for each in selectors]), strict=True))
+
+    async def _search(self, rules: Sequence[GrantRule], account: Account, cluster: Cluster) -> set[ListingKey]:
+        """Return the listings in which to look for recorded objects that are not where they were.
+
+        An object took its grants along. So only the objects with a grant that no rule selects are candidates, and
+        tables that were merely replaced cost nothing.
+        """
+        traces = {rule: instances.trace_rule(rule, account.objects) for rule in rules}
+        if not any(each.to_search for each in traces.values()):
+            return set()
+        selected = {held for each in rules for held in select(each, account).grants}
+        keys, candidates = set[ListingKey](), dict[Held, set[ListingKey]]()
+        for rule, trace in traces.items():
+            types = trace.to_search
+            for grantee in trace.grantees if types else ():
+                listed = account.grants_of(grantee)
+                if listed.problem:
+                    keys.update((each, ()) for each in types)
+                for grant in listed.rows:
+                    if (grantee, grant) not in selected and (found := instances.listings_with(rule, types, grant)):
+                        candidates.setdefault((grantee, grant), set()).update(found - account.objects.listings.keys())
+        grantees = {grantee for (grantee, _), found in candidates.items() if found}
+        for other in await cluster.list_rules(grantees, only_bulk=False) if grantees else ():
+            # Whether a future rule selects a grant depends on the time of its object.
+            certain = [each for each in other.selectors if other.is_applied and not each.only_later]
+            for grant in account.grants_of(other.grantee).selected_by(certain, account.objects.inventory):
+                candidates.pop((other.grantee, grant), None)
+        return keys.union(*candidates.values())
+
+    async def with_objects_of(self, grants: Iterable[Held], rules: Sequence[GrantRule], account: Account) -> Account:
+        """Add the listings that show which of the rules select some grants."""
+        places = {grant._replace(parts=(*grant.parts[:-1], "")) if grant.parts[2:] else grant for _, grant in grants}
+        keys = set[ListingKey]()
+        for rule in rules:
+            types = {each.type for each in rule.selectors}
+            types.update(each.type for each in instances.parse_record(rule.record.created_on))
+            keys.update(key for each in places for key in instances.listings_with(rule, types, each))
+            keys.update(
+                ("SCHEMA", e.parts) for e in places if any(s.parent_of and s.may_select(e) for s in rule.selectors)
+            )
+        objects = await self._load(account.objects, lambda _: keys)
+        # An object with a recorded time may be a twin of the recorded one, which only its old place shows.
+        traces = ((each, instances.trace_rule(each, objects)) for each in rules)
+        moved = [rule for rule, trace in traces if trace.renamed or trace.departed]
+        return replace(account, objects=await self._follow(moved, objects))
+
+    async def _complete(self, cluster: Cluster, objects: Objects, namespace: str, rule: GrantRule) -> GrantRule:
+        """Add all that decides whether another resource's rule keeps a grant."""
+        rule = await cluster.with_holder(rule)
+        rule = replace(rule, refused=await cluster.find_refused(rule, objects))
+        observer, proof = self.reader.observer, rule.record.proof
+        if proof and rule.declared and rule.holder.namespace != namespace and proof.role != observer.role:
+            # Adopting a grant needs no GRANT, so a namespace could otherwise keep any grant by declaring it.
+            return replace(rule, grantable=await read_grantable(observer, rule, proof.role))
+        return rule
+
+
+def _may_concern(rule: GrantRule, grants: Collection[Held], account: Account) -> bool:
+    """Return True if a rule selects one of the grants, or may be fed by a future grant among them."""
+    if not rule.is_applied and any(grant.future for _, grant in grants):
+        return True
+    return not select(rule, account).grants.keys().isdisjoint(grants)

@@ -1,0 +1,308 @@
+"""Listings of the objects in a container, and the cache through which the grant rules of a process share reads."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from collections import defaultdict
+from collections.abc import Awaitable, Callable, Collection, Hashable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from functools import partial
+from typing import Generic, TypeVar
+
+from freehold.base import sql
+from freehold.base.clock import monotonic
+from freehold.base.concurrency import run_concurrently
+from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Binding, Name
+from freehold.base.sql import Sql
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, TruncatedResult
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.kinds.grants.access_entries import Parts
+from freehold.snowflake.kinds.grants.access_grants import container_part, depth_of
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.bulk_grants import BulkGrant
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner.grants.instances import Recorded
+from freehold.snowflake.planner.grants.listings import Listing, ListingKey, milliseconds
+from freehold.snowflake.sql.securables import SECURABLES
+
+T = TypeVar("T")
+
+TIMED_OUT = 630
+"""The error number of a statement that has reached its timeout."""
+
+_MAX_AGE_SECONDS = 900.0
+"""Older results are evicted, because no reconcile would accept them."""
+
+_MAX_TRACKED = 4096
+_MIN_REQUESTS = {1: 8, 2: 3}
+"""The number of databases, and of schemas, from which one listing of their parent is cheaper than one for each."""
+
+_LISTED_IN_ACCOUNT = frozenset({"SCHEMA", "TABLE", "VIEW"})
+"""The types that levels need. Their SHOW takes IN ACCOUNT and LIMIT, and returns `database_name`."""
+
+
+class SharedReads(Generic[T]):
+    """Results with the monotonic time at which their reads started. Concurrent callers share a read.
+
+    The oldest results are evicted while the sum of their `size` exceeds `capacity`.
+    """
+
+    def __init__(self, size: Callable[[T], int] = lambda _: 0, capacity: int = 0) -> None:
+        self._size, self._free = size, capacity
+        self._results: dict[Hashable, tuple[float, T]] = {}
+        self._locks: defaultdict[Hashable, asyncio.Lock] = defaultdict(asyncio.Lock)
+
+    async def get(self, key: Hashable, not_before: float, read: Callable[[], Awaitable[T]]) -> T:
+        """Return a result that was read after `not_before`, a monotonic time."""
+        not_before = min(not_before, monotonic())
+        try:
+            async with self._locks[key]:
+                if key in self._results and self._results[key][0] >= not_before:
+                    return self._results[key][1]
+                started, result = monotonic(), await read()
+                self._remove(key)
+                self._evict(started - _MAX_AGE_SECONDS)
+                self._results[key], self._free = (started, result), self._free - self._size(result)
+                return result
+        finally:
+            if key not in self._results:
+                self._locks.pop(key, None)
+
+    def _evict(self, cutoff: float) -> None:
+        while self._results:
+            key, (started, _) = next(iter(self._results.items()))
+            if started >= cutoff and self._free >= 0:
+                return
+            self._remove(key)
+            if key in self._locks and not self._locks[key].locked():
+                del self._locks[key]
+
+    def _remove(self, key: Hashable) -> None:
+        if key in self._results:
+            self._free += self._size(self._results.pop(key)[1])
+
+
+class Demand:
+    """The latest requests for parts of a listing. With enough of them, the whole listing is cheaper."""
+
+    def __init__(self) -> None:
+        self._requests: dict[Hashable, dict[Hashable, float]] = {}
+
+    def is_high(self, whole: Hashable, parts: Iterable[Hashable], not_before: float, minimum: int) -> bool:
+        """Record requests, and return True if `minimum` different parts were requested since `not_before`."""
+        now, requests = monotonic(), self._requests.pop(whole, {})
+        for each in parts:
+            requests.pop(each, None)
+            requests[each] = now
+        self._requests[whole] = requests = dict(list(requests.items())[-minimum:])
+        if len(self._requests) > _MAX_TRACKED:
+            del self._requests[next(iter(self._requests))]
+        return len(requests) == minimum and min(requests.values()) >= min(not_before, now)
+
+
+@dataclass(frozen=True)
+class ObjectListings:
+    """The parsed listings of a process. Hundreds of roles may need the tables of one database."""
+
+    _single: SharedReads[Listing] = field(default_factory=SharedReads)
+    _split: SharedReads[Mapping[Parts, Listing] | None] = field(default_factory=SharedReads)
+    _dropped: SharedReads[Mapping[int, int]] = field(default_factory=SharedReads)
+    _demand: Demand = field(default_factory=Demand)
+
+    async def read(
+        self, observer: Observer, keys: Collection[ListingKey], not_before: float, required: Collection[ListingKey]
+    ) -> dict[ListingKey, Listing]:
+        """Return listings that were read after `not_before`, a monotonic time. A missing container has no objects.
+
+        One that Snowflake cuts, refuses or does not finish is not `complete`. If it is `required`, this raises as
+        `list_objects` does.
+        """
+        ordered, not_before = sorted(keys), min(not_before, monotonic())
+        sources = self._choose_sources(observer, ordered, not_before)
+
+        async def read_one(key: ListingKey) -> Listing:
+            object_type, container = key
+            try:
+                if (source := sources[key]) != container:
+                    read_all = partial(_read_split, observer, object_type, source, len(container))
+                    whole = observer.settings, object_type, source, len(container)
+                    if (found := await self._split.get(whole, not_before, read_all)) is not None:
+                        return found.get(container, Listing())
+                return await self._single.get((observer.settings, key), not_before, partial(_read, observer, *key))
+            except (SnowflakeError, InvalidName) as error:
+                if key in required or not is_unusable(error):
+                    raise
+                return Listing(complete=False)
+
+        return dict(zip(ordered, await run_concurrently([partial(read_one, each) for each in ordered]), strict=True))
+
+    def _choose_sources(
+        self, observer: Observer, keys: Sequence[ListingKey], not_before: float
+    ) -> dict[ListingKey, Parts]:
+        """Return for each listing the container to list: its own, or an outer one that many requests share."""
+        sources = {key: key[1] for key in keys}
+        for depth in (2, 1):
+            siblings = defaultdict[ListingKey, list[ListingKey]](list)
+            for key, source in sources.items():
+                if len(source) == depth and (depth > 1 or key[0] in _LISTED_IN_ACCOUNT):
+                    siblings[key[0], source[:-1]].append(key)
+            for parent, group in siblings.items():
+                parts = [sources[each] for each in group]
+                if self._demand.is_high((observer.settings, parent), parts, not_before, _MIN_REQUESTS[depth]):
+                    sources |= dict.fromkeys(group, parent[1])
+        return sources
+
+    async def is_restorable(self, observer: Observer, item: Recorded, not_before: float) -> bool:
+        """Return True if UNDROP may bring back a recorded object that is not listed.
+
+        SHOW ... HISTORY lists a dropped object until its Time Travel ends, but not the contents of a dropped container.
+        The object may have been moved before, so any dropped container counts that existed when it was created.
+        """
+
+        async def dropped(object_type: str, container: Parts) -> Mapping[int, int]:
+            key = observer.settings, object_type, container
+            return await self._dropped.get(key, not_before, partial(_read_dropped, observer, object_type, container))
+
+        parts = item.name.parts
+        own_type = "TABLE" if item.type.endswith("TABLE") else item.type
+        for container in dict.fromkeys((parts[:-1], ())) if own_type in ("TABLE", "SCHEMA", "DATABASE") else ():
+            if item.time in await dropped(own_type, container):
+                return True
+        for container_type in ("DATABASE", "SCHEMA")[: len(parts) - 1]:
+            if any(start <= item.time <= end for start, end in (await dropped(container_type, ())).items()):
+                return True
+        return False
+
+
+def is_unusable(error: SnowflakeError | InvalidName) -> bool:
+    """Return True if a listing was cut, refused or too slow, so that sending it again would not help."""
+    if isinstance(error, InvalidName | TruncatedResult):
+        return True
+    is_answer = error.outcome_known and error.error_class not in (ErrorClass.SESSION, ErrorClass.THROTTLED)
+    return not isinstance(error, LoginFailed) and (is_answer or error.number == TIMED_OUT)
+
+
+async def list_objects(observer: Observer, scope: BulkGrant, not_before: float = math.inf) -> dict[Name, Row]:
+    """Return the visible objects of the scope's type in its container. Rows read after `not_before` are acceptable.
+
+    Raises:
+        TruncatedResult: The objects cannot be listed completely.
+        InvalidName: The full name of an object cannot be determined.
+        SnowflakeError: Of class MISSING if the container is absent or invisible.
+    """
+    # These types fail beyond the row limit unless SHOW has a LIMIT. The others are cut silently.
+    paginated = any(each.show.paginated and each.object_type == scope.type.keyword for each in KINDS.values())
+    first = sql.sql("{show} LIMIT {rows}", show=scope.query(), rows=sql.number(SHOW_ROW_LIMIT))
+    query = first if paginated else scope.query()
+    objects: dict[Name, Row] = {}
+    while True:
+        try:
+            rows, before = await observer.list_rows(query, not_before), len(objects)
+        except SnowflakeError as error:
+            # Snowflake's message does not name the container.
+            if error.number in NOT_VISIBLE_NUMBERS:
+                container = f"{'schema' if scope.container[1:] else 'database'} {sql.identifier(*scope.container)}"
+                error.remedy = f"Create {container}, or grant role {observer.role} USAGE on it."
+            raise
+        objects |= {scope.parse_name(row): row for row in rows if row.get("is_builtin") != "Y"}
+        if len(rows) < SHOW_ROW_LIMIT:
+            return objects
+        if scope.spans_schemas:
+            break
+        if not paginated or len(objects) == before:
+            message = f"{scope.query()} reached its limit of {SHOW_ROW_LIMIT} rows. Grant on fewer objects at a time."
+            raise TruncatedResult(message, error_class=ErrorClass.TERMINAL)
+        query = sql.sql("{first} FROM {last}", first=first, last=sql.literal(str(rows[-1]["name"])))
+    # Rows are sorted by name only within a schema.
+    schemas = await list_objects(observer, replace(scope, type=SECURABLES["SCHEMA"]), not_before)
+    reads = [partial(list_objects, observer, replace(scope, container=each.parts), not_before) for each in schemas]
+    return {name: row for each in await run_concurrently(reads) for name, row in each.items()}
+
+
+async def _read(observer: Observer, object_type: str, container: Parts) -> Listing:
+    securable = SECURABLES[object_type]
+    if container:
+        scope = BulkGrant("", securable, container, ())
+        try:
+            return _parse_listing(scope, await list_objects(observer, scope))
+        except SnowflakeError as error:
+            if error.number not in NOT_VISIBLE_NUMBERS:
+                raise
+            return Listing()
+    if depth_of(object_type) > 1:
+        return _parse_listing(BulkGrant("", securable, (), ()), await _list_account(observer, object_type))
+    rows = await read_complete(observer, sql.keywords(f"SHOW {securable.plural}"))
+    named = {Name((str(row["name"]),)): row for row in rows}
+    return _listing(named, (name for name, row in named.items() if object_type != "DATABASE" or _is_own_database(row)))
+
+
+async def _read_split(
+    observer: Observer, object_type: str, source: Parts, depth: int
+) -> Mapping[Parts, Listing] | None:
+    """Return the listing of each container with `depth` name parts in `source`, or None if that is unusable."""
+    scope, by_container = BulkGrant("", SECURABLES[object_type], source, ()), defaultdict[Parts, dict[Name, Row]](dict)
+    try:
+        rows = await (list_objects(observer, scope) if source else _list_account(observer, object_type))
+    except (SnowflakeError, InvalidName) as error:
+        if not is_unusable(error):
+            raise
+        return None
+    for name, row in rows.items():
+        by_container[name.parts[:depth]][name] = row
+    return {container: _parse_listing(scope, own) for container, own in by_container.items()}
+
+
+async def _list_account(observer: Observer, object_type: str) -> dict[Name, Row]:
+    """Return the objects of a type in all databases. Raises as `list_objects` does."""
+    securable, limit = SECURABLES[object_type], sql.number(SHOW_ROW_LIMIT)
+    query = sql.sql("SHOW {types} IN ACCOUNT LIMIT {rows}", types=sql.keywords(securable.plural), rows=limit)
+    rows = await read_complete(observer, query)
+    return {BulkGrant("", securable, (str(row.get("database_name") or ""),), ()).parse_name(row): row for row in rows}
+
+
+async def _read_dropped(observer: Observer, object_type: str, container: Parts) -> Mapping[int, int]:
+    """Return the `milliseconds` of the drop by those of the creation, for the objects that can be restored."""
+    query = sql.keywords(f"SHOW {SECURABLES[object_type].plural} HISTORY")
+    if object_type != "DATABASE":
+        query = sql.sql("{show} IN {place}", show=query, place=sql.name_sql(Binding(container_part(container))))
+    try:
+        rows = await observer.query(sql.sql("{show} LIMIT {rows}", show=query, rows=sql.number(SHOW_ROW_LIMIT)))
+    except SnowflakeError as error:
+        if not is_unusable(error):
+            raise
+        return {}
+    times = ((row.get("created_on"), row.get("dropped_on")) for row in rows)
+    return {milliseconds(a): milliseconds(b) for a, b in times if isinstance(a, datetime) and isinstance(b, datetime)}
+
+
+def _parse_listing(scope: BulkGrant, rows: Mapping[Name, Row]) -> Listing:
+    return _listing(rows, (name for name, row in rows.items() if scope.applies_to(row)))
+
+
+def _listing(rows: Mapping[Name, Row], selectable: Iterable[Name]) -> Listing:
+    objects = frozenset(selectable)
+    flagged = (
+        name
+        for name, row in rows.items()
+        if str(row.get("type")).startswith("EXTERNAL") or "MANAGED ACCESS" in str(row.get("options"))
+    )
+    created = {name: at for name, row in rows.items() if isinstance(at := row.get("created_on"), datetime)}
+    return Listing(objects, frozenset(rows) - objects, frozenset(flagged), created)
+
+
+def _is_own_database(row: Row) -> bool:
+    """Return False for a shared or personal database and for an application, which take no ordinary grants."""
+    is_standard = row["kind"] == "STANDARD" if row.get("kind") else not row.get("origin")
+    return is_standard and row["name"] != "SNOWFLAKE"
+
+
+async def read_complete(observer: Observer, query: Sql) -> Sequence[Row]:
+    """Return the rows of a SHOW. Raise `TruncatedResult` if Snowflake may have cut them."""
+    if len(rows := await observer.query(query)) == SHOW_ROW_LIMIT:
+        raise TruncatedResult(f"{query} reached its limit of {SHOW_ROW_LIMIT} rows", error_class=ErrorClass.TERMINAL)
+    return rows

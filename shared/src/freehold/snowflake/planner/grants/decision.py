@@ -1,0 +1,461 @@
+"""All rules of granting and revoking. `decide` takes grant rules and listings, and returns what to write and send.
+
+A rule **selects** (`select`) the grants that its selectors match, whoever made them, and each GRANT that it sent and
+cannot see. It follows its grantee and objects to other names (`instances.py`). A future rule selects its future grant,
+and the privilege on the objects created after that. Where a rule is refused, it selects only the objects that it
+selected before, and those that its own future grant has reached.
+
+A rule **keeps** (`kept_by`) what it selects if it has a proof, is permitted and is declared. Against the removal of
+another namespace's rule, it must also not be paused, and its role must be able to make the grant.
+
+**A privilege is granted** (`_apply`) if an applied rule selects it by name and the grantee lacks it. A rule is not
+applied while the grantee has a selected grant that no rule with a proof selects, unless it adopts that grant.
+
+**A privilege is revoked** (`_give_up`) if a rule with a proof gives it up, and no rule keeps it. A rule gives up:
+
+- all that it selects, once it is removed from its spec or its resource is deleted,
+- the grants on a match that has left its pattern,
+- the grant option, once its spec no longer has it.
+
+The REVOKE waits while a rule of the same namespace that also selects the grant is not applied yet. It is never sent for
+a grant that Snowflake makes itself, or for the role with which a protected ProviderConfig logs in.
+
+Grants that no rule selects are left to their role, which revokes them only under `undeclared: Revoke`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from enum import Enum
+from typing import NamedTuple
+
+from freehold.base.identity import Name
+from freehold.claims.model import GrantRecord, Proof
+from freehold.snowflake.kinds.grants.access_entries import Parts, Selector, expand, is_within
+from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant, Grantee
+from freehold.snowflake.planner.grants import instances
+from freehold.snowflake.planner.grants.instances import Recorded, Trace
+from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantRow, Objects
+from freehold.snowflake.planner.grants.rule import GrantRule
+
+Held = tuple[Grantee, Grant]
+"""A grant as SHOW GRANTS lists it, with its grantee."""
+
+
+class Action(Enum):
+    """The type of a statement."""
+
+    GRANT = "GRANT"
+    GRANT_WITH_OPTION = "GRANT WITH GRANT OPTION"
+    REVOKE = "REVOKE"
+    REVOKE_OPTION = "REVOKE GRANT OPTION FOR"
+
+    @property
+    def is_grant(self) -> bool:
+        return self in (Action.GRANT, Action.GRANT_WITH_OPTION)
+
+
+class Step(NamedTuple):
+    """One action on one grant. `created_on` is that of its object, so that a replaced object gets another step."""
+
+    action: Action
+    grantee: Grantee
+    grant: Grant
+    created_on: datetime | None = None
+
+
+@dataclass
+class Selection:
+    """The grants that one rule selects.
+
+    Attributes:
+        grants: Each grant with the selector that matches it.
+        departed: Those on matches that have left the pattern.
+        unlisted: Those that the rule may have sent, and that SHOW GRANTS does not list.
+    """
+
+    rule: GrantRule
+    trace: Trace
+    grants: dict[Held, Selector] = field(default_factory=dict)
+    departed: set[Held] = field(default_factory=set)
+    unlisted: set[Held] = field(default_factory=set)
+
+
+@dataclass
+class Decision:
+    """The decision for one rule.
+
+    Attributes:
+        record: The record to write to the claim before any statement is sent.
+        desired: The grants that the grantee must have.
+        steps: The GRANTs and REVOKEs to send.
+        absent: The grantee, object or container that the rule waits for, in words. Empty if there is none.
+        conflicts: The existing grants that keep the rule from being applied.
+        restored: The missing grants that were revoked outside Freehold, and that the steps make again.
+        drifted: Missing grants that the management policies forbid restoring.
+        kept: The grants that the rule gives up and another one keeps.
+        awaited: The rules that must be applied before further grants are revoked.
+        protected: The grants that the rule gives up and a login depends on.
+    """
+
+    selection: Selection
+    record: GrantRecord
+    desired: Collection[Grant] = ()
+    steps: set[Step] = field(default_factory=set)
+    absent: str = ""
+    conflicts: set[Held] = field(default_factory=set)
+    restored: set[Grant] = field(default_factory=set)
+    drifted: set[Grant] = field(default_factory=set)
+    kept: set[Held] = field(default_factory=set)
+    awaited: set[GrantRule] = field(default_factory=set)
+    protected: set[Held] = field(default_factory=set)
+
+    @property
+    def rule(self) -> GrantRule:
+        return self.selection.rule
+
+    @property
+    def adopted(self) -> bool:
+        return self.record.proof is not None and self.record.proof.origin == "adopted"
+
+    @property
+    def contested(self) -> Collection[Held]:
+        """The grants whose fate depends on the rules of other resources."""
+        if self.awaited or self.protected or not all(each.action.is_grant for each in self.steps):
+            return self.selection.grants.keys()
+        return self.conflicts
+
+
+def decide(own: Sequence[GrantRule], others: Sequence[GrantRule], account: Account, proof: Proof) -> list[Decision]:
+    """Decide about the rules of one resource, declared or removed. `proof` is the one that a rule gets if applied.
+
+    `others` are the rules of other resources for the same grantees. They can only resolve conflicts and prevent
+    REVOKEs, so a decision without either is final without them.
+    """
+    foreign = [select(each, account) for each in others]
+    selections = [select(each, account) for each in own]
+    owned = {held for each in (*selections, *foreign) if each.rule.record.proof for held in each.grants}
+    decisions = [
+        _apply(each, owned, account, proof) if each.rule.declared else Decision(each, each.rule.record)
+        for each in selections
+    ]
+    everyone = [*foreign, *(each.selection for each in decisions)]
+    for each in decisions:
+        if each.record.proof:
+            _give_up(each, everyone, account)
+            each.record = _with_times(each, account)
+    return decisions
+
+
+def next_steps(steps: Collection[Step]) -> set[Step]:
+    """Return the steps to send before the account is listed again.
+
+    Grants come first, so that an edit interrupts no access. Future grants are revoked next, so that the listing which
+    follows has every object that they reached.
+    """
+    grants = {each for each in steps if each.action.is_grant}
+    return grants or {each for each in steps if each.grant.future} or set(steps)
+
+
+# --- What a rule selects and keeps ---
+
+
+def select(rule: GrantRule, account: Account) -> Selection:
+    """Return the grants that a rule selects."""
+    trace, inventory = instances.trace_rule(rule, account.objects), account.objects.inventory
+    selection, recorded = Selection(rule, trace), {(each.type, name) for each, name in trace.found.items()}
+    for grantee in trace.grantees:
+        listed = account.grants_of(grantee)
+        named = listed.selected_by(trace.selectors, inventory)
+        for grant, selector in (listed.selected_by(trace.departed, inventory) | named).items():
+            if _is_within_reach(selection, selector, grant, listed, account.objects, recorded):
+                selection.grants[grantee, grant] = selector
+                if grant not in named:
+                    selection.departed.add((grantee, grant))
+    may_be_unlisted = rule.record.unlisted or "GRANT" in (rule.record.pending or ())
+    if may_be_unlisted:
+        listed = account.grants_of(rule.grantee)
+        for grant, selector in _desired(rule, account.objects).items():
+            if listed.find(grant) is None:
+                selection.grants[rule.grantee, grant] = selector
+                selection.unlisted.add((rule.grantee, grant))
+    return selection
+
+
+def _is_within_reach(
+    selection: Selection,
+    selector: Selector,
+    grant: Grant,
+    listed: GranteeGrants,
+    objects: Objects,
+    recorded: Collection[tuple[str, Name]],
+) -> bool:
+    """Return True unless a matching grant is older than a future rule, or in a place where the rule is refused."""
+    rule = selection.rule
+    if not selector.only_later and not is_within(grant.parts, rule.refused):
+        return True
+    if not grant.parts or (own := _object_of(selector, grant)) in recorded:
+        return True
+    created_on, since = objects.created_on(*own), _future_since(selection, selector, grant, listed)
+    if created_on and since and created_on >= since:
+        return True
+    if selector.only_later:
+        return False
+    # Without a recorded time, the name decides wherever the rule was once permitted.
+    is_unrecorded = objects.unique_time(*own) is None or instances.is_full(rule.record.created_on)
+    return is_unrecorded and all(
+        _was_permitted(selection, each) for each in rule.refused if is_within(grant.parts, [each])
+    )
+
+
+def _was_permitted(selection: Selection, place: Parts) -> bool:
+    is_named = selection.rule.prefix[: len(place)] == place
+    return is_named or any(each.parts == place for each in selection.trace.found.values())
+
+
+def _future_since(selection: Selection, selector: Selector, grant: Grant, listed: GranteeGrants) -> datetime | None:
+    """Return the time since which a future grant of the rule applies to the object of a grant, or None."""
+    containers = () if grant.future else (grant.parts[:depth] for depth in range(1, len(grant.parts)))
+    for container in containers:
+        future = listed.find(Grant(grant.privilege, selector.type, container, future=True))
+        is_own = future and any(each.may_select(future) for each in selection.trace.selectors)
+        if future and is_own and (container not in selection.rule.refused or _was_permitted(selection, container)):
+            return listed.rows[future].created_on
+    return selection.rule.record.future_since if selector.only_later else None
+
+
+def _object_of(selector: Selector, grant: Grant) -> tuple[str, Name]:
+    """Return the type and the name of a grant's object. That of a future grant is its container."""
+    if grant.future:
+        return CONTAINER_TYPES[len(grant.parts)], Name(grant.parts)
+    return selector.type, Name(grant.parts, grant.arguments)
+
+
+def kept_by(other: Selection, grants: Iterable[Held], namespace: str) -> set[Held]:
+    """Return those of the grants that a rule keeps against their removal by a rule of a namespace."""
+    rule, is_foreign = other.rule, other.rule.holder.namespace != namespace
+    if not (rule.is_applied and rule.declared) or (is_foreign and rule.paused):
+        return set()
+    selected = (each for each in grants if each in other.grants and each not in other.departed)
+    return {
+        (grantee, grant)
+        for grantee, grant in selected
+        if not is_within(grant.parts, rule.refused) and (not is_foreign or rule.may_grant(grant))
+    }
+
+
+# --- Granting ---
+
+
+def _apply(selection: Selection, owned: Collection[Held], account: Account, proof: Proof) -> Decision:
+    """Decide about a declared rule. `owned` has the grants that the rules with a proof select."""
+    rule = selection.rule
+    decision = Decision(selection, rule.record, absent=_find_absent(rule, account))
+    if not rule.is_applied:
+        origin = {"origin": "created"}
+        record = rule.record.model_copy(update={"revoked": None, "applied": None})
+        selection = select(replace(rule, record=record), account)
+        existing = {each for each in selection.grants if each not in owned and not _row(account, each).built_in}
+        existing -= selection.unlisted
+        if existing and rule.adopts:
+            origin = {"origin": "adopted"}
+        elif existing or decision.absent:
+            # A container may still appear with grants, as after a rename.
+            decision.conflicts = existing
+            return decision
+        record = record.model_copy(update={"proof": proof.model_copy(update=origin)})
+        selection.rule = replace(rule, record=record)
+        decision = replace(decision, selection=selection, record=record)
+    if rule.grant_option and not decision.record.grant_option:
+        decision.record = decision.record.model_copy(update={"grant_option": True, "applied": None})
+    if not decision.absent:
+        _grant_missing(decision, account)
+    return decision
+
+
+def _find_absent(rule: GrantRule, account: Account) -> str:
+    listed, name = account.grants_of(rule.grantee), rule.prefix
+    if () in listed.unreadable:
+        return str(rule.grantee)
+    if not name:
+        return ""
+    if not any(each.is_pattern for each in rule.selectors):
+        return "" if listed.is_readable(name) else f"{rule.selectors[0].type.lower()} {Name(name)}"
+    listing = account.objects.listing_of(container_type := CONTAINER_TYPES[len(name)], name)
+    if not listing.complete or Name(name) in listing or listed.within(name):
+        return ""
+    return f"{container_type.lower()} {Name(name)}"
+
+
+def _desired(rule: GrantRule, objects: Objects) -> dict[Grant, Selector]:
+    """Return the grants that a rule selects by name on the listed objects, whether or not the grantee has them."""
+    selectors = [each for each in rule.permitted_selectors if not each.only_later]
+    by_type = {each.type: each for each in selectors}
+    return {each: by_type[each.type] for each in expand(selectors, objects.inventory)}
+
+
+def _grant_missing(decision: Decision, account: Account) -> None:
+    rule, record, objects = decision.rule, decision.record, account.objects
+    listed, desired = account.grants_of(rule.grantee), _desired(rule, objects)
+    action = Action.GRANT_WITH_OPTION if rule.grant_option else Action.GRANT
+    for grant, selector in desired.items():
+        held = listed.find(grant)
+        if held and (listed.rows[held].grant_option or not rule.grant_option):
+            continue
+        if selector.is_pattern and grant in account.skipped_futures:
+            continue
+        created_on = objects.created_on(*_object_of(selector, grant)) if grant.parts else None
+        is_new = selector.is_pattern and created_on and (record.newest is None or created_on > record.newest)
+        if record.applied and not is_new:
+            (decision.restored if rule.restores else decision.drifted).add(grant)
+        if grant not in decision.drifted:
+            decision.steps.add(Step(action, rule.grantee, grant, created_on))
+    decision.desired = desired.keys()
+    if not decision.steps:
+        times = (objects.created_on(*_object_of(each, grant)) for grant, each in desired.items() if each.is_pattern)
+        newest = max(filter(None, (record.newest, *times)), default=None)
+        decision.record = record.model_copy(update={"applied": True, "newest": newest, "ineffective": None})
+
+
+# --- Revoking ---
+
+
+def _give_up(decision: Decision, everyone: Sequence[Selection], account: Account) -> None:
+    """Add the REVOKEs for the grants and grant options that a rule with a proof no longer wants."""
+    selection, rule = decision.selection, decision.rule
+    unwanted: Collection[Held] = ()
+    if not rule.declared:
+        unwanted = selection.grants.keys()
+    elif rule.corrects:
+        unwanted = selection.departed
+    revoked = _release(decision, [each for each in unwanted if not _row(account, each).built_in], everyone, account)
+    decision.kept = set(unwanted) - _not_kept(rule, unwanted, everyone)
+
+    selects_option = decision.record.grant_option or (rule.grant_option is False and rule.corrects)
+    options = set[Held]()
+    if selects_option and not (rule.declared and rule.grant_option):
+        options = {each for each in selection.grants if _row(account, each).grant_option} - revoked
+        with_option = [each for each in everyone if each.rule.grant_option]
+        if not _not_kept(rule, options, with_option) and rule.declared:
+            decision.record = decision.record.model_copy(update={"grant_option": None})
+        options = _release(decision, options, with_option, account)
+
+    for action, grants in ((Action.REVOKE, revoked), (Action.REVOKE_OPTION, options)):
+        for grantee, grant in grants:
+            selector = selection.grants[grantee, grant]
+            spelled = grant._replace(privilege=selector.shown_privileges[grant.privilege], type=selector.type)
+            decision.steps.add(Step(action, grantee, spelled, _row(account, (grantee, grant)).created_on))
+
+
+def _release(
+    decision: Decision, grants: Collection[Held], everyone: Sequence[Selection], account: Account
+) -> set[Held]:
+    """Return those of the grants that can be revoked now. The decision gets the reasons that others must wait."""
+    rule = decision.rule
+    remaining = _not_kept(rule, grants, everyone)
+    decision.protected |= {each for each in remaining if is_login(each, account)}
+    remaining -= decision.protected
+    for other in everyone if remaining and rule.waits else ():
+        if _is_about_to_apply(other.rule, rule) and (overlap := set(_overlap(other, remaining))):
+            decision.awaited.add(other.rule)
+            remaining -= overlap
+    return remaining
+
+
+def _not_kept(rule: GrantRule, grants: Collection[Held], everyone: Sequence[Selection]) -> set[Held]:
+    remaining = set(grants)
+    for other in everyone if remaining else ():
+        remaining -= kept_by(other, other.grants.keys() & remaining, rule.holder.namespace)
+    return remaining
+
+
+def _is_about_to_apply(other: GrantRule, removed: GrantRule) -> bool:
+    is_active = other.declared and other.permitted and not other.paused
+    return is_active and not other.is_applied and other.holder.namespace == removed.holder.namespace
+
+
+def _overlap(other: Selection, grants: Iterable[Held]) -> Iterator[Held]:
+    """Yield the grants that a rule selects, and the future grants that reach objects on which it would."""
+    for grantee, grant in grants:
+        feeds = grant.future and any(
+            each.type == grant.type and each.has_class_of(grant) and each.matches(grant.parts)
+            for each in other.rule.selectors
+        )
+        if (grantee, grant) in other.grants or (feeds and grantee == other.rule.grantee):
+            yield grantee, grant
+
+
+def is_login(held: Held, account: Account) -> bool:
+    """Return True if a grant gives a protected ProviderConfig's role to its user."""
+    grantee, grant = held
+    return (grantee.type, grant.type) == ("USER", "ROLE") and (*grantee.parts, *grant.parts) in account.logins
+
+
+def _row(account: Account, held: Held) -> GrantRow:
+    return account.grants_of(held[0]).rows.get(held[1], _UNLISTED)
+
+
+_UNLISTED = GrantRow()
+
+
+# --- The times in the claim ---
+
+
+def _with_times(decision: Decision, account: Account) -> GrantRecord:
+    """Return the record with the times of all that the rule selects now, or may have to revoke later."""
+    selection, rule, objects = decision.selection, decision.rule, account.objects
+    if not rule.is_applied:
+        return decision.record
+    items = set(_current_items(decision, objects))
+    # A match stays while it has a grant of the rule. An exactly named object stays until it is gone for good.
+    granted = {grant.parts[: depth + 1] for _, grant in selection.grants.keys() - decision.kept for depth in range(3)}
+    missing = set(selection.trace.missing)
+    for item in instances.parse_record(rule.record.created_on):
+        name = selection.trace.found.get(item)
+        if instances.is_exact(rule, item):
+            stays = item not in missing or item.instance in account.restorable
+        else:
+            stays = name is not None and name.parts in granted
+        if stays:
+            items.add(item)
+    futures = (_row(account, held).created_on for held, each in selection.grants.items() if each.on_container)
+    since = max(filter(None, futures), default=rule.record.future_since)
+    return decision.record.model_copy(
+        update={"created_on": instances.format_record(rule, items), "future_since": since}
+    )
+
+
+def _current_items(decision: Decision, objects: Objects) -> Iterator[Recorded]:
+    """Yield the exactly named objects, and the matches that the rule has granted on or is about to."""
+    selection, rule = decision.selection, decision.rule
+    for object_type, name in instances.exact_names(rule, objects):
+        time = objects.unique_time(object_type, name)
+        # After it has lost its permission, a rule does not select the next holder of a name.
+        if time and not is_within(name.parts, rule.refused):
+            yield Recorded(object_type, name, time)
+    matches = {
+        (selector, *_object_of(selector, grant))
+        for (grantee, grant), selector in selection.grants.items()
+        if selector.is_pattern and (grantee, grant) not in selection.departed
+    }
+    for selector in (each for each in rule.permitted_selectors if each.is_pattern and rule.permitted):
+        containers = instances.matching_containers(selector, objects)
+        matches.update((selector, *each) for each in containers if not is_within(each[1].parts, rule.refused))
+        if not selector.only_later:
+            matches.update((selector, selector.type, each) for each in selector.find_objects(objects.inventory))
+    for selector, object_type, name in matches:
+        if len(name.parts) > len(selector.prefix) and (time := objects.unique_time(object_type, name)):
+            yield instances.match_item(rule, selector, object_type, name, time)
+
+
+def remaining_record(decision: Decision, account: Account) -> GrantRecord | None:
+    """Return the record of a rule whose grants are revoked, or None unless one of its objects can be restored."""
+    rule, trace = decision.rule, decision.selection.trace
+    dropped = [each for each in trace.missing if each.instance in account.restorable and instances.is_exact(rule, each)]
+    if not dropped:
+        return None
+    grantees = [each for each in trace.found if instances.is_grantee(rule, each)]
+    created_on = instances.format_record(rule, (*dropped, *grantees))
+    return decision.record.model_copy(update={"revoked": True, "ineffective": None, "created_on": created_on})

@@ -1,0 +1,248 @@
+"""The creation times by which a rule follows its grantee and objects, whatever their names are.
+
+Snowflake keeps the grants and the `created_on` of an object through RENAME, SWAP, DROP and UNDROP. A claim therefore
+records times by the name under which the rule selected their objects. The matches of a pattern in one schema share the
+pattern as their name. An object with such a time is selected as if it still had that name.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import NamedTuple
+
+from freehold.base.identity import Binding, Name, parse_binding
+from freehold.snowflake.kinds.grants.access_entries import Parts, Selector
+from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant, Grantee
+from freehold.snowflake.planner.grants.listings import Instance, ListingKey, Objects
+from freehold.snowflake.planner.grants.rule import GrantRule
+
+MAX_RECORD_BYTES = 256 * 1024
+"""Limit on the names and times in one claim. Every controller caches all claims, and etcd accepts 1.5 MiB."""
+
+_TIME_BYTES = 14
+_MAX_ITEM_BYTES = 4096
+_UNLISTED_TYPES = frozenset({"ACCOUNT", "SHARE"})
+"""They cannot be renamed."""
+
+
+class Recorded(NamedTuple):
+    """One object in a claim: its type, the name or pattern under which it was selected, and its creation time."""
+
+    type: str
+    name: Name
+    time: int
+
+    @property
+    def instance(self) -> Instance:
+        return self.type, self.time
+
+
+def parse_record(created_on: Mapping[str, str] | None) -> list[Recorded]:
+    """Parse `GrantRecord.created_on`."""
+    keys = ((_parse_key(key), times) for key, times in (created_on or {}).items())
+    return [Recorded(*key, int(time)) for key, times in keys for time in times.split()]
+
+
+@lru_cache(maxsize=16384)
+def _parse_key(key: str) -> tuple[str, Name]:
+    binding = parse_binding(key)
+    return str(binding.elements[0]), binding.names[0][1]
+
+
+def format_record(rule: GrantRule, items: Iterable[Recorded]) -> dict[str, str] | None:
+    """Return the `GrantRecord.created_on` with as many objects as fit. Exact names and containers come first."""
+    times, size = defaultdict[tuple[str, Name], list[int]](list), 0
+    for each in sorted(set(items), key=lambda each: (not is_exact(rule, each), len(each.name.parts), -each.time)):
+        size += _TIME_BYTES
+        if (each.type, each.name) not in times:
+            size += len(f"{each.type} {each.name}".encode())
+        if size > MAX_RECORD_BYTES:
+            break
+        times[each.type, each.name].append(each.time)
+    return {str(Binding(key)): " ".join(map(str, values)) for key, values in times.items()} or None
+
+
+def is_full(created_on: Mapping[str, str] | None) -> bool:
+    """Return True if a record may have had no room for some objects."""
+    size = sum(len(key.encode()) + len(times) + 1 for key, times in (created_on or {}).items())
+    return size > MAX_RECORD_BYTES - _MAX_ITEM_BYTES
+
+
+def is_grantee(rule: GrantRule, item: Recorded) -> bool:
+    """Return True if an item is the rule's grantee, or an earlier holder of its name."""
+    return (item.type, item.name.parts) == rule.grantee
+
+
+def is_exact(rule: GrantRule, item: Recorded) -> bool:
+    """Return True if the rule names an item exactly, and False if a pattern has matched it."""
+    parts = item.name.parts
+    return rule.prefix[: len(parts)] == parts or is_grantee(rule, item)
+
+
+def exact_names(rule: GrantRule, objects: Objects) -> set[tuple[str, Name]]:
+    """Return the types and names of the grantee and of the objects that the rule names exactly.
+
+    The container stands in for an object whose time is not unique, as in a clone.
+    """
+    pending = [(rule.grantee.type, rule.grantee.parts, None), *map(_exact_name, rule.selectors)]
+    found = set[tuple[str, Name]]()
+    while pending:
+        object_type, parts, arguments = pending.pop()
+        if object_type in _UNLISTED_TYPES:
+            continue
+        found.add((object_type, name := Name(parts, arguments)))
+        listing = objects.listing_of(object_type, parts)
+        # A database role is found through its database, because no grant shows where a grantee has gone.
+        if object_type == "DATABASE ROLE" or (name in listing and name not in listing.unique_times):
+            pending.append((CONTAINER_TYPES[len(parts) - 1], parts[:-1], None))
+    return found
+
+
+def _exact_name(selector: Selector) -> tuple[str, Parts, tuple[str, ...] | None]:
+    if selector.is_pattern or selector.on_container:
+        return CONTAINER_TYPES[len(selector.prefix)], selector.prefix, None
+    return selector.type, selector.parts, selector.arguments
+
+
+def matching_containers(selector: Selector, objects: Objects) -> Iterator[tuple[str, Name]]:
+    """Yield the databases and schemas that the wildcards of a pattern match on the way to its objects."""
+    for depth in range(len(selector.prefix) + 1, len(selector.parts)):
+        for parts in selector.find_containers(objects.inventory, depth):
+            yield CONTAINER_TYPES[depth], Name(parts)
+
+
+def match_item(rule: GrantRule, selector: Selector, object_type: str, name: Name, time: int) -> Recorded:
+    """Return the item for a match of a pattern. It is named as if the rule's own container still held it."""
+    depth = len(selector.prefix)
+    parts = (*rule.prefix[:depth], *name.parts[depth:])
+    if parts[2:]:
+        parts = (*parts[:2], selector.parts[2])
+    return Recorded(object_type, Name(parts), time)
+
+
+@dataclass
+class Trace:
+    """The places at which the listings show the recorded objects of a rule.
+
+    Attributes:
+        grantees: The grantee, and its earlier holders under their current names.
+        selectors: The rule's selectors, and those for the exactly named objects that now have other names.
+        departed: The selectors for the matches that now have other names.
+        found: The current name of each recorded object that is listed.
+        renamed: The exactly named objects and grantees that now have other names.
+        missing: The recorded objects that are not where they were, and not in another listing.
+    """
+
+    grantees: list[Grantee]
+    selectors: list[Selector]
+    departed: list[Selector] = field(default_factory=list)
+    found: dict[Recorded, Name] = field(default_factory=dict)
+    renamed: dict[Recorded, Name] = field(default_factory=dict)
+    missing: list[Recorded] = field(default_factory=list)
+
+    @property
+    def to_search(self) -> set[str]:
+        """The types of the missing objects that may be in a container which is not listed."""
+        return {each.type for each in self.missing if each.name.parts[1:]}
+
+
+def trace_rule(rule: GrantRule, objects: Objects) -> Trace:
+    """Look for the recorded objects of a rule in the listings. A rule that is revoked has no names of its own left."""
+    trace = Trace([rule.grantee], [] if rule.record.revoked else list(rule.selectors))
+    items = parse_record(rule.record.created_on)
+    for item in (each for each in items if is_exact(rule, each)):
+        name = _locate(item, objects, trace)
+        if name and (name != item.name or rule.record.revoked):
+            _follow_exact(rule, item, name, trace)
+    for item in (each for each in items if not is_exact(rule, each)):
+        name = _locate(item, objects, trace)
+        if name and not _is_in_place(rule, item, name, trace.selectors):
+            trace.departed += _moved_selectors(rule, item, name)
+    return trace
+
+
+def _locate(item: Recorded, objects: Objects, trace: Trace) -> Name | None:
+    """Add an item to the found or the missing ones, and return its current name. Its old place must be listed."""
+    names = objects.names_of(item.instance)
+    if len(names) > 1:
+        # The time was unique only in the listing of its own container.
+        names = {each for each in names if each.parts[:-1] == item.name.parts[:-1]}
+    if len(names) == 1:
+        (trace.found[item],) = names
+    elif objects.listing_of(item.type, item.name.parts).complete:
+        trace.missing.append(item)
+    return trace.found.get(item)
+
+
+def _follow_exact(rule: GrantRule, item: Recorded, name: Name, trace: Trace) -> None:
+    grantee = rule.grantee
+    if name != item.name:
+        trace.renamed[item] = name
+    if is_grantee(rule, item):
+        grantee = Grantee(grantee.type, name.parts)
+    else:
+        trace.selectors += _moved_selectors(rule, item, name)
+    if (item.type, grantee.type) == ("DATABASE", "DATABASE ROLE") and item.name.parts == grantee.parts[:1]:
+        grantee = Grantee(grantee.type, (*name.parts, grantee.parts[1]))
+    if grantee not in trace.grantees:
+        trace.grantees.append(grantee)
+
+
+def _is_in_place(rule: GrantRule, item: Recorded, name: Name, selectors: Iterable[Selector]) -> bool:
+    matching = (each for each in selectors if _applies_to(each, item) and each.matches(name.parts))
+    return any(
+        match_item(rule, each, item.type, name, item.time) == item
+        and not (name.parts[2:] and each.leaves_out(name.parts))
+        for each in matching
+    )
+
+
+def _applies_to(selector: Selector, item: Recorded) -> bool:
+    """Return True if an item has the type of the selector's objects, or of one of their containers."""
+    is_own_type = item.type == selector.type or item.type in CONTAINER_TYPES
+    return is_own_type and len(item.name.parts) <= len(selector.parts)
+
+
+def _moved_selectors(rule: GrantRule, item: Recorded, name: Name) -> list[Selector]:
+    old = item.name.parts
+    return [each.moved(old, name) for each in rule.selectors if _applies_to(each, item) and each.matches(old)]
+
+
+def listings_for(selectors: Iterable[Selector], objects: Objects) -> set[ListingKey]:
+    """Return the listings that show the objects of some selectors. More may follow once the databases are listed."""
+    keys = set[ListingKey]()
+    for each in selectors:
+        if each.on_container or each.type in _UNLISTED_TYPES:
+            continue
+        if not each.prefix and each.parts[1:]:
+            keys.add(("DATABASE", ()))
+            containers = each.find_containers(objects.inventory, 1)
+        else:
+            containers = [each.prefix[: len(each.parts) - 1]]
+        keys.update((each.type, container) for container in containers)
+        if each.parts[2:]:
+            keys.update(("SCHEMA", container) for container in containers if not container[1:])
+    return keys
+
+
+def listings_to_follow(rule: GrantRule, objects: Objects) -> set[ListingKey]:
+    """Return the listings that show the times of a rule's exact names, and the objects that have other names now."""
+    keys = {(object_type, name.parts[:-1]) for object_type, name in exact_names(rule, objects)}
+    keys.update(
+        (each.type, each.name.parts[:-1]) for each in parse_record(rule.record.created_on) if is_exact(rule, each)
+    )
+    trace = trace_rule(rule, objects)
+    return keys | listings_for((*trace.selectors, *trace.departed), objects)
+
+
+def listings_with(rule: GrantRule, types: Collection[str], grant: Grant) -> set[ListingKey]:
+    """Return the listings of some types that have a grant's object or containers, if the rule has its privilege."""
+    own = {each.type for each in rule.selectors if each.has_class_of(grant)}
+    if not own:
+        return set()
+    keys = {(each, grant.parts[:-1]) for each in own if not grant.future}
+    keys.update((each, grant.parts[:depth]) for depth, each in enumerate(CONTAINER_TYPES[1:]) if grant.parts[depth:])
+    return {each for each in keys if each[0] in types and each[0] not in _UNLISTED_TYPES}

@@ -1,0 +1,199 @@
+"""The listings that the grant engine decides on: the objects in containers, and the grants of grantees."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from functools import cached_property
+from typing import NamedTuple
+
+from freehold.base.identity import Name
+from freehold.snowflake.kinds.grants.access_entries import Inventory, Parts, Selector
+from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.sql.privileges import show_grants_names
+
+ListingKey = tuple[str, Parts]
+"""An object type, and the schema, the database or () for the account."""
+
+Instance = tuple[str, int]
+"""An object under any name: its type, and its `created_on` in milliseconds since the epoch."""
+
+
+def milliseconds(time: datetime) -> int:
+    """Return a `created_on` as `Instance` has it. Snowflake reports it with three decimals."""
+    return round(time.timestamp() * 1000)
+
+
+@dataclass(frozen=True)
+class Listing:
+    """The visible objects of one type in one container.
+
+    Attributes:
+        objects, skipped: As in `Inventory`. Shared databases and applications are skipped.
+        flagged: The external stages, or the managed access schemas.
+        created: The `created_on` of the objects that have one.
+        complete: False if the objects cannot be listed. Nothing is known about them then.
+    """
+
+    objects: frozenset[Name] = frozenset()
+    skipped: frozenset[Name] = frozenset()
+    flagged: frozenset[Name] = frozenset()
+    created: Mapping[Name, datetime] = field(default_factory=dict)
+    complete: bool = True
+
+    def __contains__(self, name: Name) -> bool:
+        return name in self.objects or name in self.skipped
+
+    @cached_property
+    def by_time(self) -> Mapping[int, Sequence[Name]]:
+        """The names by the `milliseconds` of their creation."""
+        names = defaultdict[int, list[Name]](list)
+        for name, time in self.created.items():
+            names[milliseconds(time)].append(name)
+        return dict(names)
+
+    @cached_property
+    def unique_times(self) -> Mapping[Name, int]:
+        """The `milliseconds` of the objects that no other one in the listing has."""
+        return {names[0]: time for time, names in self.by_time.items() if len(names) == 1}
+
+
+@dataclass(frozen=True)
+class Objects:
+    """The listings of objects that have been read."""
+
+    listings: Mapping[ListingKey, Listing] = field(default_factory=dict)
+
+    @cached_property
+    def inventory(self) -> Inventory:
+        objects, skipped = defaultdict[str, set[Name]](set), defaultdict[str, set[Name]](set)
+        for (object_type, _), listing in self.listings.items():
+            objects[object_type].update(listing.objects)
+            skipped[object_type].update(listing.skipped)
+        stages = (each.flagged for (object_type, _), each in self.listings.items() if object_type == "STAGE")
+        return Inventory(dict(objects), dict(skipped), frozenset[Name]().union(*stages))
+
+    def listing_of(self, object_type: str, parts: Parts) -> Listing:
+        """Return the innermost listing that an object would be in. It is not `complete` if none was read."""
+        for depth in reversed(range(len(parts))):
+            if listing := self.listings.get((object_type, parts[:depth])):
+                return listing
+        return _UNREAD
+
+    def created_on(self, object_type: str, name: Name) -> datetime | None:
+        """Return the creation time of an object, or None if it is not listed."""
+        return self.listing_of(object_type, name.parts).created.get(name)
+
+    def unique_time(self, object_type: str, name: Name) -> int | None:
+        """Return the time that identifies an object under any name, or None if there is none."""
+        return self.listing_of(object_type, name.parts).unique_times.get(name)
+
+    def names_of(self, instance: Instance) -> set[Name]:
+        """Return the names of the listed objects that have a type and a creation time."""
+        return self._by_instance.get(instance, set())
+
+    @cached_property
+    def _by_instance(self) -> Mapping[Instance, set[Name]]:
+        found = defaultdict[Instance, set[Name]](set)
+        for (object_type, _), listing in self.listings.items():
+            for time, names in listing.by_time.items():
+                found[object_type, time].update(names)
+        return dict(found)
+
+
+_UNREAD = Listing(complete=False)
+
+
+class GrantRow(NamedTuple):
+    """The rows of one grant, which has one for each grantor.
+
+    Attributes:
+        created_on: The time of the oldest row, or None if it has none.
+        built_in: Snowflake makes the grant itself, and it cannot be revoked.
+    """
+
+    created_on: datetime | None = None
+    grant_option: bool = False
+    granted_by: str = ""
+    built_in: bool = False
+
+
+@dataclass(frozen=True)
+class GranteeGrants:
+    """The grants of one grantee.
+
+    Attributes:
+        complete: True if these are all. Otherwise they were read by object, and `problem` may say why.
+        unknown: The rows of the grantee's listing that are not recognized, such as those of new object types.
+        unreadable: The names on which nothing is known, because they are absent or invisible. It has () if that is
+            true of the grantee.
+    """
+
+    rows: Mapping[Grant, GrantRow] = field(default_factory=dict)
+    complete: bool = True
+    unknown: Sequence[Row] = ()
+    unreadable: frozenset[Parts] = frozenset()
+    problem: str = ""
+
+    def find(self, grant: Grant) -> Grant | None:
+        """Return a grant as SHOW GRANTS lists it, or None if the grantee does not have it."""
+        if grant in self.rows:
+            return grant
+        spellings = (grant.canonical._replace(privilege=each) for each in show_grants_names(grant.privilege))
+        return next(filter(None, map(self._by_canonical.get, spellings)), None)
+
+    def is_readable(self, name: Parts) -> bool:
+        """Return False if nothing is known about the grants on an exact name."""
+        return self.unreadable.isdisjoint(((), name))
+
+    def within(self, name: Parts) -> Sequence[Grant]:
+        """Return the grants on an object and its contents, or all grants if the name is empty."""
+        return self._by_prefix.get(name, ())
+
+    def selected_by(self, selectors: Iterable[Selector], inventory: Inventory) -> dict[Grant, Selector]:
+        """Return the grants that the selectors match, each with its selector."""
+        return {
+            grant: selector
+            for selector in selectors
+            for grant in self.within(selector.prefix)
+            if selector.selects(grant, inventory)
+        }
+
+    @cached_property
+    def _by_canonical(self) -> Mapping[Grant, Grant]:
+        return {each.canonical: each for each in self.rows}
+
+    @cached_property
+    def _by_prefix(self) -> Mapping[Parts, Sequence[Grant]]:
+        index = defaultdict[Parts, list[Grant]](list)
+        for grant in self.rows:
+            for depth in range(len(grant.parts) + 1):
+                index[grant.parts[:depth]].append(grant)
+        return dict(index)
+
+
+@dataclass(frozen=True)
+class Account:
+    """The part of an account that some rules concern.
+
+    Attributes:
+        restorable: The recorded objects that are dropped and can be restored.
+        skipped_futures: The future grants of patterns that are not made. See `FutureGrantLimits`.
+        logins: The pairs of user and role with which protected ProviderConfigs log in.
+    """
+
+    objects: Objects = field(default_factory=Objects)
+    grants: Mapping[Grantee, GranteeGrants] = field(default_factory=dict)
+    restorable: frozenset[Instance] = frozenset()
+    skipped_futures: frozenset[Grant] = frozenset()
+    logins: frozenset[tuple[str, str]] = frozenset()
+
+    def grants_of(self, grantee: Grantee) -> GranteeGrants:
+        """Return the grants of a grantee. One that was not read has none."""
+        return self.grants.get(grantee, _NO_GRANTS)
+
+
+_NO_GRANTS = GranteeGrants()

@@ -1,0 +1,271 @@
+"""The notices, problems and status rows that the decisions of the grant engine lead to."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+
+from freehold.api.reasons import Blocked, Reason
+from freehold.base.identifiers import join_exact, qualified
+from freehold.base.identity import Identity, Name, digest, is_entry
+from freehold.base.text import format_names, pluralize
+from freehold.claims.model import Claim
+from freehold.snowflake.kinds.grants.access_entries import Parts, Selector, parse_entry
+from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.planner.grants.decision import Decision, Held, Step
+from freehold.snowflake.planner.grants.listings import Account, Objects
+from freehold.snowflake.planner.grants.rule import GrantRule
+
+
+@dataclass(frozen=True)
+class FutureGrantLimits:
+    """The missing future grants of patterns that are not made.
+
+    Attributes:
+        forbidden: The role has no right to make them.
+        shut_out: They would disable the future grants on their database.
+        on_databases: The grantee's future grants on databases, which stand in for those on their schemas.
+    """
+
+    forbidden: frozenset[Grant] = frozenset()
+    shut_out: frozenset[Grant] = frozenset()
+    on_databases: frozenset[Grant] = frozenset()
+
+    @property
+    def skipped(self) -> frozenset[Grant]:
+        return self.forbidden | self.shut_out
+
+    def note(self, role: str) -> str:
+        """Return the reasons that future grants are not made, or an empty string. `role` makes the grants."""
+        notes = []
+        if containers := self._unreached(self.forbidden):
+            notes.append(
+                f"role {qualified([role])} may not make future grants in {containers}, so new objects there are "
+                "granted at the next resync. To grant them at once, grant MANAGE GRANTS to that role."
+            )
+        if containers := self._unreached(self.shut_out):
+            notes.append(
+                f"{'No' if notes else 'no'} future grant is made in {containers}, because it would disable the "
+                "database's future grants there for all roles. New objects there are granted at the next resync."
+            )
+        return " ".join(notes)
+
+    def _unreached(self, futures: Iterable[Grant]) -> str:
+        containers = {each.parts for each in futures if each._replace(parts=each.parts[:1]) not in self.on_databases}
+        return format_names([qualified(each) for each in sorted(containers)])
+
+
+def shut_out(missing: Iterable[Grant], existing: Collection[tuple[str, Parts]]) -> set[Grant]:
+    """Return the missing future grants on schemas that would disable the future grants on their database.
+
+    The first future grant on a schema disables those on the database for that type, whichever role has them
+    ("Considerations" for future grants in the Snowflake documentation). `existing` has the type and the container of
+    the future grants of all roles.
+    """
+    futures = [each for each in missing if each.future]
+    on_databases = {(each.type, each.parts) for each in futures if len(each.parts) == 1}.union(existing)
+    return {
+        each
+        for each in futures
+        if each.parts[1:] and (each.type, each.parts[:1]) in on_databases and (each.type, each.parts) not in existing
+    }
+
+
+def check_spelling(stale: Iterable[Claim], declared: Iterable[Identity]) -> Blocked | None:
+    """Block a resource whose spec still has an entry by the name that an object had before its rename."""
+    written = {each.fqn for each in declared}
+    for claim in (each.spec for each in stale):
+        if claim.grant and claim.grant.moved_from in written:
+            return Blocked(
+                Reason.IDENTITY_CHANGED,
+                f"an object was renamed, so the entry {claim.grant.moved_from} is now {claim.identity.fqn}, but the "
+                "spec still has the old name. Change the spec to the new name.",
+            )
+    return None
+
+
+def format_subject(rules: Sequence[GrantRule]) -> str:
+    """Return the rules of one resource in a few words."""
+    if entry := parse_entry(rules[0].binding):
+        return f"role access {qualified(entry.role)}"
+    return f"grant {format_names([str(each) for each in rules])}"
+
+
+def fingerprint(rules: Sequence[GrantRule], account: Account) -> str | None:
+    """Return the hash of the grants and objects that the rules match by name, or None if a listing is unusable."""
+    lines, objects = set(unmatched_notes(rules, account.objects)), account.objects
+    for rule in rules:
+        listed = account.grants_of(rule.grantee)
+        if listed.unreadable or (listed.problem and any(each.is_pattern for each in rule.selectors)):
+            return None
+        for selector in rule.selectors:
+            lines.update(_format_objects(selector, objects))
+            for grant in filter(selector.may_select, listed.within(selector.prefix)):
+                row = listed.rows[grant]
+                option = rule.grant_option is not None and row.grant_option
+                lines.add(repr((rule.grantee, grant.canonical, row.created_on and row.created_on.timestamp(), option)))
+    return digest("\n".join(sorted(lines)))
+
+
+def _format_objects(selector: Selector, objects: Objects) -> Iterator[str]:
+    if selector.is_pattern:
+        names = list(selector.find_objects(objects.inventory))
+        yield from map(repr, selector.future_grants(objects.inventory))
+    else:
+        names = [] if selector.on_container or not selector.parts else [Name(selector.parts, selector.arguments)]
+    for name in names:
+        created_on = objects.created_on(selector.type, name)
+        yield repr((name.parts, name.arguments, created_on and created_on.timestamp()))
+
+
+def unmatched_notes(rules: Iterable[GrantRule], objects: Objects, *, with_names: bool = False) -> list[str]:
+    """Return a note for each exception without a match. It is no error, because the object may be created later.
+
+    `with_names` adds the patterns of the rules themselves.
+    """
+    notes = set()
+    for own in (each for rule in rules for each in rule.selectors[:1] if each.is_pattern):
+        names = [("name", own.parts)] if with_names else []
+        for label, parts in (*names, *(("except", each) for each in own.excluded)):
+            # Objects outside the pattern do not count, so a tenant cannot probe beyond its allow-lists.
+            if not any(own.matches(each.parts) for each in objects.inventory.find(own.type, parts)):
+                notes.add(f"{label} {join_exact(parts)} matches no {own.type.lower()}; check its spelling and case")
+    return sorted(notes)
+
+
+def refusal_note(rules: Iterable[GrantRule]) -> str:
+    """Return the message about refused matches, or an empty string. It neither names nor counts others' objects."""
+    patterns = {qualified(each.selectors[0].parts) for each in rules if each.refused}
+    if not patterns:
+        return ""
+    return (
+        f"no GRANT is sent for some matches of {format_names(sorted(patterns))}, because their owner's spec.access "
+        "does not allow grantOn to this namespace, or because the registry is there. Existing grants and future grants "
+        "still apply there, including future grants on the database. Narrow the pattern or use except, or ask the "
+        "owner to add the namespace and the verb."
+    )
+
+
+def renamed_note(decisions: Iterable[Decision]) -> str:
+    """Return the message about exactly named objects and grantees that now have other names, or an empty string."""
+    renamed = {
+        f"{item.type.lower()} {item.name} is now {name}"
+        for each in decisions
+        for item, name in each.selection.trace.renamed.items()
+    }
+    if not renamed:
+        return ""
+    return (
+        f"renamed, moved or swapped outside Freehold: {format_names(sorted(renamed))}. The grants stay with the "
+        "object, and are revoked under both names when they are removed from the spec."
+    )
+
+
+def find_problems(decisions: Sequence[Decision], role: str) -> Iterator[Blocked]:
+    """Yield the reasons that declared rules are not in effect although no statement is left to send."""
+    if conflicts := {held for each in decisions for held in each.conflicts}:
+        rules = format_names([str(each.rule) for each in decisions if each.conflicts])
+        yield Blocked(
+            Reason.RESOURCE_ALREADY_EXISTS,
+            f"{rules} is not applied, because {pluralize(len(conflicts), 'grant')} that it selects already "
+            f"{'exists' if len(conflicts) == 1 else 'exist'} and no resource manages "
+            f"{'it' if len(conflicts) == 1 else 'them'}: {format_held(conflicts)}. To manage "
+            "existing grants, set managementPolicies.adoptionPolicy to adopt. Removing the rule then revokes them.",
+        )
+    if absent := sorted({each.absent for each in decisions if each.absent}):
+        yield Blocked(
+            Reason.DEPENDENCY_NOT_READY,
+            f"nothing is granted for {format_names(absent)}, which does not exist or is not visible to role {role}. "
+            "Create it, correct its name, or grant the role a privilege on it.",
+            caused_by_others=True,
+        )
+    if drifted := {(each.rule.grantee, grant) for each in decisions for grant in each.drifted}:
+        yield Blocked(
+            Reason.EXTERNAL_OBJECT_MISSING,
+            f"revoked outside Freehold: {format_held(drifted)}. To restore the grants, set "
+            "managementPolicies.missingPolicy to Recreate.",
+            condition="DriftDetected",
+        )
+
+
+def check_observed(decisions: Iterable[Decision]) -> Blocked | None:
+    """Report the grants that the grantees of an observe-only resource lack."""
+    if not (missing := [step for each in decisions for step in each.steps]):
+        return None
+    message = f"{pluralize(len(missing), 'grant')} missing, and the resource is observe-only: {format_steps(missing)}"
+    return Blocked(Reason.OBSERVE_ONLY, message)
+
+
+def check_removed(decision: Decision) -> Blocked | None:
+    """Return the reason that a rule has not revoked some grants that it gives up, or None."""
+    if decision.protected:
+        return Blocked(
+            Reason.DELETE_BLOCKED,
+            f"{format_held(decision.protected)} is not revoked, because a ProviderConfig logs in with this user and "
+            "role, and Freehold would lock itself out. Change the ProviderConfig first, or declare the grant again.",
+            retryable=True,
+        )
+    if decision.awaited:
+        rules = format_names(sorted(f"{each} of {each.holder}" for each in decision.awaited))
+        message = (
+            f"Some grants of {decision.rule} stay until these rules, which also select them, are applied: {rules}."
+        )
+        return Blocked(Reason.PRIVILEGE_NOT_REVOKED, message, retryable=True, suppress_event=True)
+    return None
+
+
+def removal_note(decision: Decision, account: Account, gone: int, *, restorable: bool) -> str:
+    """Return the Event for a removed rule. `gone` is the number of its grants that were observed to be gone."""
+    selection = decision.selection
+    notes = [f"{decision.rule} was revoked" if gone else f"{decision.rule} was removed, and needed no REVOKE"]
+    if decision.kept:
+        notes[0] += f", except for {pluralize(len(decision.kept), 'grant')} that another rule keeps"
+    if unlisted := selection.unlisted - decision.kept:
+        notes[0] = notes[0].replace(", and needed no REVOKE", "")
+        notes.append(f"REVOKE was sent for {format_held(unlisted)}, but SHOW GRANTS cannot confirm its effect")
+    if restorable:
+        notes.append("Its object was dropped with the grants. They are revoked if UNDROP restores it")
+    elif dropped := [each for each in selection.trace.missing if each.name.parts[1:]]:
+        notes.append(
+            f"{pluralize(len(dropped), 'object')} that it had selected cannot be found. If one is restored with its "
+            "grants, the role reports them as undeclared"
+        )
+    if problem := account.grants_of(decision.rule.grantee).problem:
+        notes.append(f"Grants on objects that are not visible may be left, because {problem}")
+    return ". ".join(notes)
+
+
+def status_rows(decisions: Sequence[Decision], account: Account) -> list[Row]:
+    """Return the rows for `status.showOutput`: counts for a RoleAccess, and otherwise one row for each rule."""
+    if not any(is_entry(each.rule.binding) for each in decisions):
+        return [_status_row(each, account) for each in decisions]
+    desired = {(each.rule.grantee, grant) for each in decisions for grant in each.desired}
+    held = sum(account.grants_of(grantee).find(grant) is not None for grantee, grant in desired)
+    return [{"entries": sum(bool(each.rule.selectors) for each in decisions), "grants": held}]
+
+
+def _status_row(decision: Decision, account: Account) -> Row:
+    grantee, selector = decision.rule.grantee, decision.rule.selectors[0]
+    listed = account.grants_of(grantee)
+    row: dict[str, object] = {
+        "privilege": selector.privileges[0],
+        "granted_on": selector.type,
+        "name": join_exact(selector.parts),
+        "granted_to": grantee.type,
+        "grantee_name": join_exact(grantee.parts),
+    }
+    if not selector.is_pattern and (held := next(filter(None, map(listed.find, decision.desired)), None)):
+        created_on, option, granted_by, _ = listed.rows[held]
+        row |= {"created_on": created_on, "grant_option": str(option).lower(), "granted_by": granted_by}
+    return row
+
+
+def format_held(grants: Iterable[Held]) -> str:
+    """Return the first few grants for a message, each with its grantee."""
+    return format_names(sorted(str(grant.binding(grantee.part)) for grantee, grant in grants))
+
+
+def format_steps(steps: Iterable[Step]) -> str:
+    """Like `format_held`, for the grants of some steps."""
+    return format_held((each.grantee, each.grant) for each in steps)

@@ -1,0 +1,153 @@
+"""The grant rule, which every claim of a grant kind becomes. The name of the claim spells the whole rule."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from functools import cached_property, lru_cache
+
+from freehold.api.access import WILDCARD
+from freehold.base.identifiers import printed_forms
+from freehold.base.identity import Binding, Name, is_entry, parse_binding
+from freehold.claims.model import GrantRecord
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.grants.access_entries import Parts, Selector, parse_entry
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, Grantee, depth_of
+from freehold.snowflake.kinds.grants.role_access import declared_entries
+from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.securables import type_for_plural
+
+
+@dataclass(frozen=True, eq=False)
+class GrantRule:
+    """A grantee, selectors and the grant option, with the state of their claim and of their resource.
+
+    Attributes:
+        binding: The name of the claim.
+        holder: The resource.
+        record: The record in the claim.
+        grant_option: The resource's `withGrantOption`.
+        declared: The resource has the rule in its spec, and is neither terminating nor observe-only.
+        paused: The resource is paused.
+        refused: The matching objects and containers on which their owners or the registry refuse grants now. It has ()
+            if the ProviderConfig's lists or an owner's consent refuse the whole rule.
+        grantable: The names, as SHOW GRANTS prints them, of all objects that the rule's role owns or has the grant
+            option on. None if the role may grant on any object, or if that is unknown.
+        adopts: Existing grants become the rule's own.
+        restores: A grant that was revoked outside Freehold is made again.
+        corrects: Other changes outside Freehold are reverted.
+        waits: If the rule is removed, it still waits for rules that are not applied yet.
+    """
+
+    binding: Binding
+    holder: Key
+    record: GrantRecord = field(default_factory=GrantRecord)
+    grant_option: bool | None = None
+    declared: bool = True
+    paused: bool = False
+    refused: tuple[Parts, ...] = ()
+    grantable: frozenset[str] | None = None
+    adopts: bool = False
+    restores: bool = True
+    corrects: bool = True
+    waits: bool = True
+
+    @property
+    def grantee(self) -> Grantee:
+        return parse_rule(self.binding)[0]
+
+    @property
+    def selectors(self) -> tuple[Selector, ...]:
+        return parse_rule(self.binding)[1]
+
+    @cached_property
+    def prefix(self) -> Parts:
+        """The innermost object or container that the rule names exactly, or () if there is none."""
+        return max((each.prefix for each in self.selectors), key=len, default=())
+
+    @property
+    def permitted(self) -> bool:
+        return () not in self.refused
+
+    @property
+    def is_bulk(self) -> bool:
+        """True if the rule can select the grant of a rule on one object."""
+        return is_entry(self.binding) or any(each.is_pattern for each in self.selectors)
+
+    @property
+    def is_applied(self) -> bool:
+        """True if the rule has a proof for what it selects by name."""
+        return self.record.proof is not None and not self.record.revoked
+
+    @cached_property
+    def permitted_selectors(self) -> tuple[Selector, ...]:
+        """The selectors without the matches that are refused one by one."""
+        return tuple(
+            replace(each, refused=tuple(name for name in self.refused if 0 < len(name) <= len(each.parts)))
+            if self.refused
+            else each
+            for each in self.selectors
+        )
+
+    def may_grant(self, grant: Grant) -> bool:
+        """Return False if the rule's role provably cannot make a grant. The owner of a container may be able to."""
+        if self.grantable is None:
+            return True
+        if grant.arguments is not None:
+            # Accounts print a signature in several ways, so any object of the schema counts.
+            prefixes = tuple(f"{each}." for each in printed_forms(*grant.parts[:-1]))
+            if any(each.startswith(prefixes) for each in self.grantable):
+                return True
+        forms = (form for depth in range(len(grant.parts)) for form in printed_forms(*grant.parts[: depth + 1]))
+        return not self.grantable.isdisjoint(forms)
+
+    def __str__(self) -> str:
+        return str(self.binding)
+
+
+@lru_cache(maxsize=16384)
+def parse_rule(binding: Binding) -> tuple[Grantee, tuple[Selector, ...]]:
+    """Return the grantee and the selectors of a grant, a role assignment or an entry of a RoleAccess."""
+    if entry := parse_entry(binding):
+        if MEMBER in entry.privileges:
+            return Grantee(entry.type, entry.parts), (Selector(("USAGE",), *Grantee.role(entry.role)),)
+        return Grantee.role(entry.role), entry.selectors
+    if binding.elements[0] in ROLE_TYPES:
+        assignment = bindings.parse_assignment(binding)
+        selector = Selector(("USAGE",), assignment.role_type, assignment.role.parts)
+        return Grantee(assignment.grantee_type, assignment.grantee.parts), (selector,)
+    grant = bindings.parse_grant(binding)
+    return Grantee(grant.grantee_type, grant.grantee.parts), _selectors_of(grant)
+
+
+def _selectors_of(grant: bindings.ParsedGrant) -> tuple[Selector, ...]:
+    keywords, parts = str(grant.securable[0]), grant.parts
+    scope, _, plural = keywords.rpartition(" IN ")[0].partition(" ")
+    if not scope:
+        arguments = grant.type_and_name[1].arguments if parts else None
+        return (Selector((grant.privilege,), keywords, parts, arguments=arguments, literal=len(parts)),)
+    object_type = type_for_plural(plural).keyword
+    on_container = Selector((grant.privilege,), object_type, parts, literal=len(parts), on_container=True)
+    if grant.privilege.startswith(f"{bindings.INHERITED} "):
+        return (on_container,)
+    pattern = (*parts, WILDCARD, WILDCARD)[: depth_of(object_type)]
+    contents = replace(on_container, parts=pattern, on_container=False, with_future=False)
+    if scope == "ALL":
+        return (contents,)
+    return on_container, replace(contents, only_later=True)
+
+
+def is_withdrawn(resource: Object, name: Name | Binding | None, moved_from: str | None = None) -> bool:
+    """Return True if `name` is a privilege or an entry that was removed from a resource's spec, which may be invalid.
+
+    `moved_from` is that of the claim. The entries of an invalid spec are unknown, so none counts as removed.
+    """
+    if entry := parse_entry(name):
+        spellings = (entry, parse_entry(parse_binding(moved_from))) if moved_from else (entry,)
+        declared = ((each, declared_entries(resource.spec, each.role)) for each in spellings if each)
+        found = [each in entries for each, entries in declared if entries is not None]
+        return bool(found) and not any(found)
+    listed = resource.spec.get("privileges")
+    if not isinstance(name, Binding) or not isinstance(listed, list) or resource.spec.get("allPrivileges"):
+        return False
+    privilege = bindings.parse_grant(name).privilege.removeprefix(f"{bindings.INHERITED} ")
+    return all(privilege != bindings.canonical_privilege(str(each)) for each in listed)

@@ -249,7 +249,6 @@ class MemorySnowflake(SnowflakeClient):
         details: Collection[str] = (),  # noqa: ARG002  # overridden signature
         not_before: float | None = None,
         max_age: float = 0,  # noqa: ARG002  # overridden signature
-        before_grant: bool = False,  # noqa: ARG002  # overridden signature
     ) -> Observation | None:
         self.crash_point.before()
         if not_before is not None and (row := self.cached_rows.get(target.parts[-1])):

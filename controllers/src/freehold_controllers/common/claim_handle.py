@@ -86,7 +86,6 @@ class ClaimHandle:
                 deadline=now + window,
                 outcome="unknown",
                 value_hashes=_add_hash(pending_hashes, value_hash),
-                ineffective=previous.ineffective if previous else None,
                 running_until=previous.running_until if previous else None,
             ),
             created_fields=fields or self.spec.created_fields,
@@ -123,7 +122,7 @@ class ClaimHandle:
             provider: ProviderConfig that was used, as `<namespace>/<name>`.
             force_new: The resource's force-new annotation. It is recorded as used only if the object was created.
             value_hash: For a binding, the hash of its value.
-            running_for: Time for which a GRANT with a lost response may still be running.
+            running_for: Time for which a GRANT OWNERSHIP with a lost response may still be running.
             unverified: See `OwnershipProof.unverified`.
         """
         previous = self.spec.create_attempt or CreateAttempt(attempt=1, outcome="succeeded")

@@ -761,7 +761,6 @@ spec:
   roleRef: {name: analyst}
   warehouses: [{name: LOADING, level: Use}]
   databases: [{name: SALES, level: Read}]
-  undeclared: Ignore
 ---
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: RowAccessPolicy

@@ -184,11 +184,9 @@ class CreateAttempt(Model):
     """Outcome of the latest attempt."""
     value_hashes: list[str] | None = None
     """Hashes of the values that attempts with an unknown outcome may have set for an attachment, such as a tag."""
-    ineffective: IneffectiveGrant | None = None
-    """Set if a GRANT had no visible effect, until one succeeds."""
     running_until: datetime | None = None
-    """Time until which a GRANT with a lost response may still be running although the grant exists, on the API server's
-    clock. It could undo a REVOKE, so the claim is kept until then.
+    """Time until which a GRANT OWNERSHIP with a lost response may still be running, on the API server's clock. It could
+    undo the removal, so the claim is kept until then.
     """
 
 

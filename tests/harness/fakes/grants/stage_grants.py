@@ -74,7 +74,6 @@ class StageGrantsAccount(MemorySnowflake):
         details: Collection[str] = (),  # noqa: ARG002  # overridden signature
         not_before: float | None = None,  # noqa: ARG002  # overridden signature
         max_age: float = 0,  # noqa: ARG002  # overridden signature
-        before_grant: bool = False,  # noqa: ARG002  # overridden signature
     ) -> Observation | None:
         self.crash_point.before()
         if self.read_errors:

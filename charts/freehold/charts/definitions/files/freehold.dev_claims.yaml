@@ -232,13 +232,32 @@ spec:
                     format: date-time
                     type: string
                     description: The created_on time of the newest matching object when all grants of the rule were last observed.
-                  unlisted:
-                    type: boolean
-                    description: True if Snowflake accepted a GRANT that SHOW GRANTS does not list.
-                  unsupportedAt:
-                    format: date-time
-                    type: string
-                    description: Time at which the account last rejected the privilege as unsupported.
+                  ineffective:
+                    description: Set if a GRANT had no visible effect, until all grants of the rule are observed.
+                    properties:
+                      cause:
+                        description: The account does not support the privilege, or Snowflake accepted the GRANT but SHOW
+                          GRANTS does not list it.
+                        enum:
+                        - unsupported
+                        - unlisted
+                        type: string
+                      count:
+                        description: Number of consecutive attempts with this result.
+                        type: integer
+                        format: int64
+                      time:
+                        description: Time of the latest attempt, on the API server's clock.
+                        format: date-time
+                        type: string
+                      request:
+                        type: string
+                        description: The resource's freehold.dev/reconcile-now annotation at that time.
+                    required:
+                    - cause
+                    - count
+                    - time
+                    type: object
                   grantOption:
                     type: boolean
                     description: True if the rule also selects the grant option.
@@ -518,37 +537,11 @@ spec:
                     type: array
                     description: Hashes of the values that attempts with an unknown outcome may have set for an attachment,
                       such as a tag.
-                  ineffective:
-                    description: Set if a GRANT had no visible effect, until one succeeds.
-                    properties:
-                      cause:
-                        description: The account does not support the privilege, or Snowflake accepted the GRANT but SHOW
-                          GRANTS does not list it.
-                        enum:
-                        - unsupported
-                        - unlisted
-                        type: string
-                      count:
-                        description: Number of consecutive attempts with this result.
-                        type: integer
-                        format: int64
-                      time:
-                        description: Time of the latest attempt, on the API server's clock.
-                        format: date-time
-                        type: string
-                      request:
-                        type: string
-                        description: The resource's freehold.dev/reconcile-now annotation at that time.
-                    required:
-                    - cause
-                    - count
-                    - time
-                    type: object
                   runningUntil:
                     format: date-time
                     type: string
-                    description: Time until which a GRANT with a lost response may still be running although the grant exists,
-                      on the API server's clock. It could undo a REVOKE, so the claim is kept until then.
+                    description: Time until which a GRANT OWNERSHIP with a lost response may still be running, on the API
+                      server's clock. It could undo the removal, so the claim is kept until then.
                 required:
                 - attempt
                 - outcome
@@ -582,31 +575,6 @@ spec:
                 type: boolean
                 description: True if Freehold disabled the user when its holder was deleted. Written before the statement.
                   The next holder enables the user again, unless its spec disables it.
-              baseline:
-                items:
-                  type: string
-                type: array
-                description: For a grant on all objects, the quoted names of those on which the grantee had the privilege
-                  before, without any claim. It is not revoked there. An object leaves the list when its grant is found missing.
-                  Unset if there are none. For an entry of a RoleAccess, it lists the grants themselves.
-              grantOptionBaseline:
-                items:
-                  type: string
-                type: array
-                description: The objects of the baseline on which the grantee also had the grant option. Unset unless the
-                  holder gives it.
-              matches:
-                type: object
-                description: For a pattern of a RoleAccess, the quoted names of the objects that it grants on, by type, database
-                  and creation time. An object that is renamed so that it no longer matches loses these grants.
-                additionalProperties:
-                  type: string
-              skippedMatches:
-                type: object
-                description: Like matches, for the objects that the pattern was never allowed to grant on. Nothing is revoked
-                  there.
-                additionalProperties:
-                  type: string
               released:
                 description: Set while the claim is in phase Released. A resource of the same kind and namespace can bind
                   to it.
@@ -679,10 +647,6 @@ spec:
                 type: string
                 description: Name of the object before its last rename. If the holder returns to that name, the object is
                   renamed back.
-              movedFrom:
-                type: string
-                description: For an entry of a RoleAccess, its identity before an object that it names was renamed. Unset
-                  once the holder's spec has the new name. Until then, the entry does not count as removed.
             required:
             - identity
             - holder

@@ -33,9 +33,6 @@ spec:
     - name: GRANTS
       jsonPath: .status.showOutput.grants
       type: string
-    - name: UNDECLARED
-      jsonPath: .status.showOutput.undeclared
-      type: string
     - name: PROVIDER
       jsonPath: .spec.providerRef.name
       type: string
@@ -481,16 +478,6 @@ spec:
                 maxItems: 1000
                 type: array
                 description: Access to objects of all other types.
-              undeclared:
-                description: Action to take on grants to the role that no resource declares, and on its other members if members
-                  is set. Report lists them in the UndeclaredGrants condition. Revoke also revokes them, except for ownership,
-                  and requires an AccountRole or DatabaseRole in this namespace that manages the role.
-                enum:
-                - Ignore
-                - Report
-                - Revoke
-                type: string
-                default: Report
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.roleName) ? 1 : 0) + (has(self.roleRef) ? 1 : 0) + (has(self.databaseRole) ? 1 : 0) + (has(self.databaseRoleRef)

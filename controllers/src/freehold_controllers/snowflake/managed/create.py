@@ -23,11 +23,11 @@ from functools import partial
 from typing import Literal, TypeVar
 
 from freehold.api.reasons import Blocked, Reason
-from freehold.base import context, sql
+from freehold.base import sql
 from freehold.base.identity import Identity, Name, containers_of
 from freehold.base.large_inputs import without_blocking
 from freehold.catalog import reservations
-from freehold.claims.model import CLAIM, ClaimSpec, CreateAttempt, CreatedFields, IneffectiveGrant
+from freehold.claims.model import CLAIM, ClaimSpec, CreateAttempt, CreatedFields
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUMBERS, SnowflakeError
 from freehold.snowflake.model.capabilities import query_names
@@ -38,10 +38,9 @@ from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
 from freehold.snowflake.observer.preflight import find_create_blocker
 from freehold.snowflake.planner import diff, hashes
-from freehold.snowflake.planner.state import Absence, NameTaken, ObservedState, has_pending_create, ineffective_grant
+from freehold.snowflake.planner.state import Absence, NameTaken, ObservedState, has_pending_create
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
-from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, reconcile_request
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
 from freehold_controllers.snowflake.managed.external import ExternalClient
@@ -51,18 +50,9 @@ V = TypeVar("V")
 
 _log = logging.getLogger(__name__)
 
-UNLISTED_ATTEMPTS = 2
-"""Number of times that a GRANT is sent before SHOW must list it. After that, it is sent once per resync."""
 
 _MAX_FIELDS_LENGTH = 2048
 """Limit for the total length of the names in `CreatedFields`, because every controller caches all claims."""
-
-_CLOCK_TOLERANCE = timedelta(seconds=10)
-"""Assumed limit for the difference between Snowflake's clocks, so that a new grant never looks older than its GRANT."""
-
-
-class _NotListed(ReconcileError):
-    """Snowflake accepted the statement, but SHOW does not list the binding."""
 
 
 async def create(
@@ -88,22 +78,10 @@ async def create(
         raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True)
     _check_containers_stay(deps, managed, before.identity.identity)
     window = deps.in_flight.create_window(timeout)
-    unlisted = ineffective_grant(before, "unlisted")
-    if unlisted and waits_for_resync(managed, before):
-        raise _unlisted_error(client, unlisted)
-    try:
-        async with client.reviewed(managed.spec):
-            state = await _attempt_create(
-                client, handle, managed.spec, window=window, force_new=managed.force_new, fields=fields
-            )
-    except _NotListed:
-        if not managed.kind.is_grant or managed.kind.transfer:
-            raise
-        # The attempt stays pending, so that the grant is ours if it is listed later.
-        record = await record_ineffective(deps, managed, handle, "unlisted")
-        if (unlisted or not has_pending_create(before)) and handle.spec.create_attempt:
-            deps.in_flight.finish(handle.uid, handle.spec.create_attempt.attempt)
-        raise _unlisted_error(client, record) from None
+    async with client.reviewed(managed.spec):
+        state = await _attempt_create(
+            client, handle, managed.spec, window=window, force_new=managed.force_new, fields=fields
+        )
     if isinstance(state, NameTaken):
         deps.taken_names.add(handle.uid, _request_key(managed, client))
     if handle.spec.ownership != before.ownership:
@@ -156,7 +134,7 @@ async def _attempt_create(
     raises. If the outcome is unknown, the attempt stays pending in the claim and may take effect within `window`.
     `fields` are recorded with the attempt.
     """
-    before, previous_attempt = handle.spec, handle.spec.create_attempt
+    previous_attempt = handle.spec.create_attempt
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
     statement = await without_blocking(partial(client.kind.build_create, client.target, spec), spec)
     if handle.spec.ownership is None:
@@ -164,9 +142,8 @@ async def _attempt_create(
     # Without a recorded attempt, an object created just before a crash would look foreign.
     started = await client.now()
     await handle.begin_attempt(started, window, hashes.desired_value_hash(client.kind, spec), fields)
-    observe = client.observe_before_grant if is_first_grant(client, before) else partial(client.observe, "shallow")
     try:
-        observed = None if client.target.binding is None else await observe()
+        observed = None if client.target.binding is None else await client.observe("shallow")
     except SnowflakeError:
         # Nothing was sent. A pending attempt would claim a binding that another user sets later.
         await handle.record_failed_attempt(previous_attempt)
@@ -197,40 +174,35 @@ async def _attempt_create(
             raise
         _log.info("%s: %s", client.target, error)
         return await client.observe("deep") or NameTaken()
-    return await _record_created(client, handle, spec, before, started, force_new)
+    return await _record_created(client, handle, spec, previous_attempt, started, force_new)
 
 
 async def _record_created(
     client: ExternalClient,
     handle: ClaimHandle,
     spec: SnowflakeSpec,
-    before: ClaimSpec,
+    previous_attempt: CreateAttempt | None,
     started: datetime,
     force_new: str | None,
 ) -> ObservedState:
     """Record proof of ownership after a successful CREATE, and return the observed state.
 
-    `before` is the claim before the attempt, and `started` is the time of the attempt.
+    `previous_attempt` is the one that the claim had before, and `started` is the time of this one.
     """
-    previous_attempt, first_grant = before.create_attempt, is_first_grant(client, before)
     # Observe immediately, because created_on and the owner prove ownership. After a crash, they are compared with the
     # recorded attempt.
     observed = await client.observe("shallow")
     if observed is None and (reason := client.kind.ineffective_create_reason):
-        raise _NotListed(reason, f"{client.target} is not listed by SHOW, although Snowflake accepted the CREATE")
+        raise ReconcileError(reason, f"{client.target} is not listed by SHOW, although Snowflake accepted the CREATE")
     if observed is None or not observed.has_created_on:
         raise ReconcileError.of(_owned_by_future_grant(client, None))
-    if first_grant and observed.created_on < started - _CLOCK_TOLERANCE:
-        # The grant existed, but the listing of its grantee did not show it.
-        await handle.record_failed_attempt(previous_attempt)
-        return await client.add_details(observed)
     listed, observed = observed, await observer.with_inherited_owner(client, observed, created=True)
     if client.target.binding is None and observed.owner != client.role and not observed.owner_inherited:
         raise ReconcileError.of(_owned_by_future_grant(client, observed))
     # For a binding, record the value that was sent. Another user may have changed it before the observation.
     answered = previous_attempt is None or previous_attempt.pending_since is None
     # The time of a container's proof must follow the creation of its built-in objects, so it is read from the clock.
-    is_dated = first_grant or (client.target.binding is None and client.kind.scope is Scope.SCHEMA)
+    is_dated = client.target.binding is None and client.kind.scope is Scope.SCHEMA
     now = max(started, observed.created_on) if is_dated else None
     await record_ownership(
         client,
@@ -248,47 +220,6 @@ async def _record_created(
         # A step may have changed the row, and a row that shows the object's health changes by itself.
         return await client.observe_or_absence("deep", handle.spec.ownership)
     return await client.add_details(listed, created=spec)
-
-
-def is_first_grant(client: ExternalClient, claim: ClaimSpec) -> bool:
-    """Return True for a privilege that its claim has never tried to grant, and that is also listed by grantee."""
-    if claim.create_attempt or claim.ownership or not client.kind.is_grant or client.kind.transfer:
-        return False
-    listing = client.kind.list_query(client.target)
-    return listing.complete and listing.alternative is not None
-
-
-def _unlisted_error(client: ExternalClient, record: IneffectiveGrant) -> ReconcileError:
-    return ReconcileError(
-        Reason.GRANT_NOT_EXECUTED,
-        f"Snowflake accepted {client.target}, but SHOW GRANTS does not list it. It is sent again at each resync. Check "
-        "that the privilege applies to this object and grantee, or remove it.",
-        retryable=record.count < UNLISTED_ATTEMPTS,
-    )
-
-
-def waits_for_resync(managed: ManagedResource, claim: ClaimSpec) -> bool:
-    """Return True if a GRANT that Snowflake accepts and does not list must not be sent in this reconcile."""
-    record = ineffective_grant(claim, "unlisted")
-    if record is None or context.current_priority().rank == Priority.RESYNC:
-        return False
-    return record.count >= UNLISTED_ATTEMPTS and not is_requested(managed, record)
-
-
-def is_requested(managed: ManagedResource, record: IneffectiveGrant) -> bool:
-    """Return True if the reconcile-now annotation has changed since the attempt."""
-    return record.request != reconcile_request(managed.object)
-
-
-async def record_ineffective(
-    deps: Dependencies, managed: ManagedResource, handle: ClaimHandle, cause: Literal["unsupported", "unlisted"]
-) -> IneffectiveGrant:
-    """Record in the claim that its GRANT had no visible effect, and return the record."""
-    previous, request = ineffective_grant(handle.spec, cause), reconcile_request(managed.object)
-    record = IneffectiveGrant(cause=cause, count=previous.count + 1 if previous else 1, time=deps.now, request=request)
-    attempt = handle.spec.create_attempt or CreateAttempt(attempt=1, outcome="rejected")
-    await handle.update(create_attempt=attempt.model_copy(update={"ineffective": record}))
-    return record
 
 
 async def take_ownership(
@@ -338,7 +269,7 @@ async def record_ownership(
     if not sent:
         # Another installation with the same role may have created the object, or may be adopting it too.
         await client.authorize()
-    may_run = client.kind.is_grant and has_pending_create(handle.spec) and not answered
+    may_run = client.kind.transfer is not None and has_pending_create(handle.spec) and not answered
     value_hash = value_hash or hashes.observed_value_hash(client.kind, observed)
     now, provider = now or await client.now(), client.settings.provider
     # Any role can adopt an object that it sees. A shared ProviderConfig has allowed that, and a team's own has not.

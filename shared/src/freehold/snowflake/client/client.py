@@ -111,15 +111,6 @@ def _as_unreadable(observation: Observation, error: SnowflakeError) -> Observati
     return replace(observation, unreadable=f"Snowflake error {error}")
 
 
-def _may_list(rows: Sequence[Row], listing: ListQuery) -> bool:
-    """Return False only if the rows are not cut and none names the object of the grant, in any form or container."""
-    words = _WORD.findall(listing.names[0].upper())
-    if not words or len(rows) == show_cache.SHOW_ROW_LIMIT:
-        return True
-    names = (row.get(listing.column) for row in rows)
-    return any(not (isinstance(name, str) and name) or words[-1] in _WORD.findall(name.upper()) for name in names)
-
-
 _ROWS_PER_YIELD = 100
 _WORD = re.compile(r"[\w$]+")
 _POOL_CAPACITY = 64
@@ -242,7 +233,6 @@ class SnowflakeClient:
         details: Collection[str] = (),
         not_before: float | None = None,
         max_age: float = 0,
-        before_grant: bool = False,
     ) -> Observation | None:
         """Read the state of one object, as of the start of this call or later.
 
@@ -251,8 +241,6 @@ class SnowflakeClient:
             details: Names of the detail queries to run.
             not_before: Monotonic time. If set, a cached SHOW row that was read after this time is acceptable.
             max_age: Seconds. Replaces `not_before` with the time that long ago.
-            before_grant: A grant also counts as absent if the listing of its grantee lacks it. That listing omits the
-                objects that the role cannot see, so the caller must check the creation time after its GRANT.
 
         Returns:
             The observation, with only the SHOW row if the role can read nothing else. None if SHOW has no matching row,
@@ -267,7 +255,7 @@ class SnowflakeClient:
             not_before = self._clock() - max_age
         cached = None if not_before is None else await self._cached_row(settings, kind, target, tag, not_before)
         # A cache miss does not prove absence, so query the object directly.
-        row = cached or await self._show_row(settings, kind, target, tag, before_grant=before_grant)
+        row = cached or await self._show_row(settings, kind, target, tag)
         if row is None:
             return None
         observation = Observation(row, cached=cached is not None)
@@ -371,9 +359,7 @@ class SnowflakeClient:
             return await self._find_row(settings, kind, target, tag, rows)
         return None
 
-    async def _show_row(
-        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, *, before_grant: bool = False
-    ) -> Row | None:
+    async def _show_row(self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag) -> Row | None:
         listing, query, scope = kind.list_query(target), kind.build_show(target), None
         if by_grantee := listing.alternative if listing.complete else None:
             listing, scope = by_grantee, show_cache.ShowScope(by_grantee.query, by_grantee.column, paginated=False)
@@ -393,8 +379,6 @@ class SnowflakeClient:
                 whole = len(rows) != show_cache.SHOW_ROW_LIMIT
                 if whole and (found := await self._find_row(settings, kind, target, tag, list(named))):
                     return found
-            if before_grant and by_grantee and not _may_list(rows, by_grantee):
-                return None
             # A listing does not prove absence.
             rows = (await self._live_reads.read(settings, query, tag)).rows
         # SHOW GRANTS has no documented limit, so only a result of exactly this size may be cut.

@@ -28,7 +28,6 @@ from freehold.snowflake.planner.state import (
     Recreate,
     ReportDrift,
     Update,
-    ineffective_grant,
 )
 
 
@@ -86,10 +85,6 @@ async def dry_run(
     match decision:
         case Blocked():
             blocker = decision
-        case Create() if subject.kind.skips_unsupported(subject.spec) and ineffective_grant(
-            subject.claim, "unsupported"
-        ):
-            return Plan(InSync())
         case Create() if proof is None:
             blocker = await preflight.find_create_blocker(observer, subject.spec, parent_planned=parent_planned)
         case Recreate():

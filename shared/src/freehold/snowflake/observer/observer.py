@@ -13,15 +13,14 @@ from datetime import datetime
 
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, printed_forms, unquote
-from freehold.base.identity import Binding, Name
+from freehold.base.identity import Name
 from freehold.base.sql import Sql
 from freehold.claims.model import OwnershipProof
 from freehold.snowflake.client.client import SnowflakeClient, inherited_roles
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ListingTimedOut, SnowflakeError
-from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.kinds.common.grant_rows import matches_future_type, normalize_type, show_grants_to
+from freehold.snowflake.kinds.common.grant_rows import matches_future_type, normalize_type
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
@@ -118,14 +117,6 @@ class Observer:
         with self._explaining_errors():
             observed = await self.snowflake.observe(
                 self.settings, self.kind, self.target, depth, self.tag, details=self.details, not_before=not_before
-            )
-        return observed and self._redacted(observed)
-
-    async def observe_before_grant(self) -> Observation | None:
-        """Observe a binding before its first create attempt. See `before_grant` in `SnowflakeClient.observe`."""
-        with self._explaining_errors():
-            observed = await self.snowflake.observe(
-                self.settings, self.kind, self.target, "shallow", self.tag, before_grant=True
             )
         return observed and self._redacted(observed)
 
@@ -232,8 +223,6 @@ class Observer:
         if not proved and proof is not None:
             account = await self.snowflake.account_key(self.settings) if self.kind.show.row_filter else ""
             proved = await was_dropped(self.query, self.kind, self.target, proof, account)
-        if not proved and proof is not None and self.kind.is_grant:
-            proved = await self._was_securable_dropped(proof)
         return Absence.PROVED if proved or await self.lacks_column() else Absence.UNPROVED
 
     async def lacks_column(self) -> bool:
@@ -245,29 +234,6 @@ class Observer:
         rows = await _query_if_visible(self, sql.sql("DESCRIBE TABLE {name}", name=sql.name_sql(target.name)))
         names = [row.get("name") for row in rows]
         return bool(names) and all(names) and target.column not in names
-
-    async def _was_securable_dropped(self, proof: OwnershipProof) -> bool:
-        """Return True if SHOW ... HISTORY proves that the object of a privilege, or its container, was dropped."""
-        match self.target.binding:
-            case Binding((str(first), Name(parts), str(to), Name() as grantee)) if " ON " in first:
-                object_type = first.partition(" ON ")[2].rpartition(" IN ")[2]
-            case _:
-                return False
-        own = [
-            (each, each.target(parts))
-            for each in KINDS.values()
-            if each.show.history and each.object_type == object_type
-        ]
-        for kind, target in (*own[:1], *_containers(Target(object_type, parts))):
-            rows = await _query_history(self.query, kind, target, "")
-            if any(is_dropped_container(row, proof) for row in rows):
-                # CREATE OR REPLACE also drops, and may copy the grant to an object that the role cannot see.
-                with suppress(SnowflakeError):
-                    grants = await self.query(show_grants_to((to, grantee)))
-                    names = printed_forms(*parts)
-                    inside = (each for each in grants if any(f"{each['name']}.".startswith(f"{n}.") for n in names))
-                    return len(grants) != SHOW_ROW_LIMIT and next(inside, None) is None
-        return False
 
 
 _NOT_VISIBLE_ERRORS = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION})

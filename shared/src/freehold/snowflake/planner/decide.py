@@ -83,8 +83,6 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
         return _decide_missing(subject, observed) if proof else Create()
     if not observed.has_created_on:
         return _block_unreadable(subject, observed)
-    if subject.kind.is_built_in(subject.target, observed.row):
-        return _decide_built_in(subject, observed)
     if matches_ownership(proof, subject.kind, observed):
         if subject.claim and subject.claim.intent:
             # The object still exists and no statement is in flight.
@@ -132,16 +130,6 @@ def _decide_observe_only(subject: ReconcileInput, observed: ObservedState) -> In
         Reason.OBSERVE_ONLY,
         f"{format_not_visible(subject)}, and the resource is observe-only. {visibility_hint(subject)}",
     )
-
-
-def _decide_built_in(subject: ReconcileInput, observed: Observation) -> InSync | Blocked:
-    """Decide about a grant that Snowflake itself makes. It is never owned, changed or revoked."""
-    if additions := [each for each in _compute_diffs(subject, observed) if each.desired]:
-        return Blocked(
-            Reason.VALIDATION_FAILED,
-            f"{subject} is granted by Snowflake and cannot be changed: {format_diffs(additions)}. Remove the field.",
-        )
-    return InSync()
 
 
 def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Recreate | ReportDrift | InSync | Blocked:
@@ -366,7 +354,7 @@ def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ..
 
 def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordOwnership | Blocked:
     """Decide about an existing object that the proof of ownership, if any, does not match."""
-    if subject.granted_by_overlap or matches_pending_create(subject, observed):
+    if matches_pending_create(subject, observed):
         if is_owned_by_role(subject, observed):
             return RecordOwnership("created")
         owner = f"role {observed.owner}" if observed.owner else "another role"
@@ -493,7 +481,7 @@ def _is_taken_over_binding(subject: ReconcileInput, observed: Observation) -> bo
     """Return True if the installation that this one has taken over from may have set the binding."""
     if subject.takeover is None or subject.target.binding is None or (subject.claim and subject.claim.ownership):
         return False
-    return (subject.kind.is_grant and not subject.kind.transfer) or _has_declared_value(subject, observed)
+    return _has_declared_value(subject, observed)
 
 
 def _has_declared_value(subject: ReconcileInput, observed: Observation) -> bool:

@@ -22,7 +22,7 @@ from freehold.claims.model import ClaimSpec
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import Observation, has_grant_option
+from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner.state import (
@@ -108,9 +108,6 @@ def _decide_drop(
     if isinstance(observed, Observation) and not observed.has_created_on:
         observed = Absence.UNPROVED
     if isinstance(observed, Observation):
-        # A proof of ownership shows that we made the grant, even if its row has no grantor.
-        if claim.ownership is None and subject.kind.is_built_in(subject.target, observed.row):
-            return Release(False, f"{subject} is granted by Snowflake, so nothing was revoked")
         if subject.kind.reverts_on_delete(subject.spec) and subject.kind.is_already_ours(observed.row, subject.role):
             return Release(False, f"{subject} is already owned by role {subject.role}")
         if matches_ownership(claim.ownership, subject.kind, observed):
@@ -258,18 +255,6 @@ def blocked_revoke_ineffective(target: Target, role: str, observed: Observation)
         Reason.DELETE_BLOCKED,
         f"{target} still exists after REVOKE{format_grantors(observed)}. Role {role} can revoke only its own grants. "
         "Revoke it as the grantor or as a role with MANAGE GRANTS.",
-    )
-
-
-def check_option_revoked(subject: ReconcileInput, sent: Iterable[FieldDiff], observed: ObservedState) -> Blocked | None:
-    """Return a blocker if a grant still has the grant option that an update with the diffs `sent` has revoked."""
-    revoked = any(each.name == "withGrantOption" and not each.desired for each in sent)
-    if not (revoked and isinstance(observed, Observation) and has_grant_option(observed.row)):
-        return None
-    return Blocked(
-        Reason.GRANT_NOT_EXECUTED,
-        f"{subject} still has the grant option after REVOKE{format_grantors(observed)}. Role {subject.role} can revoke "
-        "only its own grants. Revoke it as the grantor or as a role with MANAGE GRANTS.",
     )
 
 

@@ -15,7 +15,7 @@ from typing import Literal
 from freehold.api.annotations import ABANDON, ABANDON_DEPENDENTS, TRANSFER_ANNOTATION, is_abandoned, is_force_destroy
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
-from freehold.claims.model import ClaimSpec, Holder, IneffectiveGrant, OwnershipProof
+from freehold.claims.model import ClaimSpec, Holder, OwnershipProof
 from freehold.claims.rules import transfer_target
 from freehold.kube.objects import Object
 from freehold.snowflake.model.kind import Kind
@@ -83,7 +83,6 @@ class ReconcileInput:
         in_flight: A statement that may still be running, because no response was received.
         transfer_target: The resource that receives the object when this one is deleted.
         withdrawn: The target is a privilege that was removed from the spec, so no deletion policy keeps it.
-        granted_by_overlap: The grant exists because of a claim on all or future objects.
         on_own_object: The target is a protective binding on an object of the resource's namespace.
         takeover: Time at which this installation took the resource over from another one, on Snowflake's clock.
     """
@@ -113,7 +112,6 @@ class ReconcileInput:
     in_flight: Literal["CREATE", "DROP", "CREATE OR ALTER"] | None = None
     transfer_target: TransferTarget | None = None
     withdrawn: bool = False
-    granted_by_overlap: bool = False
     on_own_object: bool = False
     container: ClaimSpec | None = None
     takeover: datetime | None = None
@@ -234,13 +232,10 @@ def fields_set_on_deletion(subject: ReconcileInput) -> tuple[str, ...]:
 
 
 def matches_ownership(proof: OwnershipProof | None, kind: Kind, observed: Observation) -> bool:
-    """Return True if the proof of ownership matches the observed object instance or binding value.
-
-    A grant has no instances. It belongs to the holder of its claim, whoever granted or copied it last.
-    """
+    """Return True if the proof of ownership matches the observed object instance or binding value."""
     if proof is not None and _is_redefined(proof, kind, observed):
         return True
-    if proof is None or (proof.created_on != observed.created_on and not kind.is_grant):
+    if proof is None or proof.created_on != observed.created_on:
         return False
     return proof.value_hashes is None or hashes.observed_value_hash(kind, observed) in proof.value_hashes
 
@@ -268,12 +263,6 @@ def has_pending_create(claim: ClaimSpec) -> bool:
     return claim.create_attempt is not None and claim.create_attempt.pending_since is not None
 
 
-def ineffective_grant(claim: ClaimSpec | None, cause: Literal["unsupported", "unlisted"]) -> IneffectiveGrant | None:
-    """Return the claim's record of a GRANT that had no visible effect for this cause, or None."""
-    record = claim.create_attempt.ineffective if claim and claim.create_attempt else None
-    return record if record and record.cause == cause else None
-
-
 def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True if our create attempt with an unknown outcome may have created the observed object.
 
@@ -285,8 +274,7 @@ def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bo
     if value_hash := hashes.observed_value_hash(kind, observed):
         # The binding was unbound before the attempt, so a matching value is attributed to the attempt.
         return value_hash in (attempt.value_hashes or ())
-    # A grant that was copied since has a later time.
-    after_deadline = not kind.is_grant and attempt.deadline is not None and observed.created_on > attempt.deadline
+    after_deadline = attempt.deadline is not None and observed.created_on > attempt.deadline
     return observed.created_on >= attempt.pending_since and not after_deadline and kind.adoption.check(observed) is None
 
 

@@ -59,10 +59,8 @@ class PreflightAccount(SnowflakeClient):
         details: Collection[str] = (),
         not_before: float | None = None,
         max_age: float = 0,  # noqa: ARG002  # overridden signature
-        before_grant: bool = False,
     ) -> Observation | None:
         assert not details
-        assert not before_grant
         assert not_before is None
         self.queried.append(target.parts)
         if self.error:

@@ -33,13 +33,11 @@ from freehold.snowflake.planner.decide import (
     is_promotion_used,
     promotion_field,
 )
-from freehold.snowflake.planner.decide_deletion import check_option_revoked
 from freehold.snowflake.planner.diff import is_row_edit, with_spec_changes
 from freehold.snowflake.planner.overlap import overlap_state
 from freehold.snowflake.planner.simulate import simulate
 from freehold.snowflake.planner.state import (
     MAX_UPDATE_ATTEMPTS,
-    Absence,
     ClearIntent,
     Create,
     InSync,
@@ -59,7 +57,6 @@ from freehold_controllers.snowflake.managed.claims import read_container_claim
 from freehold_controllers.snowflake.managed.context import ManagedResource
 from freehold_controllers.snowflake.managed.create import (
     create,
-    is_first_grant,
     take_ownership,
     with_ownership_details,
     with_taken_name,
@@ -107,7 +104,6 @@ class HeldObject:
         ctx, managed, client = self.ctx, self.managed, self.client
         inputs, _ = await self.read_inputs()
         ctx.observed_deep, state = True, await client.observe_or_absence("deep", self.handle.spec.ownership)
-        inputs = await self.with_other_claims(inputs, state)
         ctx.writer.drift[client.target] = await _find_drift(inputs, state)
         check = partial(drop.check_recreatable, ctx.deps, managed, self.handle.spec.identity.identity, client)
         plan = await dry_run(
@@ -145,10 +141,6 @@ class HeldObject:
             inputs = with_spec_changes(inputs, tracked, ctx.writer.applied)
         return inputs, tracked
 
-    async def with_other_claims(self, inputs: ReconcileInput, _state: ObservedState | None) -> ReconcileInput:
-        """Add the effect of other claims to the input of a decision. They have none on an object."""
-        return inputs
-
     async def _bind(self, inputs: ReconcileInput) -> None:
         """Bind to a Released claim. Its proof is discarded unless the object is still the one that was kept."""
         managed, client, claim = self.managed, self.client, self.handle.spec
@@ -172,9 +164,7 @@ class HeldObject:
         # On a newly created or adopted object, no difference counts as drift.
         all_fields = frozenset({*writer.applied, *(writer.tracked or ())}) - {promotion_field(inputs)}
         for _ in range(_MAX_DECISIONS):
-            inputs = await self.with_other_claims(replace(inputs, claim=handle.spec), state)
-            # Other claims can change the desired values.
-            self._row_shows_state &= inputs.spec is managed.spec
+            inputs = replace(inputs, claim=handle.spec)
             writer.drift[client.target] = await _find_drift(inputs, state)
             state = await with_ownership_details(client, handle.spec, state)
             inputs = await _record_redefined(handle, inputs, state)
@@ -224,7 +214,6 @@ class HeldObject:
         # Verify the update with a new observation instead of assuming that it worked.
         is_shallow = observed.details is None and not change.drift and is_row_edit(inputs, observed)
         state = await client.observe_or_absence("shallow" if is_shallow else "deep", handle.spec.ownership)
-        raise_if_blocked(check_option_revoked(inputs, change.diffs, state))
         writer.report_update(change)
         if isinstance(state, Observation):
             await handle.finish_rebind(hashes.observed_value_hash(client.kind, state))
@@ -366,9 +355,6 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     ctx.observed_deep = (bool(inputs.changed) and not is_row_edit(inputs)) or ctx.depth == "deep" or unconfirmed
     depth: Depth = "deep" if ctx.observed_deep else "shallow"
     proof = inputs.claim.ownership if inputs.claim else None
-    if inputs.claim and is_first_grant(client, inputs.claim):
-        ctx.observed_deep, found = True, await client.observe_before_grant()
-        return await client.add_details(found) if found else Absence.PROVED
     state = await client.observe_or_absence(depth, proof, not_before=ctx.not_before)
     if isinstance(state, Observation) and depth == "shallow":
         lacks_field = bool(inputs.changed) and not is_row_edit(inputs, state)

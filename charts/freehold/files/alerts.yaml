@@ -15,6 +15,15 @@ groups:
       description: >-
         Resources not ready for 30 minutes: {{ $value }}. List them with `kubectl get freehold --all-namespaces` and
         check their Ready condition.
+  - alert: FreeholdProtectionUnverified
+    expr: max by (namespace, kind) (freehold_resources{namespace="freehold", reason="ProtectionUnverified"}) > 0
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: Objects may have lost their {{ $labels.kind }}
+      description: >-
+        Policies or tags that Freehold can neither confirm nor attach again: {{ $value }}. Check whether their objects
+        are exposed, and read the Synced condition of these resources.
   - alert: FreeholdUnclaimedResources
     expr: max by (namespace, kind) (freehold_unclaimed_resources{namespace="freehold"}) > 0
     for: 15m

@@ -9,6 +9,12 @@ alerts:
       freehold_resources{kind="Table",ready="False",reason="ReconcilePaused"}: 1+0x180
       freehold_resources{kind="Table",ready="False",reason="DependencyNotReady"}: _x170 1+0x10
       freehold_resources{namespace="other",kind="Table",ready="False",reason="ExternalObjectMissing"}: 1+0x180
+  FreeholdProtectionUnverified:
+    fires:
+      freehold_resources{kind="MaskingPolicyApplication",ready="False",reason="ProtectionUnverified",pod="a"}: 1+0x180
+      freehold_resources{kind="MaskingPolicyApplication",ready="False",reason="ProtectionUnverified",pod="b"}: 1+0x180
+    quiet:
+      freehold_resources{kind="MaskingPolicyApplication",ready="False",reason="DependencyNotReady"}: 1+0x180
   FreeholdUnclaimedResources:
     fires:
       freehold_unclaimed_resources{kind="Table",pod="a"}: 1+0x170 stale

@@ -143,6 +143,9 @@ class Reason(StrEnum):
     UNUSABLE = "Unusable"
     """The object matches the spec but cannot be used, such as a stale stream. Remedy: Fix the cause, or recreate the
     object as the message describes."""
+    PROTECTION_UNVERIFIED = "ProtectionUnverified"
+    """A policy or tag was attached, but Freehold can no longer confirm or restore it, for example on a replaced table.
+    Remedy: Check whether the object is exposed, and fix the cause in the `Synced` condition."""
     IDENTITY_CHANGED = "IdentityChanged"
     """A name, a reference or the ProviderConfig resolves to a different object than the claimed one, so no statement is
     sent. Remedy: Edit the spec to resolve to the claimed object. For another object, add another resource."""

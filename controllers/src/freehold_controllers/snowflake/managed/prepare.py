@@ -32,6 +32,7 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import find_references, find_secret_references
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import reference_verbs
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.state import matches_ownership
 from freehold.snowflake.tenancy import consent
@@ -145,6 +146,8 @@ async def _get_ready_dependency(
         raise unresolved_error(f"{ref} is being deleted. Change the reference, or delete this resource too.")
     ready = current_ready_condition(resource)
     if ready is None or ready.status != "True":
+        if _is_protected_by_name(managed, ref, ready) and resource.status.get("account") == account:
+            return resource
         cycle = await _find_cycle(managed.key, resource, get)
         # A resource tracks fields from its first statement on. Its own references may keep it from becoming Ready.
         started = cycle or resource.status.get("trackedParameters")
@@ -167,6 +170,17 @@ async def _get_ready_dependency(
         # A name from another account would be mistaken for the object with that name in this account.
         raise unresolved_error(f"{ref} is in account {resource.status.get('account')}, not in {account}")
     return resource
+
+
+def _is_protected_by_name(managed: ManagedResource, ref: ResourceRef, ready: Condition | None) -> bool:
+    """Return True if a policy or tag goes on the referenced object although its resource is not Ready.
+
+    The object may have been replaced. Its readers get their grants by name, so its protection must not wait.
+    """
+    if not managed.kind.is_protective or ready is None or ready.reason == Reason.RENAMING:
+        return False
+    direct = ref.via[0] if ref.via else ref
+    return reference_verbs(managed.spec, [direct]).get(direct.field) == "attachTo"
 
 
 async def _find_cycle(dependent: Key, first: Object, get: ResourceGetter) -> tuple[Key, ...]:

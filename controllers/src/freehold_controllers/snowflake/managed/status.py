@@ -14,7 +14,7 @@ from functools import partial
 import orjson
 from prometheus_client import Counter
 
-from freehold.api.reasons import Blocked, Reason
+from freehold.api.reasons import WAITING, Blocked, Reason
 from freehold.base.identifiers import qualified
 from freehold.base.large_inputs import without_blocking
 from freehold.base.text import format_names
@@ -38,6 +38,7 @@ from freehold_controllers.common.status import (
     ACCESS_IGNORED,
     DRIFT_DETECTED,
     NOTICES,
+    READY,
     REFERENCES_RESOLVED,
     REVOKE_PENDING,
     ConditionUpdate,
@@ -295,9 +296,19 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
 
     async def write_conditions(self, updates: ConditionUpdates, **fields: object) -> None:
         """Also write ReferencesResolved, RevokePending and the notices, such as Overridden."""
+        updates = {**updates, **self._unverified_protection(updates.get(READY))}
         await super().write_conditions(
             {**self.references, **self._revoke_pending, **self._notices, **updates}, **fields
         )
+
+    def _unverified_protection(self, ready: ConditionUpdate | None) -> ConditionUpdates:
+        """Return the Ready condition of a policy or tag that was attached and now fails. Synced keeps the cause."""
+        if not (self._kind.is_protective and self.stored.last_applied_spec_hash) or self.resource.deleting:
+            return {}
+        if ready is None or ready.status == "True" or ready.reason in {*WAITING, Reason.RENAMING, Reason.FENCED}:
+            return {}
+        message = f"The object may be unprotected. {ready.reason}: {ready.message}"
+        return {READY: ConditionUpdate("False", Reason.PROTECTION_UNVERIFIED, message)}
 
     def _format_drift(self) -> str:
         several = len(self.drift) > 1

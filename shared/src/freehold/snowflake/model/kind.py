@@ -397,6 +397,11 @@ class Kind(ABC):
         return False
 
     @property
+    def is_protective(self) -> bool:
+        """True if the bindings attach a policy or a tag, so that their absence can expose their object."""
+        return False
+
+    @property
     def value_fields(self) -> tuple[SpecField, ...]:
         """The fields whose values prove ownership in place of a creation time."""
         return ()
@@ -731,6 +736,10 @@ class BindingKind(_TypedKind[S]):
     @property
     def is_grant(self) -> bool:
         return self.statements.is_grant
+
+    @property
+    def is_protective(self) -> bool:
+        return self.orphan_by_default
 
     @property
     def value_fields(self) -> tuple[SpecField, ...]:

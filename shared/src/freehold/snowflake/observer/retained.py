@@ -32,7 +32,7 @@ def object_identity(account: str, object_type: str, name: Name) -> Identity:
 def protected_object(kind: Kind, claim: ClaimSpec) -> Identity | None:
     """Return the object that a protective binding is set on, or None if the claim is not waiting for such a binding."""
     identity = claim.identity.identity
-    if claim.ownership or not kind.orphan_by_default or not isinstance(identity.name, Binding):
+    if claim.ownership or not kind.is_protective or not isinstance(identity.name, Binding):
         return None
     target = bindings.parse_attachment_target(identity.name)
     return object_identity(identity.account, target.type, target.name) if target.name else None

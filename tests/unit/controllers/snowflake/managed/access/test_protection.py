@@ -1,4 +1,4 @@
-"""Tests that a policy or tag is applied to whatever has the name of its object."""
+"""Tests that a policy or tag is applied to whatever has the name of its object, or that its resource says why not."""
 
 from __future__ import annotations
 
@@ -6,16 +6,32 @@ from typing import Any
 
 import pytest
 
-from tests.harness.fakes.grants.spellings import AccessEstate
+from freehold.kube.objects import Key
+from freehold.snowflake.kinds.registry import KINDS
+from tests.harness.fakes.grants.spellings import ADOPT, AccessEstate
+from tests.harness.permissions import ALLOW_EVERYTHING
 
-IN_SCHEMA = {"databaseName": "D", "schemaName": "S"}
-TABLE = {**IN_SCHEMA, "name": "T", "columns": [{"name": "N", "type": "VARCHAR"}]}
+TABLE = {"databaseName": "D", "schemaName": "S", "name": "T", "columns": [{"name": "N", "type": "VARCHAR"}]}
 REPLACE_TABLE = "CREATE OR REPLACE TABLE D.S.T (N VARCHAR)"
-TABLE_REF = {"tableRef": {"name": "t"}}
 ON_TABLE: dict[str, dict[str, Any]] = {
-    "MaskingPolicyApplication": {"policyName": "D.P.MASK", "columnName": "N", **TABLE_REF},
-    "RowAccessPolicyApplication": {"policyName": "D.P.FILTER", "columns": ["N"], **TABLE_REF},
+    "MaskingPolicyApplication": {"policyName": "D.P.MASK", "columnName": "N", "tableRef": {"name": "t"}},
+    "RowAccessPolicyApplication": {"policyName": "D.P.FILTER", "columns": ["N"], "tableRef": {"name": "t"}},
+    "TagAssociation": {
+        "tagName": "D.P.PII",
+        "tagValue": "name",
+        "objectType": "TABLE",
+        "objectRef": {"kind": "Table", "name": "t"},
+    },
 }
+ON_USER = {
+    "AuthenticationPolicyAttachment": ("AUTHENTICATION POLICY D.P.USERS", "D.P.USERS"),
+    "NetworkPolicyAttachment": ("NETWORK POLICY USERS ALLOWED_IP_LIST = ('192.0.2.1')", "USERS"),
+    "PasswordPolicyAttachment": ("PASSWORD POLICY D.P.USERS", "D.P.USERS"),
+    "SessionPolicyAttachment": ("SESSION POLICY D.P.USERS", "D.P.USERS"),
+}
+"""The rest of the CREATE of a policy, and its name."""
+
+on_table = pytest.mark.parametrize("kind", ON_TABLE)
 
 
 @pytest.fixture
@@ -26,7 +42,16 @@ def rig(rig: AccessEstate) -> AccessEstate:
     return rig
 
 
-@pytest.mark.parametrize("kind", ON_TABLE)
+async def protect_table(rig: AccessEstate, kind: str, **fields: Any) -> Key:
+    await rig.create("Table", "t", TABLE)
+    return await rig.create(kind, "x", {**ON_TABLE[kind], **fields})
+
+
+def test_every_protective_kind_has_a_case() -> None:
+    assert {name for name, kind in KINDS.items() if kind.is_protective} == {*ON_TABLE, *ON_USER}
+
+
+@on_table
 async def test_protection_is_applied_to_the_table_that_replaced_the_referenced_one(
     rig: AccessEstate, kind: str
 ) -> None:
@@ -35,3 +60,84 @@ async def test_protection_is_applied_to_the_table_that_replaced_the_referenced_o
     rig.run(REPLACE_TABLE)
     assert await rig.settle() == [statement]
     assert (rig.not_ready_reason(table), rig.not_ready_reason(key)) == ("Replaced", "")
+
+
+@on_table
+async def test_protection_is_applied_after_the_schema_of_the_table_was_replaced(rig: AccessEstate, kind: str) -> None:
+    await rig.create("Schema", "s", {"name": "NEW", "databaseName": "D"})
+    await rig.create("Table", "t", {"name": "T", "columns": TABLE["columns"], "schemaRef": {"name": "s"}})
+    key = rig.apply(kind, "x", ON_TABLE[kind])
+    (statement,) = await rig.settle()
+    rig.run("CREATE OR REPLACE SCHEMA D.NEW", "CREATE TABLE D.NEW.T (N VARCHAR)")
+    assert (await rig.settle(), rig.not_ready_reason(key)) == ([statement], "")
+
+
+@pytest.mark.parametrize("kind", ON_USER)
+async def test_policy_is_attached_to_the_user_who_replaced_the_referenced_one(rig: AccessEstate, kind: str) -> None:
+    policy, name = ON_USER[kind]
+    rig.sql("GRANT ROLE ACCOUNTADMIN TO ROLE R")
+    rig.run(f"CREATE {policy}")
+    user = await rig.create("User", "jane", {"name": "JANE"})
+    key = rig.apply(kind, "x", {"policyName": name, "targetType": "USER", "targetRef": {"name": "jane"}})
+    (statement,) = await rig.settle()
+    rig.run("CREATE OR REPLACE USER JANE")
+    assert await rig.settle() == [statement]
+    assert (rig.not_ready_reason(user), rig.not_ready_reason(key)) == ("Replaced", "")
+
+
+@on_table
+async def test_protection_waits_for_a_table_that_its_resource_has_never_owned(rig: AccessEstate, kind: str) -> None:
+    rig.run(REPLACE_TABLE)
+    rig.apply("Table", "t", TABLE)
+    key = rig.apply(kind, "x", ON_TABLE[kind])
+    assert (await rig.settle(), rig.not_ready_reason(key)) == ([], "DependencyNotReady")
+
+
+async def test_policy_that_replaced_the_referenced_one_is_not_attached(rig: AccessEstate) -> None:
+    signature = [{"name": "V", "type": "VARCHAR"}]
+    policy = {"databaseName": "D", "schemaName": "P", "name": "OURS", "signature": signature, "body": "'*'"}
+    await rig.create("MaskingPolicy", "p", policy)
+    key = await protect_table(rig, "MaskingPolicyApplication", policyName=None, policyRef={"name": "p"})
+    rig.run(REPLACE_TABLE, "CREATE OR REPLACE MASKING POLICY D.P.OURS AS (V VARCHAR) RETURNS VARCHAR -> V")
+    assert (await rig.settle([rig.key("p"), key]), rig.not_ready_reason(key)) == ([], "ProtectionUnverified")
+
+
+@on_table
+@pytest.mark.parametrize("cause", ["another owner", "detect-only"])
+async def test_protection_that_cannot_be_restored_has_its_own_reason(rig: AccessEstate, kind: str, cause: str) -> None:
+    key = await protect_table(rig, kind)
+    rig.run(REPLACE_TABLE)
+    if cause == "another owner":
+        rig.run("GRANT OWNERSHIP ON TABLE D.S.T TO ROLE OTHER")
+    else:
+        rig.edit(key, managementPolicies={"driftPolicy": "detect-only"})
+    assert (await rig.settle(), rig.not_ready_reason(key)) == ([], "ProtectionUnverified")
+    assert rig.sync_error(key).replace('"', "") in rig.condition(key, "Ready")
+    rig.run("GRANT OWNERSHIP ON TABLE D.S.T TO ROLE R")
+    assert len(await rig.settle([rig.edit(key, managementPolicies=None)])) == 1
+    assert rig.not_ready_reason(key) == ""
+
+
+@on_table
+@pytest.mark.parametrize("may_attach", [False, True])
+async def test_table_in_the_schema_of_another_namespace_is_protected_only_with_its_consent(
+    rig: AccessEstate, kind: str, may_attach: bool
+) -> None:
+    rig.apply_provider_config(**ALLOW_EVERYTHING)
+    access = [{"namespaces": ["other"], "verbs": ["createIn", "attachTo"] if may_attach else ["createIn"]}]
+    await rig.create("Schema", "s", {"name": "S", "databaseName": "D", "access": access, **ADOPT})
+    rig.apply_in_other_namespace("Table", TABLE, "t")
+    key = rig.apply_in_other_namespace(kind, ON_TABLE[kind])
+    *_, statement = await rig.settle()
+    assert rig.errors == {}
+    rig.run(REPLACE_TABLE)
+    expected = ([statement], "") if may_attach else ([], "ProtectionUnverified")
+    assert (await rig.settle(), rig.not_ready_reason(key)) == expected
+    assert rig.sync_error(key).startswith("" if may_attach else "NotAllowedByOwner")
+
+
+async def test_protection_that_was_never_attached_keeps_the_reason_of_its_failure(rig: AccessEstate) -> None:
+    await rig.create("Table", "t", TABLE)
+    key = rig.apply("MaskingPolicyApplication", "x", {**ON_TABLE["MaskingPolicyApplication"], "policyName": "D.P.NONE"})
+    await rig.settle()
+    assert rig.sync_error(key).startswith(f"{rig.not_ready_reason(key)}: ")

@@ -26,7 +26,7 @@ from tests.harness.fakes.emulated_account import SqlConnection
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import build_dependencies
 
-ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
+ADOPT: dict[str, Any] = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 
 ACCOUNT_STATEMENTS = (
     "CREATE ROLE R",

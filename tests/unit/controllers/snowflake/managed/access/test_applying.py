@@ -178,3 +178,11 @@ async def test_database_role_for_a_user_needs_the_list_of_users_and_the_consent_
         await rig.create("User", "bob", {"name": "BOB", **ADOPT})
     key = rig.apply_in_other_namespace(spelling.kind, spelling.spec)
     assert (await rig.reconcile(key), rig.not_ready_reason(key)) == ([], reason)
+
+
+@spellings("single", "entry", "share", "user-assignment", "member-user")
+async def test_rule_with_exact_names_costs_at_most_three_claim_writes(rig: AccessEstate, spelling: Spelling) -> None:
+    key = await rig.declare(spelling)
+    assert sum(plural == "claims" for _, plural, _ in rig.kube.writes) <= 3
+    rig.kube.writes.clear()
+    assert (await rig.reconcile(key), rig.kube.writes) == ([], [])

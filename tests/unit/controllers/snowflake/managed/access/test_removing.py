@@ -219,3 +219,28 @@ async def test_event_says_what_may_be_left_on_a_dropped_table(rig: AccessEstate,
     await rig.remove(key)
     assert rig.revocation_events == []
     assert any("D.S.A" in note.replace('"', "") and "UNDROP" in note for _, note in rig.events)
+
+
+@spellings("single", "all", "entry", "pattern")
+async def test_rule_that_was_refused_from_the_start_selects_nothing(rig: AccessEstate, spelling: Spelling) -> None:
+    rig.apply_provider_config(**ALLOW_EVERYTHING)
+    await rig.create("Schema", "s", {"name": "S", "databaseName": "D", **ADOPT})
+    rig.run(spelling.grant_statement)
+    key = rig.apply_in_other_namespace(spelling.kind, {**spelling.spec, **ADOPT})
+    assert (await rig.settle(), rig.not_ready_reason(key)) == ([], "NotAllowedByOwner")
+    assert await rig.settle([rig.delete(key)]) == []
+
+
+@spellings("all", "prefix")
+async def test_rule_selects_no_object_that_is_created_after_it_lost_its_permission(
+    rig: AccessEstate, spelling: Spelling
+) -> None:
+    rig.apply_provider_config(**ALLOW_EVERYTHING)
+    access = [{"namespaces": ["other"], "verbs": ["grantOn"]}]
+    schema = await rig.create("Schema", "s", {"name": "S", "databaseName": "D", "access": access, **ADOPT})
+    key = rig.apply_in_other_namespace(spelling.kind, spelling.spec)
+    await rig.settle()
+    await rig.settle([rig.edit(schema, access=None), key])
+    rig.run("CREATE TABLE D.S.A2 (N INT)", "GRANT SELECT ON TABLE D.S.A2 TO ROLE READER")
+    await rig.remove(key)
+    assert rig.grants() == {"SELECT D.S.A2"}

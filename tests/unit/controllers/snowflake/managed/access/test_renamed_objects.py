@@ -29,7 +29,7 @@ SWAPS = {
 }
 """The statements that create the other object, and the rest of the ALTER that swaps the two."""
 
-OBJECTS = {
+OBJECTS: dict[str, tuple[dict[str, Any], str, str]] = {
     "User": ({"name": "JANE"}, "USER JANE RENAME TO JANE_DOE", "JANE_DOE"),
     "AccountRole": ({"name": "TEAM"}, "ROLE TEAM RENAME TO SQUAD", "SQUAD"),
     "DatabaseRole": ({"name": "TEAM", "databaseName": "D"}, "DATABASE ROLE D.TEAM RENAME TO D.SQUAD", "SQUAD"),

@@ -10,6 +10,7 @@ from freehold.api.annotations import FORCE_DESTROY
 from freehold.kube.objects import Key
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
+from tests.harness.permissions import ALLOW_EVERYTHING
 
 CONDITION = "UndeclaredGrants"
 REVOKE = {"privileges": "Revoke", "members": "Revoke"}
@@ -229,5 +230,24 @@ async def test_role_is_dropped_if_its_undeclared_grants_do_not_count(rig: Access
         rig.stored(key)["metadata"]["annotations"] = {FORCE_DESTROY: "true"}
     elif way == "Ignore":
         rig.edit(key, undeclared={"members": "Ignore"})
+    await rig.remove(key)
+    assert rig.sql("SHOW ROLES LIKE 'TEAM'") == []
+
+
+async def test_grant_outside_the_lists_of_the_namespace_is_counted_but_not_named(rig: AccessEstate) -> None:
+    rig.apply_provider_config(**{**ALLOW_EVERYTHING, "allowedDatabases": ["D"], "allowedSchemas": ["D.*"]})
+    await rig.settle([key := rig.apply_in_other_namespace("AccountRole", {"name": "TEAM"})])
+    rig.run("CREATE DATABASE PAYROLL", "GRANT USAGE ON DATABASE PAYROLL TO ROLE TEAM")
+    rig.run("GRANT SELECT ON TABLE D.S.A TO ROLE TEAM")
+    await rig.reconcile(key)
+    assert ("D.S.A" in rig.condition(key, CONDITION), count(rig, key)) == (True, 2)
+    assert "PAYROLL" not in f"{rig.stored(key)['status']} {rig.events}"
+
+
+async def test_force_destroy_on_a_role_needs_no_operation(rig: AccessEstate) -> None:
+    rig.apply_provider_config(**{**ALLOW_EVERYTHING, "allowedOperations": []})
+    await rig.settle([key := rig.apply_in_other_namespace("AccountRole", {"name": "TEAM"})])
+    rig.run("GRANT ROLE TEAM TO USER BOB")
+    rig.stored(key)["metadata"]["annotations"] = {FORCE_DESTROY: "true"}
     await rig.remove(key)
     assert rig.sql("SHOW ROLES LIKE 'TEAM'") == []

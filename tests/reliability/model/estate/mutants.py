@@ -7,13 +7,13 @@ from contextlib import AbstractContextManager
 from typing import Any
 from unittest.mock import AsyncMock, patch
 
+from freehold.admission.grant_rules import declared_rule
 from freehold.claims import succession
-from freehold.claims.model import OwnershipProof
-from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer import preflight
-from freehold.snowflake.planner import decide, decide_deletion, scope_grants
-from freehold.snowflake.planner.scope_grants import Overlap
+from freehold.snowflake.planner import decide, decide_deletion
+from freehold.snowflake.planner.grants import decision, instances
 from freehold_controllers.snowflake.managed import delete, rename
+from freehold_controllers.snowflake.managed.grants import handler
 
 
 def _returning(owner: object, name: str, value: object) -> Callable[[], AbstractContextManager[Any]]:
@@ -24,11 +24,6 @@ def _skipped(owner: object, name: str) -> Callable[[], AbstractContextManager[An
     return lambda: patch.object(owner, name, AsyncMock(return_value=None))
 
 
-def _compare_creation_time(proof: OwnershipProof | None, _kind: object, observed: Observation) -> bool:
-    """Treat a grant like an object, which is another one if it has another creation time."""
-    return proof is not None and proof.created_on == observed.created_on
-
-
 MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "data is dropped by default": _returning(decide_deletion, "_default_retention_reason", None),
     "contents are dropped without force-destroy": _skipped(preflight, "check_contents"),
@@ -36,8 +31,11 @@ MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "the grace period is skipped": _returning(delete, "check_grace_period", None),
     "any namespace binds to a Released claim": _returning(succession, "bind_denial", None),
     "claims do not follow a rename": _skipped(rename, "follow_renames"),
-    "a terminating resource covers a grant": lambda: patch.object(Overlap, "declared", new=True),
-    "a copied grant is not revoked": lambda: patch.object(decide_deletion, "matches_ownership", _compare_creation_time),
-    "covered grants are revoked": _returning(scope_grants, "covered", frozenset()),
+    "kept grants are revoked": _returning(decision, "kept_by", frozenset()),
+    "rules follow names": _returning(instances, "parse_record", ()),
+    "a dropped object is forgotten": _returning(handler, "remaining_record", None),
+    "an existing grant needs no adoption": lambda: patch.object(
+        handler, "declared_rule", lambda *arguments, **_: declared_rule(*arguments, takeover=True)
+    ),
 }
 """Patches by description of the injected bug."""

@@ -8,7 +8,7 @@ from operator import methodcaller as step
 import pytest
 
 from tests.reliability.model.estate.machine import IDLE, SETTLE, EstateMachine
-from tests.reliability.model.estate.manifests import GRANTS, TOPICS
+from tests.reliability.model.estate.manifests import TOPICS
 from tests.reliability.model.estate.mutants import MUTANTS
 from tests.reliability.model.machine import run_scenario
 
@@ -18,9 +18,9 @@ DATABASE, SCHEMA, TABLE = map(TOPICS["grants"].index, ("database", "schema", "ta
 ACCESS_REMAINS = "the role still has"
 
 
-def begin(*targets: str, default: str | None = None, grace_period: int = 0) -> Step:
+def begin(*targets: str, default: str | None = None, grace_period: int = 0, existing: str | None = None) -> Step:
     first = [(each, ("SELECT",)) for each in targets]
-    options = {"by_name": False, "webhook": True, "existing": None, "first": first}
+    options = {"by_name": False, "webhook": True, "existing": existing, "first": first}
     return step("begin", topic="grants", deletion=(default, grace_period), **options, then=SETTLE)
 
 
@@ -30,6 +30,10 @@ def remove(*files: int) -> Step:
 
 def remove_grants(*files: str) -> Step:
     return step("remove_grants", files=set(files), then=SETTLE)
+
+
+def remove_around(change: str) -> Step:
+    return step("others_around_removal", change=("table", change), between=IDLE, whole=False, then=SETTLE)
 
 
 SCENARIOS: Mapping[str, tuple[str, Sequence[Step]]] = {
@@ -54,18 +58,10 @@ SCENARIOS: Mapping[str, tuple[str, Sequence[Step]]] = {
         "no claim proves",
         [begin("table"), step("rename", files=[DATABASE], steps=1, complete=True, then=SETTLE)],
     ),
-    "a terminating resource covers a grant": (
-        ACCESS_REMAINS,
-        [
-            begin("all in schema", "all in database"),
-            step("remove_grants", files=set(GRANTS), then=("concurrent", 1, None)),
-        ],
-    ),
-    "a copied grant is not revoked": (
-        ACCESS_REMAINS,
-        [begin("neighbor's table"), step("neighbor", change="replaces its table and copies grants", then=IDLE)],
-    ),
-    "covered grants are revoked": ("revokes what", [begin("all in schema", "table"), remove_grants("grant1")]),
+    "rules follow names": (ACCESS_REMAINS, [begin("table"), remove_around("swaps")]),
+    "a dropped object is forgotten": (ACCESS_REMAINS, [begin("table"), remove_around("drops")]),
+    "an existing grant needs no adoption": ("Ready without adoption", [begin("table", existing="grants on our table")]),
+    "kept grants are revoked": ("revokes what", [begin("all in schema", "table"), remove_grants("grant1")]),
 }
 """For each mutant, a part of the violation's message and the steps."""
 

@@ -85,12 +85,16 @@ async def create(
     if isinstance(state, NameTaken):
         deps.taken_names.add(handle.uid, _request_key(managed, client))
     if handle.spec.ownership != before.ownership:
-        if before.ownership and not before.dropping:
-            writer.record_event(Reason.DRIFT_CORRECTED, f"{client.target} was missing and was recreated")
-        elif before.ownership or not (client.target.binding or managed.kind.scope is Scope.SCHEMA):
-            # Bindings and schema objects come in thousands, and their Ready condition says the same.
-            writer.record_event(Reason.CREATED, f"{client.target} was created")
+        _report_created(writer, client, before)
     return state
+
+
+def _report_created(writer: ManagedStatusWriter, client: ExternalClient, before: ClaimSpec) -> None:
+    if before.ownership and not before.dropping:
+        writer.record_event(Reason.DRIFT_CORRECTED, f"{client.target} was missing and was recreated")
+    elif before.ownership or not (client.target.binding or client.kind.scope is Scope.SCHEMA):
+        # Bindings and schema objects come in thousands, and their Ready condition says the same.
+        writer.record_event(Reason.CREATED, f"{client.target} was created")
 
 
 def _fields_for_claim(managed: ManagedResource, claim: ClaimSpec, writer: ManagedStatusWriter) -> CreatedFields | None:

@@ -186,15 +186,15 @@ class ExternalClient(Observer):
             try:
                 # Check before every step, because the observation may be minutes old.
                 if not step.creates:
-                    with nullcontext() if sent else before_write():
-                        await self._check_same_instance(observed, sent=sent)
-                if await self.should_run(step):
-                    sent = True
-                    if step.removes_columns:
-                        await self._remove_columns(step, detach, observed)
-                        detach = []
-                    else:
-                        await self.run_step(step)
+                    await self._check_same_instance(observed, sent=sent)
+                if not await self.should_run(step):
+                    continue
+                sent = True
+                if step.removes_columns:
+                    await self._remove_columns(step, detach, observed)
+                    detach = []
+                else:
+                    await self.run_step(step)
             except (ReconcileError, SnowflakeError) as error:
                 failure = failure or error
         if failure is not None:
@@ -233,7 +233,8 @@ class ExternalClient(Observer):
                 _log.warning("%s: cannot undo a step: %s", self.target, error)
 
     async def _check_same_instance(self, observed: Observation, *, sent: bool) -> None:
-        current = await self.observe("shallow")
+        with nullcontext() if sent else before_write():
+            current = await self.observe("shallow")
         # Earlier steps may have changed a binding's value, so then compare only created_on.
         same = (
             current is not None and current.row.get("created_on") == observed.created_on

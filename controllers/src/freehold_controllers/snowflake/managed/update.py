@@ -18,6 +18,7 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import split
 from freehold.base.identity import Identity, digest
 from freehold.base.large_inputs import without_blocking
+from freehold.base.sql import Sql
 from freehold.claims.model import Redefinition
 from freehold.kube.conditions import time_in_condition
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -94,42 +95,59 @@ async def _send_update(
     subject = kind, client.target, spec, observed
     steps = await without_blocking(partial(statements.build_alter, *subject, decision.diffs), spec, observed)
     statement = await without_blocking(partial(create_or_alter_statement, *subject, decision), spec, observed)
-    if statement is not None and (account, kind.object_type) not in deps.create_or_alter_unsupported:
-        redefinition = statements.build_redefinition(kind, client.target, observed, decision.diffs, statement)
-        proof = handle.spec.ownership
-        await _record_redefinition(deps, managed, client, handle, observed)
-        # If the response is lost, the in-flight period starts no earlier than now.
-        deps.in_flight.begin(handle.uid, "CREATE OR ALTER")
-        try:
-            with client.explain_owner_errors(observed):
-                await client.run_steps(redefinition, observed)
-        except (ReconcileError, SnowflakeError) as error:
-            outcome_known = isinstance(error, ReconcileError) or error.outcome_known
-            if outcome_known:
-                deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
-                await handle.update(ownership=proof)
-            if isinstance(error, ReconcileError) or not _is_create_or_alter_unsupported(
-                error, kind.object_type, decision
-            ):
-                raise
-            deps.create_or_alter_unsupported.add((account, kind.object_type))
-            if statements.requires_create_or_alter([each for each in decision.diffs if each.reset]):
-                # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
-                # reports what is needed.
-                message = f"cannot update {client.target}: the account lacks CREATE OR ALTER {kind.object_type}"
-                raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True) from error
-        else:
-            deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
-            if proof and not kind.definition_fields:
-                # Without a query or body, no observation identifies the result and clears the record.
-                await handle.update(ownership=proof.model_copy(update={"redefinition": None}))
-            return
+    supported = (account, kind.object_type) not in deps.create_or_alter_unsupported
+    if (
+        statement is not None
+        and supported
+        and await _redefine(deps, managed, client, handle, observed, decision, statement)
+    ):
+        return
     already_suspended = handle.spec.suspended or ()
     await handle.record_suspended((*suspended_names(steps), *already_suspended))
     with client.explain_owner_errors(observed):
         await client.run_steps(steps, observed)
     # If a step fails, the names stay in the claim and the next reconcile resumes the objects.
     await handle.record_suspended(already_suspended)
+
+
+async def _redefine(
+    deps: Dependencies,
+    managed: ManagedResource,
+    client: ExternalClient,
+    handle: ClaimHandle,
+    observed: Observation,
+    decision: Update,
+    statement: Sql,
+) -> bool:
+    """Send a CREATE OR ALTER. Return False if the account does not support it, and ALTER can make the update."""
+    kind, account = managed.kind, handle.spec.identity.account.key
+    redefinition = statements.build_redefinition(kind, client.target, observed, decision.diffs, statement)
+    proof = handle.spec.ownership
+    await _record_redefinition(deps, managed, client, handle, observed)
+    # If the response is lost, the in-flight period starts no earlier than now.
+    deps.in_flight.begin(handle.uid, "CREATE OR ALTER")
+    try:
+        with client.explain_owner_errors(observed):
+            await client.run_steps(redefinition, observed)
+    except (ReconcileError, SnowflakeError) as error:
+        outcome_known = isinstance(error, ReconcileError) or error.outcome_known
+        if outcome_known:
+            deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
+            await handle.update(ownership=proof)
+        if isinstance(error, ReconcileError) or not _is_create_or_alter_unsupported(error, kind.object_type, decision):
+            raise
+        deps.create_or_alter_unsupported.add((account, kind.object_type))
+        if statements.requires_create_or_alter([each for each in decision.diffs if each.reset]):
+            # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
+            # reports what is needed.
+            message = f"cannot update {client.target}: the account lacks CREATE OR ALTER {kind.object_type}"
+            raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True) from error
+        return False
+    deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
+    if proof and not kind.definition_fields:
+        # Without a query or body, no observation identifies the result and clears the record.
+        await handle.update(ownership=proof.model_copy(update={"redefinition": None}))
+    return True
 
 
 async def _record_redefinition(

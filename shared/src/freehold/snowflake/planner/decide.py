@@ -66,16 +66,11 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
     if blocked := check_paused(subject.spec):
         return blocked
     proof = subject.claim.ownership if subject.claim else None
-    observe_only = subject.spec.management_policies.observe_only
     if subject.in_flight == "DROP":
         return blocked_in_flight(subject)
     if observed is None:
-        # The first CREATE needs no observation, because it fails if the name is taken. The object may exist after an
-        # earlier attempt, or if it is to be adopted. A binding must be observed because binding silently overwrites it.
-        attempted = subject.claim is not None and subject.claim.create_attempt is not None
-        may_exist = proof or observe_only or attempted or _should_adopt(subject)
-        return Observe() if may_exist or subject.target.binding else Create()
-    if observe_only:
+        return _decide_unobserved(subject)
+    if subject.spec.management_policies.observe_only:
         return _decide_observe_only(subject, observed)
     if isinstance(observed, NameTaken):
         return _block_name_taken(subject)
@@ -89,6 +84,15 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
             return ClearIntent()
         return _block_unreadable(subject, observed) if observed.unreadable else _decide_owned(subject, observed)
     return _decide_ownership(subject, observed)
+
+
+def _decide_unobserved(subject: ReconcileInput) -> Observe | Create:
+    """Decide whether to observe first. The first CREATE need not, because it fails if the name is taken."""
+    claim = subject.claim
+    attempted = claim is not None and (claim.ownership is not None or claim.create_attempt is not None)
+    may_exist = attempted or subject.spec.management_policies.observe_only or _should_adopt(subject)
+    # A binding must be observed, because binding silently overwrites it.
+    return Observe() if may_exist or subject.target.binding else Create()
 
 
 def after_binding(subject: ReconcileInput, observed: ObservedState) -> ReconcileInput:
@@ -149,14 +153,9 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
         return _block_unsafe_changes(subject, rejected)
     if not health_error and (blocked := _block_unobservable_changes(subject, observed)):
         return blocked
-    sent = (each for change in spec_changes for each in statements.applied_with(subject.kind, change, diffs))
-    costs = [(each.name, each.cost) for each in sent if each.cost]
-    if costs and (missing := _missing_confirmation(subject)):
-        request = validation.format_confirmation_request(costs, missing)
-        return Blocked(Reason.CONFIRMATION_REQUIRED, f"{subject}: {request}")
-    detect_only = subject.spec.management_policies.drift_policy == "detect-only"
-    external = () if detect_only else (each for each in diffs if each not in spec_changes)
-    drift = tuple(each for each in external if _is_correctable(subject, each, diffs))
+    if blocked := _block_unconfirmed_costs(subject, spec_changes, diffs):
+        return blocked
+    drift = _drift_to_correct(subject, spec_changes, diffs)
     to_apply = tuple(
         each for each in diffs if each in drift or (each in spec_changes and each.change is not Change.REPORT_ONLY)
     )
@@ -176,6 +175,25 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
             condition="Converging",
         )
     return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
+
+
+def _block_unconfirmed_costs(
+    subject: ReconcileInput, spec_changes: tuple[FieldDiff, ...], diffs: tuple[FieldDiff, ...]
+) -> Blocked | None:
+    sent = (each for change in spec_changes for each in statements.applied_with(subject.kind, change, diffs))
+    costs = [(each.name, each.cost) for each in sent if each.cost]
+    if costs and (missing := _missing_confirmation(subject)):
+        request = validation.format_confirmation_request(costs, missing)
+        return Blocked(Reason.CONFIRMATION_REQUIRED, f"{subject}: {request}")
+    return None
+
+
+def _drift_to_correct(
+    subject: ReconcileInput, spec_changes: tuple[FieldDiff, ...], diffs: tuple[FieldDiff, ...]
+) -> tuple[FieldDiff, ...]:
+    if subject.spec.management_policies.drift_policy == "detect-only":
+        return ()
+    return tuple(each for each in diffs if each not in spec_changes and _is_correctable(subject, each, diffs))
 
 
 def _missing_confirmation(subject: ReconcileInput) -> str | None:

@@ -111,10 +111,7 @@ def _decide_drop(
         if subject.kind.reverts_on_delete(subject.spec) and subject.kind.is_already_ours(observed.row, subject.role):
             return Release(False, f"{subject} is already owned by role {subject.role}")
         if matches_ownership(claim.ownership, subject.kind, observed):
-            if _default_retention_reason(subject):
-                return _decide_disable(subject, observed)
-            reason = subject.kind.drop_veto(subject.spec, observed)
-            return Blocked(Reason.DELETE_BLOCKED, f"{subject} {reason}", retryable=True) if reason else Drop()
+            return _decide_owned(subject, observed)
         if matches_pending_create(subject, observed) and is_owned_by_role(subject, observed):
             return RecordOwnership("created")
     if observed is not Absence.UNPROVED and subject.in_flight and has_pending_create(claim):
@@ -130,6 +127,14 @@ def _decide_drop(
         retryable=True,
         needs_grant=True,
     )
+
+
+def _decide_owned(subject: ReconcileInput, observed: Observation) -> Drop | Disable | Release | Blocked:
+    if _default_retention_reason(subject):
+        return _decide_disable(subject, observed)
+    if reason := subject.kind.drop_veto(subject.spec, observed):
+        return Blocked(Reason.DELETE_BLOCKED, f"{subject} {reason}", retryable=True)
+    return Drop()
 
 
 def only_disables(subject: ReconcileInput) -> bool:

@@ -356,14 +356,21 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     depth: Depth = "deep" if ctx.observed_deep else "shallow"
     proof = inputs.claim.ownership if inputs.claim else None
     state = await client.observe_or_absence(depth, proof, not_before=ctx.not_before)
-    if isinstance(state, Observation) and depth == "shallow":
-        lacks_field = bool(inputs.changed) and not is_row_edit(inputs, state)
-        if lacks_field or await _probe_fails(ctx, client, inputs):
-            ctx.observed_deep = True
-            return await client.observe_or_absence("deep", proof)
-    if not isinstance(state, Observation) or isinstance(await _decide(inputs, state), InSync):
+    if not isinstance(state, Observation):
         return state
-    if (client.kind.needs_deep_observation or client.kind.needs_create_or_alter) and depth == "shallow":
+    if depth == "shallow" and await _needs_deep(ctx, client, inputs, state):
         ctx.observed_deep = True
         return await client.observe_or_absence("deep", proof)
-    return await client.observe_or_absence(depth, proof) if state.cached else state
+    if state.cached and not isinstance(await _decide(inputs, state), InSync):
+        return await client.observe_or_absence(depth, proof)
+    return state
+
+
+async def _needs_deep(ctx: ReconcileContext, client: ExternalClient, inputs: ReconcileInput, row: Observation) -> bool:
+    """Return True if a shallow observation is not enough for the decision."""
+    if inputs.changed and not is_row_edit(inputs, row):
+        return True
+    if await _probe_fails(ctx, client, inputs):
+        return True
+    changes_need_details = client.kind.needs_deep_observation or client.kind.needs_create_or_alter
+    return changes_need_details and not isinstance(await _decide(inputs, row), InSync)

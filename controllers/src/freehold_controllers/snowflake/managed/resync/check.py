@@ -19,6 +19,7 @@ from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import DetailListing
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.spec import ReconcileInputs
 from freehold.snowflake.planner import hashes
@@ -175,31 +176,38 @@ class ScopeCheck:
         kind, hashed = KINDS[self.scope.kind], defaultdict[Key, dict[str, str]](dict)
         needed = {name for each in records.values() for name in each.listings or ()}
 
-        async def read(name: str) -> None:
-            if (listing := next((each.listing for each in kind.queries if each.name == name), None)) is None:
+        async def read(name: str, listing: DetailListing) -> None:
+            if (by_name := await self._read_listing(listing)) is None:
                 return
-            query, by_name = listing.build(self.scope.container), defaultdict[object, list[Row]](list)
-            try:
-                rows = await self.deps.snowflake.query(self.login.settings, query, self._tag)
-            except SnowflakeError as error:
-                # The main listing has just succeeded, so the objects may still be readable one by one.
-                self.unusable[query.text] = f"failed with Snowflake error {error}"
-                return
-            for row in rows:
-                by_name[row.get(listing.column)].append(row)
-            if len(rows) >= SHOW_ROW_LIMIT or None in by_name:
-                is_cut = len(rows) >= SHOW_ROW_LIMIT
-                problem = f"reached its limit of {SHOW_ROW_LIMIT:,} rows" if is_cut else f"has no {listing.column}"
-                self.unusable[query.text] = problem
-                return
-            for count, (key, record) in enumerate(records.items(), 1):
+            keys = [key for key, record in records.items() if name in (record.listings or ())]
+            for count, key in enumerate(keys, 1):
                 if count % _ITEMS_PER_YIELD == 0:
                     await asyncio.sleep(0)
-                for identity in held_identities(self.deps, key) if name in (record.listings or ()) else ():
-                    hashed[key][name] = hashes.listing_hash(listing, by_name[identity.parts[-1]])
+                for identity in held_identities(self.deps, key):
+                    hashed[key][name] = hashes.listing_hash(listing, by_name.get(identity.parts[-1], ()))
 
-        await run_concurrently([partial(read, name) for name in sorted(needed)])
+        queries = [each for each in kind.queries if each.name in needed]
+        await run_concurrently([partial(read, each.name, each.listing) for each in queries if each.listing])
         return hashed
+
+    async def _read_listing(self, listing: DetailListing) -> Mapping[object, Sequence[Row]] | None:
+        """Return the rows of a detail listing by object name, or None if it is unusable."""
+        query, by_name = listing.build(self.scope.container), defaultdict[object, list[Row]](list)
+        try:
+            rows = await self.deps.snowflake.query(self.login.settings, query, self._tag)
+        except SnowflakeError as error:
+            # The main listing has just succeeded, so the objects may still be readable one by one.
+            self.unusable[query.text] = f"failed with Snowflake error {error}"
+            return None
+        for row in rows:
+            by_name[row.get(listing.column)].append(row)
+        if len(rows) >= SHOW_ROW_LIMIT:
+            self.unusable[query.text] = f"reached its limit of {SHOW_ROW_LIMIT:,} rows"
+        elif None in by_name:
+            self.unusable[query.text] = f"has no {listing.column}"
+        else:
+            return by_name
+        return None
 
     async def _read_secrets(self, key: Key, record: ReconcileInputs) -> dict[str, str] | None:
         """Return the versions of the Secrets that a resource uses, or None if one cannot be read."""

@@ -43,13 +43,18 @@ class CurrentClaims:
     cache: Reflector
     index: ClaimIndex
 
+    @property
+    def _is_usable(self) -> bool:
+        """True if the cache has synced, and will show the writes to the store."""
+        return self.cache.complete and self.store.is_persistent
+
     async def read(self, holder: Holder) -> tuple[Claim, ...]:
         """Read live the claims and reservations that the cache shows for a resource. `are_all` checks for others.
 
         Return nothing if the cache is visibly stale, or during a rename, whose two claims must be read together.
         """
         names = self._cached_names(holder)
-        if len(names) > _MAX_READS or not self.cache.complete:
+        if len(names) > _MAX_READS or not self._is_usable:
             return ()
         versions = {name: self._cached_version(name) for name in names}
         if None in versions.values():
@@ -84,7 +89,7 @@ class CurrentClaims:
             names = find()
             return None if names is None or len(names) > _MAX_SELECTED else names
 
-        if len(self.cache.store) < MIN_CACHED_CLAIMS or not self.cache.complete or find_few() is None:
+        if len(self.cache.store) < MIN_CACHED_CLAIMS or not self._is_usable or find_few() is None:
             return None
         try:
             await own.touch()

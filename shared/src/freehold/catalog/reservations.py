@@ -104,7 +104,7 @@ class Reserved:
         return tracked and {name: each for name, each in tracked.items() if name not in self.ceded}
 
 
-async def reserve(store: ClaimStore, wanted: Wanted, requester: Requester, *, dry_run: bool) -> Reserved:
+async def reserve(store: ClaimStore, wanted: Wanted, requester: Requester, *, dry_run: bool = False) -> Reserved:
     """Acquire all declared reservations or none, and then those of removed fields. Raises `ApiError`."""
     declared, tracked = wanted.declared, wanted.tracked
     missing, foreign = await without_held(store, declared.values())

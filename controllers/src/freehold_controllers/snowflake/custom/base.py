@@ -127,7 +127,7 @@ class CustomReconciler(Reconciler[ReconcileContext]):
         return self.custom_kind.resource.path
 
     def begin(self, resource: Object, _not_before: float) -> ReconcileContext:
-        return ReconcileContext(self._deps, self.custom_kind, resource)
+        return ReconcileContext(self._deps.for_reconcile(), self.custom_kind, resource)
 
     def explain(self, ctx: ReconcileContext, error: Exception) -> Blocked | None:
         return explain_error(error, self.custom_kind.name, ctx.resource)

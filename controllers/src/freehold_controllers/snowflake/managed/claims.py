@@ -106,7 +106,7 @@ async def acquire_claims(
         if listed is None:
             listed = await list_claims_if_unknown(deps, managed, *(each.hash for each in identities))
         stale = await _prune_claims(deps, identities, listed or tuple(ours.values()))
-    outcome = await acquire_all(deps.store, missing, managed.requester, dry_run=deps.read_only)
+    outcome = await acquire_all(deps.store, missing, managed.requester)
     acquired = [each.claim for each in outcome if isinstance(each, Acquired)] if isinstance(outcome, tuple) else []
     if len(acquired) < len(missing):
         if len(identities) > 1:
@@ -125,9 +125,9 @@ async def acquire_claims(
     )
 
 
-async def record_access(deps: Dependencies, resource: Object, handles: Sequence[ClaimHandle]) -> None:
+async def record_access(resource: Object, handles: Sequence[ClaimHandle]) -> None:
     """Copy `spec.access` to the claims of a resource, where the checks of other namespaces read it."""
-    for handle in () if deps.read_only else handles:
+    for handle in handles:
         await handle.update(access=declared_access(resource))
 
 
@@ -150,10 +150,10 @@ async def outdated_access(deps: Dependencies, resource: Object) -> list[ClaimHan
 async def acquire_one(deps: Dependencies, managed: Claimant, requested: Claim) -> Claim:
     """Acquire a claim in addition to those that the resource holds. Raise `ReconcileError` if another one holds it."""
     deps.tracker.track(managed.key, Key(CLAIM.kind, "", requested.name))
-    outcome = await acquire_all(deps.store, [requested], managed.requester, dry_run=deps.read_only)
+    outcome = await acquire_all(deps.store, [requested], managed.requester)
     if not isinstance(outcome, tuple) or not isinstance(outcome[0], Acquired):
         raise ReconcileError.of(_blocked_by_holder(deps, managed, outcome))
-    return outcome[0].claim if outcome[0].claim.spec.holder.is_same(managed.holder) else requested
+    return outcome[0].claim
 
 
 async def _prune_claims(deps: Dependencies, identities: Sequence[Identity], held: Sequence[Claim]) -> Sequence[Claim]:
@@ -183,7 +183,7 @@ async def read_container_claim(deps: Dependencies, managed: ManagedResource, cla
 
 
 async def release_unused(deps: Dependencies, claims: Iterable[Claim]) -> None:
-    for claim in claims if not deps.read_only else ():
+    for claim in claims:
         if not claim.spec.may_own_object:
             await deps.store.delete(claim)
 
@@ -245,7 +245,7 @@ async def acquire_reservations(deps: Dependencies, managed: ManagedResource, wan
         return Reserved()
     for name in names:
         deps.tracker.track(managed.key, Key(CLAIM.kind, "", name))
-    result = await reservations.reserve(deps.store, wanted, managed.requester, dry_run=deps.read_only)
+    result = await reservations.reserve(deps.store, wanted, managed.requester)
     if (failure := result.failure) is None:
         return result
     blocked = _blocked_by_holder(deps, managed, (failure,) if isinstance(failure, TransferPending) else failure)
@@ -273,7 +273,7 @@ async def release_reservations(
     names.update(each.name for each in listed if each.spec.reservation)
     if wanted:
         names = (names | wanted.names) - wanted.declared.keys()
-    if not names or deps.read_only:
+    if not names:
         return
     for claim in (await deps.store.read_all(sorted(names))).values():
         if claim and claim.spec.reservation and claim.spec.holder.is_same(managed.holder):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, Self
 
@@ -248,6 +248,10 @@ class Dependencies(CommonDependencies):
             registries=lambda: self.registry.declarations,
         )
 
+    def for_reconcile(self) -> Dependencies:
+        """Return the dependencies of one reconcile. In ReadOnly mode, its writes to claims stay in memory."""
+        return replace(self, store=self.store.in_memory()) if self.read_only else self
+
     def getter_for(self, dependent: Key) -> ResourceGetter:
         """Return a getter that reads from the cache and enqueues `dependent` when the object changes.
 
@@ -309,8 +313,8 @@ class Dependencies(CommonDependencies):
         return CurrentClaims(self.store, self.reflectors[CLAIM.kind], self.claim_index)
 
     def claim_lister(self, own: ClaimHandle) -> ClaimLister:
-        """Return the lister for a reconcile that holds a claim. It may write to that claim, except in ReadOnly mode."""
-        return self.store if self.read_only else CachedClaimLister(self.current_claims, own)
+        """Return the lister for a reconcile that holds a claim. It may write to that claim."""
+        return CachedClaimLister(self.current_claims, own)
 
     def external_client(
         self, managed: ManagedResource, login: VerifiedLogin, target: Target, details: frozenset[str] = frozenset()

@@ -74,9 +74,8 @@ async def delete(deps: Dependencies, managed: ManagedResource, remove: Remove, b
     """
     # Without the finalizer, either cleanup has finished or no statement was ever sent.
     if FINALIZER not in managed.object.finalizers:
-        if not deps.read_only:
-            await release_unused(deps, await deps.store.list_by_holder(managed.holder))
-            await release_reservations(deps, managed)
+        await release_unused(deps, await deps.store.list_by_holder(managed.holder))
+        await release_reservations(deps, managed)
         return
     listed: tuple[Claim, ...] = ()
     # Deleting a CRD deletes all its resources, but must not drop their objects. The claims are kept and prove ownership
@@ -85,7 +84,7 @@ async def delete(deps: Dependencies, managed: ManagedResource, remove: Remove, b
         current = deps.current_claims
         if batch_size is None and (listed := await current.read(managed.holder)):
             await _remove_batch(deps, managed, listed, remove, batch_size)
-        if not listed or not (deps.read_only or await current.are_all(managed.holder, listed)):
+        if not listed or not await current.are_all(managed.holder, listed):
             listed = await deps.store.list_naming(managed.holder)
             await _remove_batch(deps, managed, listed, remove, batch_size)
     if deps.read_only:

@@ -6,6 +6,7 @@ in `freehold.snowflake.planner` make the decisions.
 
 - Objects and attachments: `handlers/objects.py`. Ownership transfers: `handlers/transfers.py`. Grants: `grants/`.
 - Crash during CREATE: `create.py` records the attempt in the claim, and `planner/decide.py` recognizes its result.
+- ReadOnly mode: `Dependencies.for_reconcile` keeps the writes to claims in memory, and `record` replaces `apply`.
 - Renames: `rename.py`.
 - Resources that a resync skips: `resync/`.
 - Other clusters: `ExternalClient.execute` asks `registry/guard.py` before every write.
@@ -101,7 +102,7 @@ async def reconcile(ctx: ReconcileContext, handler: Handler[Any]) -> None:
 
     # 5. Apply. After a crash, the claims lead the next reconcile to the same plan or to the rest of it.
     if resource.observe_only:
-        result = await Recorder().run(plan.preview)
+        result = await record(plan)
     else:
         result = await _apply(ctx, handler, plan, leaving.failures)
 
@@ -194,10 +195,10 @@ async def _confirm_declared(deps: Dependencies, managed: ManagedResource, handle
     """Check the adoptions that the claims record, and record that the spec declares the claims."""
     for handle in handles:
         await prepare.check_adoption(deps, managed, handle.spec)
-    for handle in () if deps.read_only else handles:
+    for handle in handles:
         # The spec declares the binding again, so a later removal gets a new grace period.
         await handle.update(withdrawn_at=None)
-    await record_access(deps, managed.object, handles)
+    await record_access(managed.object, handles)
 
 
 async def _inherit_tracked_fields(ctx: ReconcileContext, handles: Sequence[ClaimHandle]) -> Mapping[str, str] | None:
@@ -225,10 +226,9 @@ async def _apply(
     ctx: ReconcileContext, handler: Handler[Any], plan: Plan, failures: Sequence[ReconcileError | SnowflakeError]
 ) -> PlanResult:
     """Apply a plan, or record it in ReadOnly mode. Then raise the `failures` of the claims that are not in the plan."""
-    ctx.removal_attempted, carry_out = True, partial(handler.apply, plan)
-    if ctx.deps.read_only:
-        carry_out = partial(_record, plan)
-    results, own = await try_all([carry_out])
+    ctx.removal_attempted = True
+    carry_out = record if ctx.deps.read_only else handler.apply
+    results, own = await try_all([partial(carry_out, plan)])
     # The other failures recur in each slice. Reporting them would delay the remaining slices.
     if own and ctx.deps.work.of(ctx.writer.resource).unfinished:
         raise own[0]
@@ -237,7 +237,8 @@ async def _apply(
     return results[0]
 
 
-async def _record(plan: Plan) -> PlanResult:
+async def record(plan: Plan) -> PlanResult:
+    """Take the place of `Handler.apply`. Raise `ReconcileError` with the statements of a plan that has any."""
     return replace(await Recorder().run(plan.preview), fingerprint=None)
 
 
@@ -246,7 +247,8 @@ async def _remove_withdrawn(ctx: ReconcileContext, blocked: Blocked) -> Blocked:
 
     Return the failure to report. It is retried as soon as a removal can continue.
     """
-    resource, handler, cause = ctx.writer.resource, _handler(ctx), None
+    resource, handler = ctx.writer.resource, _handler(ctx)
+    cause: Blocked | None = None
     withdrawn = await handler.find_withdrawn(blocked)
     if withdrawn and not ctx.removal_attempted and blocked.reason is not Reason.RECONCILE_PAUSED:
         try:
@@ -271,7 +273,7 @@ async def _settle_rename(ctx: ReconcileContext) -> None:
     """Settle an interrupted rename before anything can block the reconcile, because other resources wait for it."""
     deps, resource, kind = ctx.deps, ctx.writer.resource, KINDS[ctx.writer.resource.kind]
     holder = Holder.of(kind.resource.path, resource)
-    if deps.claim_index.is_renaming(holder) and not deps.read_only and not resource.spec.get("paused"):
+    if deps.claim_index.is_renaming(holder) and not resource.spec.get("paused"):
         managed = ManagedResource.parse(resource, kind, for_removal=True)
         await delete.settle_rename(deps, managed, await deps.store.list_by_holder(holder))
 
@@ -312,7 +314,7 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         return KINDS[key.kind].resource.path
 
     def begin(self, resource: Object, not_before: float) -> ReconcileContext:
-        deps, history = self._deps, self._history
+        deps, history = self._deps.for_reconcile(), self._history
         check_shard(resource)
         history.record_start(resource)
         writer, depth = ManagedStatusWriter(deps, resource), history.choose_depth(resource)
@@ -333,7 +335,7 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         await release_if_denied(deps, resource, blocked)
         if resource.deleting:
             return blocked
-        await record_access(deps, resource, await outdated_access(deps, resource))
+        await record_access(resource, await outdated_access(deps, resource))
         return await _remove_withdrawn(ctx, blocked)
 
     async def _run(self, resource: Object, ctx: ReconcileContext) -> ReconcileOutcome:

@@ -427,7 +427,7 @@ async def _track_table(deps: Dependencies, managed: ManagedResource, identity: I
 async def follow_renames(deps: Dependencies, resource: Object) -> None:
     """Move the resource's claims along the cached pointers. This needs neither a valid spec nor a login."""
     holder = Holder.of(KINDS[resource.kind].resource.path, resource)
-    for name in () if deps.read_only else deps.claim_index.to_move(holder):
+    for name in deps.claim_index.to_move(holder):
         if (claim := await deps.store.read(name)) and claim.spec.holder.is_same(holder):
             await follow_pointers(deps.store, deps.claim_index, claim)
 

@@ -159,13 +159,8 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     to_apply = tuple(
         each for each in diffs if each in drift or (each in spec_changes and each.change is not Change.REPORT_ONLY)
     )
-    if not to_apply and health_error:
-        hint = validation.force_new_hint(subject.kind, subject.spec_hash, already_applied=_force_new_applied(subject))
-        return Blocked(Reason.UNUSABLE, f"{subject} is unusable: {health_error.removesuffix('.')}. {hint}")
-    if not diffs and isinstance(health, Pending):
-        return Blocked(health.reason, f"{subject} {health.message}", retryable=health.reason not in RETRYABLE)
     if not to_apply:
-        return ReportDrift(diffs) if diffs else InSync()
+        return _decide_without_update(subject, health, diffs)
     if subject.update_attempts >= MAX_UPDATE_ATTEMPTS:
         return Blocked(
             Reason.NOT_CONVERGING,
@@ -175,6 +170,19 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
             condition="Converging",
         )
     return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
+
+
+def _decide_without_update(
+    subject: ReconcileInput, health: Broken | Pending | None, diffs: tuple[FieldDiff, ...]
+) -> ReportDrift | InSync | Blocked:
+    if isinstance(health, Broken) and health.message:
+        hint = validation.force_new_hint(subject.kind, subject.spec_hash, already_applied=_force_new_applied(subject))
+        return Blocked(Reason.UNUSABLE, f"{subject} is unusable: {health.message.removesuffix('.')}. {hint}")
+    if diffs:
+        return ReportDrift(diffs)
+    if isinstance(health, Pending):
+        return Blocked(health.reason, f"{subject} {health.message}", retryable=health.reason not in RETRYABLE)
+    return InSync()
 
 
 def _block_unconfirmed_costs(

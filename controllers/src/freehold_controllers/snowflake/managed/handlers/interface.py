@@ -124,7 +124,7 @@ class Handler(Protocol[P]):
 
         Args:
             held: None if only the deletion spec is known, because the resource is deleted or its reconcile has failed.
-            removed: The claims whose objects or bindings must be removed in Snowflake now.
+            removed: The claims whose objects or bindings must be removed in Snowflake now. There may be none.
         """
 
     async def apply(self, plan: P) -> PlanResult:

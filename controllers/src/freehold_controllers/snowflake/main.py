@@ -324,7 +324,7 @@ async def serve(
             singletons.append(
                 ClaimCollector(deps.store, claim_index, claims, holders, settings.resync, settings.covers).run
             )
-            singletons.append(ReleasedClaimCollector(deps, settings.covers).run)
+            singletons.append(ReleasedClaimCollector(deps, settings.covers, settings.resync).run)
         if not read_only:
             kinds = {kind.name for kind in kinds_in_domain(domain)}
             singletons.append(PointerFollower(deps.store, claim_index, kinds, manager.reflectors, settings.covers).run)

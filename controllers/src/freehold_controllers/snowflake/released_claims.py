@@ -1,8 +1,11 @@
-"""Garbage collection of Released claims whose object is proved to be gone. One process per installation runs it.
+"""The periodic check of Released claims, and their garbage collection. One process per installation runs it.
 
 A Released claim has no resource that could observe its object. The ProviderConfigs that a namespace has for an account
 therefore observe them, at their shortest deep resync interval and when the reconcile-now annotation of one changes.
 The queries show the names of the objects, so a tenant's ProviderConfig never observes those of another namespace.
+
+The Released claim of a grant waits for a dropped object that can be restored. Its rule is removed again at each resync
+interval, with the login in its proof.
 """
 
 from __future__ import annotations
@@ -16,9 +19,9 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 
 from freehold.base.clock import monotonic
-from freehold.claims.model import Claim
+from freehold.claims.model import CLAIM, Claim, ClaimSpec
 from freehold.kube.errors import ApiError, Conflict
-from freehold.kube.objects import Object
+from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
@@ -32,6 +35,7 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, reconcile_request
+from freehold_controllers.snowflake.managed.grants.released import remove_released_rule
 from freehold_controllers.snowflake.managed.history import DEEP_RESYNC_INTERVAL
 
 POLL_INTERVAL = timedelta(seconds=5)
@@ -49,7 +53,7 @@ _log = logging.getLogger(__name__)
 
 @dataclass(frozen=True, slots=True)
 class _Round:
-    """The last round of a namespace in an account: its monotonic time, and the handled reconcile-now annotations."""
+    """The last round of some ProviderConfigs: its monotonic time, and the handled reconcile-now annotations."""
 
     time: float
     requests: frozenset[tuple[str, str]]
@@ -58,17 +62,19 @@ class _Round:
 
 @dataclass(frozen=True, slots=True)
 class ReleasedClaimCollector:
-    """Deletes the Released claims of objects that were dropped or replaced. It sends only queries to Snowflake.
+    """Deletes the Released claims of objects that are gone. The only writes to Snowflake are those of removed rules.
 
     Attributes:
         covers: Returns True for namespaces that this installation manages. All others are ignored.
+        resync: The resync interval of a ProviderConfig that sets none.
         clock: The monotonic clock of the Snowflake client, in seconds.
     """
 
     deps: Dependencies
     covers: Callable[[str], bool] = lambda _: True
+    resync: timedelta = timedelta(minutes=5)
     clock: Callable[[], float] = monotonic
-    _rounds: dict[tuple[str, str], _Round] = field(default_factory=dict)
+    _rounds: dict[tuple[str, str] | Key, _Round] = field(default_factory=dict)
 
     async def run(self) -> None:
         """Garbage-collect claims until canceled."""
@@ -85,29 +91,51 @@ class ReleasedClaimCollector:
         for config in self.deps.reflectors[PROVIDER_CONFIG.kind].store.values():
             if self.covers(config.namespace) and not config.deleting and (account := config.status.get("account")):
                 configs[account["key"], config.namespace].append(config)
-        due = [key for key, each in configs.items() if self._start_round(key, each)]
+        await self._remove_rules([config for each in configs.values() for config in each])
+        due = [key for key, each in configs.items() if self._start_round(key, each, self._deep_interval(each))]
         released = await self.deps.store.list_by_phase("Released") if due else ()
-        enabled = KINDS.keys() - self.deps.disabled
-        claims = [
-            each for each in released if each.spec.holder.kind in enabled and self.covers(each.spec.holder.namespace)
-        ]
+        claims = [each for each in released if self._is_managed(each) and not each.spec.grant]
         for account, namespace in due:
             in_account = (each for each in claims if each.spec.identity.account.key == account)
             visible = [each for each in in_account if self._may_observe(namespace, each)]
             await self._collect(visible, configs[account, namespace])
+
+    def _is_managed(self, claim: Claim) -> bool:
+        holder = claim.spec.holder
+        return holder.kind in KINDS and holder.kind not in self.deps.disabled and self.covers(holder.namespace)
+
+    async def _remove_rules(self, configs: Sequence[Object]) -> None:
+        """Remove the rules of the Released grant claims of each ProviderConfig whose round is due."""
+        deps, due, not_before = self.deps, set[str](), self.clock()
+        for each in configs:
+            interval = deps.connector.intervals(each.namespace, each.name).resync or self.resync
+            if self._start_round(each.key, [each], interval):
+                due.add(f"{each.namespace}/{each.name}")
+        if not due:
+            return
+        cached = deps.reflectors[CLAIM.kind].store.values()
+        for name in [each.name for each in cached if "released" in each.spec and _grant_provider(each) in due]:
+            try:
+                claim = await deps.store.read(name)
+                if claim and claim.spec.released and self._is_managed(claim):
+                    await remove_released_rule(deps, claim, not_before)
+            except (ApiError, ReconcileError, ConfigurationError, SnowflakeError) as error:
+                _log.warning("cannot check the Released claim %s for restored grants: %s", name, error)
 
     def _may_observe(self, namespace: str, claim: Claim) -> bool:
         """Return True if the ProviderConfigs of a namespace may be used to observe the object of a claim."""
         provider = (claim.spec.proof and claim.spec.proof.provider) or ""
         return namespace in (claim.spec.holder.namespace, provider.partition("/")[0], *self.deps.platform_namespaces)
 
-    def _start_round(self, key: tuple[str, str], configs: Sequence[Object]) -> bool:
+    def _deep_interval(self, configs: Sequence[Object]) -> timedelta:
+        intervals = [self.deps.connector.intervals(each.namespace, each.name).deep for each in configs]
+        return min(each or DEEP_RESYNC_INTERVAL for each in intervals)
+
+    def _start_round(self, key: tuple[str, str] | Key, configs: Sequence[Object], interval: timedelta) -> bool:
         """Return True if a round is due, and record its start."""
         now = self.clock()
         requests = frozenset((each.uid, request) for each in configs if (request := reconcile_request(each)))
         last = self._rounds.setdefault(key, _Round(now, frozenset(), first=True))
-        intervals = [self.deps.connector.intervals(each.namespace, each.name).deep for each in configs]
-        interval = min(each or DEEP_RESYNC_INTERVAL for each in intervals)
         delay = min(interval, MAX_FIRST_DELAY) if last.first else interval
         if requests <= last.requests and now < last.time + delay.total_seconds():
             return False
@@ -149,8 +177,14 @@ class ReleasedClaimCollector:
             # A conflict means that a resource is binding to the claim.
             with suppress(Conflict):
                 await self.deps.store.delete(claim)
-                _log.info("deleted the Released claim of %s, which no longer exists", target)
+                _log.info("deleted the Released claim of %s, which was dropped, renamed or replaced", target)
         return gone is not None
+
+
+def _grant_provider(claim: Object) -> str | None:
+    """Return the ProviderConfig in the proof of a grant claim, or None for any other claim."""
+    grant = claim.parsed(ClaimSpec).grant
+    return grant.proof.provider if grant and grant.proof else None
 
 
 async def _is_gone(observer: Observer, claim: Claim, not_before: float) -> bool | None:

@@ -37,7 +37,7 @@ def rule_of(claim: ClaimSpec) -> GrantRule:
     name = claim.identity.identity.name
     if not isinstance(name, Binding):
         raise TypeError(f"{name} is not a grant")
-    return GrantRule(name, claim.holder.resource_key, claim.grant or GrantRecord())
+    return GrantRule(name, claim.holder.resource_key, claim.grant or GrantRecord(), declared=not claim.released)
 
 
 def declared_rule(resource: Object, binding: Binding, claim: ClaimSpec | None, *, takeover: bool) -> GrantRule:
@@ -57,7 +57,8 @@ def declared_rule(resource: Object, binding: Binding, claim: ClaimSpec | None, *
 
 def with_resource(rule: GrantRule, resource: Object | None) -> GrantRule:
     """Return a rule with the state of its resource, which is None if it is gone. The spec may be invalid."""
-    if resource is None:
+    # A resource with the name of the last holder of a Released claim is another resource.
+    if resource is None or not rule.declared:
         return replace(rule, declared=False)
     observe_only = (resource.spec.get("managementPolicies") or {}).get("observeOnly")
     removed = resource.deleting or is_withdrawn(resource, rule.binding, rule.record.moved_from)
@@ -101,7 +102,7 @@ class ClusterRules:
             any_grant = Identity(self.account, "", bindings.grant("USAGE", bindings.ACCOUNT, each.part))
             claims += await self.lister.list_by_grantee(any_grant, bulk_only=only_bulk)
         rules = [rule_of(each.spec) for each in claims if not each.spec.pointer]
-        claimed = {(each.holder, each.binding) for each in rules}
+        claimed = {(each.holder, each.binding) for each in rules if each.declared}
         unclaimed = (each for each in await self.unclaimed() if each.grantee in grantees)
         rules += [each for each in unclaimed if (each.holder, each.binding) not in claimed]
         return [each for each in rules if each.holder != self.resource.key or each.binding not in self.own]

@@ -215,6 +215,10 @@ async def _acquire_existing(
     holder = await store.observe_holder(existing)
     state = liveness(existing, store.now(), holder_exists=holder.exists, still_resolves=holder.resolves)
     same = existing.spec.holder.is_same(successor)
+    if existing.spec.is_revoked and (state is Liveness.FREE or (holder.resolves is False and not same)):
+        # The record selects only the dropped objects, so the successor owns nothing else until it is applied.
+        spec = succession.pass_on(existing, successor, store.now(), None).model_copy(update={"released": None})
+        return await _inherit(store, existing, spec, dry_run=dry_run or not requester.takes_over)
     if (released := existing.spec.released) and (same or state is Liveness.FREE or holder.terminating):
         return await _bind(store, existing, released, successor, requester, dry_run=dry_run)
     if same:

@@ -581,6 +581,11 @@ class ClaimSpec(Model):
         return self.rename is not None or not (self.released or self.pointer or self.reservation)
 
     @property
+    def is_revoked(self) -> bool:
+        """True if the claim stays only to revoke a grant on a dropped object that is restored. It excludes nobody."""
+        return self.grant is not None and bool(self.grant.revoked)
+
+    @property
     def is_verified(self) -> bool:
         """True if the claim has a verified proof of ownership. Other namespaces need the consent of its holder."""
         return self.proof is not None and not (self.ownership and self.ownership.unverified)

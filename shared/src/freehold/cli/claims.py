@@ -310,6 +310,8 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
     if spec.released:
         target = f", transferred to namespace {spec.released.transfer_to}" if spec.released.transfer_to else ""
         details.append(("released", f"at {spec.released.time}{target}"))
+    if spec.is_revoked:
+        details.append(("revoked", "the claim stays until Time Travel ends, in case a dropped object is restored"))
     if attempt:
         unknown = f", pending since {attempt.pending_since}" if attempt.pending_since else ""
         details.append(("attempts", f"{attempt.attempt}, last outcome: {attempt.outcome}{unknown}"))

@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 from freehold.base.sql import Sql
+from freehold.claims.model import CLAIM
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, StatementResult
 from freehold.snowflake.client.errors import SnowflakeError
@@ -24,7 +25,7 @@ from freehold_devstack.snowflake.sql import errors
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.emulated_account import SqlConnection
 from tests.harness.fakes.estate import Estate
-from tests.harness.fakes.reconciler import build_dependencies
+from tests.harness.fakes.reconciler import FrozenReflector, build_dependencies
 
 ADOPT: dict[str, Any] = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 
@@ -228,16 +229,17 @@ class AccessEstate(Estate):
         assert {key.name: self.sync_error(key) for key in keys if self.stored(key)} == {}
         return sent
 
-    async def check_released_claims(self) -> None:
-        """Run one round of the periodic check of claims that have no resource."""
+    async def check_released_claims(self, after: timedelta = timedelta(days=1)) -> None:
+        """Run the periodic checks of claims without a resource that are due this long after a restart."""
         async with self.client() as client:
             now = 0.0
             dependencies = self.adjust(build_dependencies(self.kube, client, lambda: 0.0, self.events))
             for each in self.claims:
                 dependencies.claim_index.on_change(None, each)
-            collector = ReleasedClaimCollector(dependencies, clock=lambda: now)
+            reflectors = {**dependencies.reflectors, CLAIM.kind: FrozenReflector(self.kube, CLAIM.path)}
+            collector = ReleasedClaimCollector(replace(dependencies, reflectors=reflectors), clock=lambda: now)
             await collector.collect_due()
-            now = timedelta(days=1).total_seconds()
+            now = after.total_seconds()
             await collector.collect_due()
 
     def grants(self, grantee: str = "ROLE READER") -> set[str]:

@@ -67,7 +67,7 @@ def list_(
     ] = None,
     phase: Annotated[
         PhaseFilter | None,
-        typer.Option(case_sensitive=False, help="Filter by phase. A Released claim records a retained object."),
+        typer.Option(case_sensitive=False, help="Filter by phase. A Released claim has no resource."),
     ] = None,
     liveness: Annotated[
         list[LivenessFilter] | None,

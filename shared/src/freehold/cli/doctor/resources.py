@@ -84,9 +84,10 @@ async def check_claims(installation: Installation) -> Findings:
     entries = await with_liveness(
         store, await search_claims(store, lambda spec: installation.watches_namespace(spec.holder.namespace))
     )
+    owning = [each for each in entries if each.claim.spec.may_own_object and not each.claim.spec.is_revoked]
     problems = (
         (
-            [each for each in entries if each.liveness is Liveness.FREE and each.claim.spec.may_own_object],
+            [each for each in owning if each.liveness is Liveness.FREE],
             "owned by a deleted resource",
             "recreate the resource to keep managing the object, or run `freehold claims release`",
         ),
@@ -108,6 +109,9 @@ async def check_claims(installation: Installation) -> Findings:
                 f"{message}: {format_names(sorted(each.claim.spec.identity.fqn for each in affected))}",
                 remedy,
             )
+    if revoked := sum(each.claim.spec.is_revoked for each in entries):
+        message = f"{pluralize(revoked, 'claim')} kept to revoke a removed grant if its dropped object is restored"
+        yield Finding(FindingStatus.OK, message)
     live = sum(each.liveness is Liveness.LIVE for each in entries)
     yield Finding(FindingStatus.OK, f"{pluralize(live, 'claim')} with a live holder")
 

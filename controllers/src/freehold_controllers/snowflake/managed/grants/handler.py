@@ -174,7 +174,7 @@ class ResourcePlan:
         """Add the rule of a removed claim. Raise `ReconcileError` if its login may not be used."""
         deleted = removed.managed.object.deleted
         waits = deleted is None or self.ctx.deps.now < deleted + MAX_WAIT
-        rule = replace(rule_of(removed.handle.spec), declared=False, waits=waits)
+        rule = replace(rule_of(removed.handle.spec), holder=removed.managed.key, declared=False, waits=waits)
         async with removed.attempt():
             self.rules[rule.binding] = ClaimedRule(rule, removed.handle, await removed.connect())
             self.removed[rule.binding] = removed
@@ -289,7 +289,7 @@ class ResourcePlan:
             await handle.release()
             return None
         await handle.update(grant=remaining.model_copy(update={"pending": None}))
-        if removed.managed.object.deleting:
+        if removed.managed.object.deleting and not handle.spec.released:
             await handle.mark_released(removed.managed.object.uid, None)
         return None
 

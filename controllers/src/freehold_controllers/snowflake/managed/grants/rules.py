@@ -206,7 +206,7 @@ class RuleSet:
             await claimed.client.authorize()
         if rule.declared:
             record = record.model_copy(update={"moved_from": None})
-        await claimed.handle.update(grant=record, released=None)
+        await claimed.handle.update(grant=record)
 
     def _find_ineffective(self, claimed: ClaimedRule, decision: Decision) -> IneffectiveGrant | None:
         """Return the record of the GRANTs that this reconcile has sent without a visible effect, or None."""

@@ -1,0 +1,61 @@
+"""The removal of a rule whose resource is gone. Its claim is Released, and waits for a dropped object to return."""
+
+from __future__ import annotations
+
+from freehold.claims.model import Claim
+from freehold.kube.objects import Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner.state import ReconcileInput
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.grants.handler import GrantHandler
+from freehold_controllers.snowflake.managed.handlers.interface import ReconcileContext
+from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
+from freehold_controllers.snowflake.managed.status import ManagedStatusWriter
+
+
+async def remove_released_rule(deps: Dependencies, claim: Claim, not_before: float) -> None:
+    """Revoke the grants on restored objects, and delete the claim once no object can be restored.
+
+    `claim` is a Released grant claim from a live read. Listings of objects that were read after `not_before`, a
+    monotonic time, are acceptable. Raises as `Handler.apply` does.
+    """
+    kind, handle = KINDS[claim.spec.holder.kind], ClaimHandle(deps.store, claim)
+    managed = ManagedResource.parse(_deleted_resource(claim), kind)
+    inputs = ReconcileInput(kind, managed.spec, kind.target_for(claim.spec.identity.identity.name), claim.spec, "")
+    handler = GrantHandler(ReconcileContext(deps, ManagedStatusWriter(deps, managed.object), "deep", not_before, None))
+    work = deps.work.of(managed.object)
+    try:
+        while True:
+            work.start_slice()
+            try:
+                await handler.apply(await handler.plan(None, [RemovedClaim(deps, managed, handle, inputs, [])]))
+            except ReconcileError:
+                if not work.unfinished:
+                    raise
+            else:
+                return
+    finally:
+        deps.work.forget(managed.key)
+        deps.tracker.forget(managed.key)
+
+
+def _deleted_resource(claim: Claim) -> Object:
+    """Return a deleted resource with the login in the proof of a claim.
+
+    It has the name of the claim, because another resource may have that of the holder by now.
+    """
+    holder, proof, released = claim.spec.holder, claim.spec.proof, claim.spec.released
+    if proof is None or proof.provider is None or released is None:
+        raise ValueError(f"claim {claim.name} is not Released with a proof")
+    namespace, _, name = proof.provider.partition("/")
+    metadata = {"namespace": holder.namespace, "name": claim.name, "uid": holder.uid}
+    return Object(
+        {
+            "apiVersion": KINDS[holder.kind].resource.path.api_version,
+            "kind": holder.kind,
+            "metadata": {**metadata, "deletionTimestamp": released.time.isoformat()},
+            "spec": {"providerRef": {"namespace": namespace, "name": name}, "useRole": proof.role},
+        }
+    )

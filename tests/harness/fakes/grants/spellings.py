@@ -211,7 +211,7 @@ class AccessEstate(Estate):
     async def create(self, kind: str, name: str, spec: Mapping[str, Any]) -> Key:
         """Apply a resource and expect it to be in sync."""
         await self.settle([key := self.apply(kind, name, spec)])
-        assert self.sync_error(key) == ""
+        assert not self.sync_error(key), self.sync_error(key)
         return key
 
     async def declare(self, spelling: Spelling, name: str = "x", **fields: Any) -> Key:
@@ -226,7 +226,8 @@ class AccessEstate(Estate):
     async def remove(self, *keys: Key) -> list[str]:
         """Delete resources and expect them to be gone. Return the write statements."""
         sent = await self.settle([self.delete(key) for key in keys])
-        assert {key.name: self.sync_error(key) for key in keys if self.stored(key)} == {}
+        remaining = {key.name: self.sync_error(key) for key in keys if self.stored(key)}
+        assert not remaining, remaining
         return sent
 
     async def check_released_claims(self, after: timedelta = timedelta(days=1)) -> None:

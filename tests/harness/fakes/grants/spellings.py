@@ -201,7 +201,9 @@ class AccessEstate(Estate):
     def apply_in_other_namespace(self, kind: str, spec: Mapping[str, Any], name: str = "y") -> Key:
         """Apply a resource in namespace `other`, which uses the ProviderConfig of namespace `n`."""
         spec = {**spec, "providerRef": {"name": "default", "namespace": "n"}}
-        self.kube.put(KINDS[kind].resource.path, name, "other", metadata={"generation": 1}, spec=spec)
+        path = KINDS[kind].resource.path
+        self.kube.put(DEFINITIONS, f"{path.plural}.{path.group}")
+        self.kube.put(path, name, "other", metadata={"generation": 1}, spec=spec)
         return Key(kind, "other", name)
 
     def delete(self, key: Key) -> Key:

@@ -25,7 +25,7 @@ from freehold_devstack.snowflake.sql import errors
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.emulated_account import SqlConnection
 from tests.harness.fakes.estate import Estate
-from tests.harness.fakes.reconciler import FrozenReflector, build_dependencies
+from tests.harness.fakes.reconciler import DEFINITIONS, FrozenReflector, build_dependencies
 
 ADOPT: dict[str, Any] = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 

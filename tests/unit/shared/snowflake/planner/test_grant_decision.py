@@ -283,6 +283,12 @@ def test_grants_precede_the_revocation_of_future_grants_and_that_precedes_the_re
     assert order == [["GRANT D.X.C"], [f"REVOKE {FUTURE}"], ["REVOKE D.S.A"]]
 
 
+def test_rule_that_replaces_another_keeps_the_grant_on_a_renamed_object() -> None:
+    account = Case(new(ON_A), ["D.X.A", "D.S.A"], [], objects={**A_MOVED, "TABLE D.S.A": 30}).account
+    entry = new('ACCESS OF ROLE "R" WITH SELECT ON TABLE "D"."S"."A"')
+    assert [each.steps for each in decide([removed(ON_A, TABLE_A), entry], (), account, PROOF)] == [set(), set()]
+
+
 def test_record_has_the_grantee_the_exact_name_and_the_matches_with_unique_times() -> None:
     case = Case(new(ON_ALL), [], [], objects={"TABLE D.S.B": 20, "TABLE D.S.TWIN": 20, "TABLE D.S.C": 30})
     expected = {'ROLE "R"': "1000", 'SCHEMA "D"."S"': "3000", 'TABLE "D"."S"."*"': "30000 10000"}

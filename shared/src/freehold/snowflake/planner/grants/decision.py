@@ -29,6 +29,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import Enum
+from functools import cached_property
 from typing import NamedTuple
 
 from freehold.base.identity import Name
@@ -136,9 +137,9 @@ def decide(own: Sequence[GrantRule], others: Sequence[GrantRule], account: Accou
     """
     foreign = [select(each, account) for each in others]
     selections = [select(each, account) for each in own]
-    owned = {held for each in (*selections, *foreign) if each.rule.record.proof for held in each.grants}
+    proven = _Proven([each for each in (*selections, *foreign) if each.rule.record.proof])
     decisions = [
-        _apply(each, owned, account, proof) if each.rule.declared else Decision(each, each.rule.record)
+        _apply(each, proven, account, proof) if each.rule.declared else Decision(each, each.rule.record)
         for each in selections
     ]
     everyone = [*foreign, *(each.selection for each in decisions)]
@@ -249,15 +250,41 @@ def kept_by(other: Selection, grants: Iterable[Held], namespace: str) -> set[Hel
 # --- Granting ---
 
 
-def _apply(selection: Selection, owned: Collection[Held], account: Account, proof: Proof) -> Decision:
-    """Decide about a declared rule. `owned` has the grants that the rules with a proof select."""
+@dataclass(frozen=True)
+class _Proven:
+    """The rules that have a proof."""
+
+    selections: Sequence[Selection]
+
+    @cached_property
+    def grants(self) -> set[Held]:
+        return {held for each in self.selections for held in each.grants}
+
+    @cached_property
+    def renamed(self) -> list[tuple[GrantRule, Recorded]]:
+        return [(each.rule, item) for each in self.selections for item in each.trace.renamed]
+
+    def first_times(self, rule: GrantRule) -> dict[str, str] | None:
+        """Return the times that a new rule starts with. An edit must not end the access to a renamed object."""
+        items = instances.parse_record(rule.record.created_on)
+        for other, item in self.renamed:
+            is_related = (other.grantee, other.holder.namespace) == (rule.grantee, rule.holder.namespace)
+            if is_related and (instances.is_grantee(rule, item) or item.name.parts == rule.prefix):
+                items.append(item)
+        return instances.format_record(rule, items)
+
+
+def _apply(selection: Selection, proven: _Proven, account: Account, proof: Proof) -> Decision:
+    """Decide about a declared rule."""
     rule = selection.rule
     decision = Decision(selection, rule.record, absent=_find_absent(rule, account))
     if not rule.is_applied:
         origin = {"origin": "created"}
-        record = rule.record.model_copy(update={"revoked": None, "applied": None})
+        record = rule.record.model_copy(
+            update={"revoked": None, "applied": None, "created_on": proven.first_times(rule)}
+        )
         selection = select(replace(rule, record=record), account)
-        existing = {each for each in selection.grants if each not in owned and not _row(account, each).built_in}
+        existing = {each for each in selection.grants if each not in proven.grants and not _row(account, each).built_in}
         existing -= selection.unlisted
         if existing and rule.adopts:
             origin = {"origin": "adopted"}

@@ -25,6 +25,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.planner.grants.listings import Objects
 from freehold.snowflake.planner.grants.rule import GrantRule, is_withdrawn
+from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.registry.protection import reached_part
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.tenancy import consent
@@ -74,6 +75,10 @@ async def _no_rules() -> Sequence[GrantRule]:
     return ()
 
 
+async def _no_markers() -> RegistryState | None:
+    return None
+
+
 @dataclass(frozen=True)
 class ClusterRules:
     """The `Cluster` of the grant planner.
@@ -85,6 +90,7 @@ class ClusterRules:
         resource: The resource that plans.
         own: The names of the rules that it plans for.
         unclaimed: Returns the rules of the resources in its namespace that may not have claimed them yet.
+        markers: Returns the markers in the registry of the account, or None if it has no registry.
     """
 
     lister: ClaimLister
@@ -94,6 +100,7 @@ class ClusterRules:
     resource: Object
     own: Collection[Binding] = ()
     unclaimed: Callable[[], Awaitable[Sequence[GrantRule]]] = _no_rules
+    markers: Callable[[], Awaitable[RegistryState | None]] = _no_markers
 
     async def list_rules(self, grantees: Collection[Grantee], *, only_bulk: bool) -> list[GrantRule]:
         """See `Cluster.list_rules`."""
@@ -135,7 +142,25 @@ class ClusterRules:
             is_reserved = any(reached_part(each, touched, grants_only_usage=only_usage) for each in registries)
             if is_reserved or await is_refused(replace(touched, verb=verb)):
                 refused.append(touched.name)
-        return tuple(refused)
+        if not observe_only:
+            refused += await self._find_foreign(rule, objects.inventory)
+        return tuple(dict.fromkeys(refused))
+
+    async def _find_foreign(self, rule: GrantRule, inventory: Inventory) -> list[Parts]:
+        """Return the matches that another installation owns. Each write checks the names in the rule itself."""
+        patterns = [each for each in rule.selectors if each.is_pattern and not each.only_later]
+        state = await self.markers() if patterns else None
+        if state is None:
+            return []
+        matches = {
+            Identity(self.account, each.type, Name(each.name, each.arguments)) for each in _matches(patterns, inventory)
+        }
+        # An object can have a marker of its own in a schema that has none.
+        for selector in patterns:
+            object_class = namespace_class_of(selector.type)
+            contents = (Identity(self.account, object_class, each) for each in selector.find_objects(inventory))
+            matches.update(each for each in contents if each.hash in state.comments)
+        return sorted(each.parts for each in matches if state.binding_refusal(each))
 
     async def _is_denied(self, rule: GrantRule, is_refused: Callable[[TouchedObject], Awaitable[bool]]) -> bool:
         """Return True if the lists or an owner refuse the names in a rule. An unknown answer is no refusal."""

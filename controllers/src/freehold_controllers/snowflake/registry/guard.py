@@ -123,6 +123,11 @@ class RegistryGuard:
             raise RegistryRefused(found)
         return found
 
+    async def find_markers(self, account: str) -> RegistryState | None:
+        """Return the shared `listing` of an account, or None if it has no registry."""
+        declared = self.find(account)
+        return await self.listing(declared) if declared else None
+
     async def authorize(self, claim: ClaimSpec) -> None:
         """Allow one write to the claimed object or binding, based on a live read. Mark an object that has no marker."""
         identity = claim.identity.identity

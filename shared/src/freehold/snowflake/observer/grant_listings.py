@@ -241,7 +241,7 @@ class GrantReader:
         grants = defaultdict[Grant, list[Row]](list)
         try:
             for row in select_rows(candidates, is_own):
-                grants[target._replace(privilege=str(row["privilege"]))].append(row)
+                grants[_grant_on(target, row)].append(row)
         except UnrecognizedRow as error:
             raise unrecognized_row_error(query, error) from error
         return {grant: merge_rows(grantee, rows) for grant, rows in grants.items()}
@@ -270,6 +270,13 @@ def _parse_row(row: Row) -> Grant | None:
     if "grant_on" in row:
         return parse_future_row(row)
     return parse_inherited_row(row) if is_inherited(row) else parse_grant_row(row)
+
+
+def _grant_on(target: Grant, row: Row) -> Grant:
+    """Return the grant in a row of SHOW GRANTS ON. The row has the real type: ON TABLE also accepts a view."""
+    grant = target._replace(privilege=str(row["privilege"]))
+    shown = parse_grant_row(row)
+    return shown if shown and shown.canonical == grant.canonical else grant
 
 
 def merge_rows(grantee: Grantee, rows: Sequence[Row]) -> GrantRow:

@@ -114,6 +114,51 @@ async def test_exception_may_name_an_object_of_another_cluster(production: Clust
     assert (await other.settle(), other.errors) == (['GRANT USAGE ON SCHEMA "D"."P" TO ROLE "READER"'], {})
 
 
+PATTERNS = {
+    "all": (
+        "GrantPrivilegesToAccountRole",
+        {
+            "accountRole": "READER",
+            "privileges": ["SELECT"],
+            "onSchemaObject": {"all": {"objectTypePlural": "TABLES", "inDatabase": "D"}},
+        },
+    ),
+    "level": ("RoleAccess", {"roleName": "READER", "schemas": [{"name": "D.*", "level": "Read"}]}),
+    "names": ("RoleAccess", {"roleName": "READER", "objects": [{"type": "TABLE", "name": "D.*.N*", "level": "Read"}]}),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("pattern", PATTERNS)
+@pytest.mark.parametrize("exists", [False, True])
+@pytest.mark.parametrize(
+    "owner",
+    [
+        ("Schema", {"name": "S", "databaseName": "D"}),
+        ("Table", {"name": "N", "databaseName": "D", "schemaName": "S", "columns": [{"name": "N", "type": "INT"}]}),
+    ],
+    ids=["schema", "table"],
+)
+async def test_match_that_another_cluster_owns_is_neither_granted_nor_revoked(
+    production: Cluster, pattern: str, exists: bool, owner: tuple[str, dict[str, object]]
+) -> None:
+    def readable() -> set[str]:
+        return {row["name"] for row in production.sql("SHOW GRANTS TO ROLE READER")} & {"D.S.N", "D.P.N"}
+
+    for schema in "SP":
+        production.sql(f"CREATE TABLE D.{schema}.N (N INT)", "R")
+    await production.reconcile(production.apply(owner[0], "owner", {**owner[1], **ADOPT}))
+    if exists:
+        production.sql("GRANT SELECT ON TABLE D.S.N TO ROLE READER", "R")
+    before, other, (kind, spec) = readable(), production.other(), PATTERNS[pattern]
+    key = other.apply(kind, "x", {**spec, **ADOPT})
+    await other.settle()
+    assert (readable(), other.errors) == (before | {"D.P.N"}, {})
+    assert "another installation owns them" in str(other.stored(key)["status"]["conditions"])
+    await other.settle([other.delete(key)])
+    assert (readable(), other.claims) == (before, [])
+
+
 async def test_write_reads_the_marker_of_the_grantee_although_the_listing_has_none(production: Cluster) -> None:
     await own(production, "ROLE READER")
     other, spelling = production.other(), SPELLINGS["single"]

@@ -234,6 +234,7 @@ class ResourcePlan:
             managed.object,
             self.rules.keys(),
             partial(_find_unclaimed, deps, managed.object, account),
+            partial(deps.registry.find_markers, account),
         )
         return RuleSet(deps, managed, self.rules, cluster, self.ctx.not_before)
 

@@ -146,6 +146,8 @@ class RuleSet:
             ReconcileError: Another slice follows, or a rename must finish first.
         """
         work, objects_since, is_live = self.work, None, False
+        # A GRANT or REVOKE changes no object, so the first listings of objects also serve the later plans.
+        first_listed = min(self.not_before, monotonic())
         for _ in range(_MAX_ROUNDS):
             plan = await self.plan(objects_since)
             await self._check_not_renaming(plan)
@@ -156,7 +158,7 @@ class RuleSet:
             await run_concurrently([partial(self._record, each, steps) for each in plan.decisions])
             if steps:
                 await self._send(plan, steps)
-                objects_since, is_live = objects_since or self.not_before, False
+                objects_since, is_live = objects_since or first_listed, False
                 if any(each.grant.future for each in steps):
                     objects_since, is_live = monotonic(), True
             elif is_live or not any(each.steps for each in plan.decisions):

@@ -44,8 +44,12 @@ def is_system_grant(grantee_type: str, grantee: Name, row: Row) -> bool:
         return False
     if grantee_type == "DATABASE ROLE":
         return (privilege, object_type) == ("USAGE", "DATABASE")
-    if privilege == "USAGE" and object_type in ("APPLICATION", "DATABASE") and name in printed_forms("SNOWFLAKE"):
+    if privilege == "USAGE" and object_type == "APPLICATION" and name in printed_forms("SNOWFLAKE"):
         # This is IMPORTED PRIVILEGES, which never has a grantor and can be revoked.
+        return False
+    database, dot, _ = name.partition(".")
+    if object_type == "DATABASE" or (dot and database not in printed_forms("SNOWFLAKE")):
+        # The system roles have no initial grant on a database, or in another one than SNOWFLAKE.
         return False
     return grantee_type == "ROLE" and grantee.parts[0] in _SYSTEM_ROLES
 

@@ -473,7 +473,10 @@ def _current_items(decision: Decision, objects: Objects) -> Iterator[Recorded]:
         if not selector.only_later:
             matches.update((selector, selector.type, each) for each in selector.find_objects(objects.inventory))
     for selector, object_type, name in matches:
-        if len(name.parts) > len(selector.prefix) and (time := objects.unique_time(object_type, name)):
+        is_match = len(name.parts) > len(selector.prefix) and not instances.lacks_schema(
+            rule, object_type, name, objects
+        )
+        if is_match and (time := objects.unique_time(object_type, name)):
             yield instances.match_item(rule, selector, object_type, name, time)
 
 

@@ -114,6 +114,12 @@ def matching_containers(selector: Selector, objects: Objects) -> Iterator[tuple[
             yield CONTAINER_TYPES[depth], Name(parts)
 
 
+def lacks_schema(rule: GrantRule, object_type: str, name: Name, objects: Objects) -> bool:
+    """Return True for a database that is no match of a level on schemas, because none of its schemas is one."""
+    schemas = (each.parent_of for each in rule.selectors if each.parent_of)
+    return object_type == "DATABASE" and not all(each.may_select_in(name.parts, objects.inventory) for each in schemas)
+
+
 def match_item(rule: GrantRule, selector: Selector, object_type: str, name: Name, time: int) -> Recorded:
     """Return the item for a match of a pattern. It is named as if the rule's own container still held it."""
     depth = len(selector.prefix)
@@ -159,7 +165,9 @@ def trace_rule(rule: GrantRule, objects: Objects) -> Trace:
             _follow_exact(rule, item, name, trace)
     for item in (each for each in items if not is_exact(rule, each)):
         name = _locate(item, objects, trace)
-        if name and not _is_in_place(rule, item, name, trace.selectors):
+        if name and (
+            not _is_in_place(rule, item, name, trace.selectors) or lacks_schema(rule, item.type, name, objects)
+        ):
             trace.departed += _moved_selectors(rule, item, name)
     return trace
 

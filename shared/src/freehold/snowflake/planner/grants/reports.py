@@ -141,9 +141,9 @@ def refusal_note(rules: Iterable[GrantRule]) -> str:
         return ""
     return (
         f"no GRANT is sent for some matches of {format_names(sorted(patterns))}, because their owner's spec.access "
-        "does not allow grantOn to this namespace, or because the registry is there. Existing grants and future grants "
-        "still apply there, including future grants on the database. Narrow the pattern or use except, or ask the "
-        "owner to add the namespace and the verb."
+        "does not allow grantOn to this namespace, because another installation owns them, or because the registry is "
+        "there. Existing grants and future grants still apply there, including future grants on the database. Narrow "
+        "the pattern or use except, or ask the owner to add the namespace and the verb."
     )
 
 

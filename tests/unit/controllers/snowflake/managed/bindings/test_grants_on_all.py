@@ -7,13 +7,16 @@ import itertools
 import pytest
 
 from freehold.kube.objects import Key
-from freehold.snowflake.observer import scope_grants
+from freehold.snowflake.observer import object_listings
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 KIND = "GrantPrivilegesToAccountRole"
 TABLES = {"objectTypePlural": "TABLES", "inSchema": "D.S"}
 READS = {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": {"all": TABLES}}
 READS_A = {**READS, "onSchemaObject": {"objectType": "TABLE", "objectName": "D.S.A"}}
+GRANT_ALL = 'GRANT SELECT ON ALL TABLES IN SCHEMA "D"."S" TO ROLE "READER"'
+REVOKE_ALL = 'REVOKE SELECT ON ALL TABLES IN SCHEMA "D"."S" FROM ROLE "READER"'
+ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 
 
 def grants(tables: str) -> list[str]:
@@ -36,14 +39,14 @@ def rig() -> ReconcilerRig:
 @pytest.fixture
 async def granted(rig: ReconcilerRig) -> Key:
     key = rig.apply(KIND, "all", READS)
-    assert sorted(await rig.reconcile(key)) == grants("AB")
+    assert await rig.reconcile(key) == [GRANT_ALL]
     return key
 
 
 async def test_resync_writes_nothing_and_deletion_revokes_all(rig: ReconcilerRig, granted: Key) -> None:
     rig.kube.writes.clear()
     assert (await rig.reconcile(granted), rig.kube.writes, rig.sync_error(granted)) == ([], [], "")
-    assert sorted(await rig.reconcile(rig.delete(granted))) == revokes("AB")
+    assert await rig.reconcile(rig.delete(granted)) == [REVOKE_ALL]
     assert not rig.claims
 
 
@@ -59,20 +62,20 @@ async def test_objects_have_no_claims(rig: ReconcilerRig, granted: Key) -> None:
     assert (await rig.reconcile(granted), rig.sync_error(granted), len(rig.claims)) == ([], "", 1)
 
 
-@pytest.mark.parametrize(("policy", "owned"), [("fail-if-exists", "B"), ("adopt", "AB")])
-async def test_foreign_grant_is_accepted_and_revoked_only_if_adopted(
-    rig: ReconcilerRig, policy: str, owned: str
-) -> None:
+async def test_foreign_grant_needs_adoption_and_is_then_revoked(rig: ReconcilerRig) -> None:
     rig.sql(*grants("A"))
-    key = rig.apply(KIND, "all", {**READS, "managementPolicies": {"adoptionPolicy": policy}})
+    assert await rig.reconcile(key := rig.apply(KIND, "all", READS)) == []
+    assert rig.sync_error(key).startswith("ResourceAlreadyExists")
+    assert await rig.reconcile(rig.delete(key)) == []
+    key = rig.apply(KIND, "all", READS | ADOPT)
     assert (await rig.reconcile(key), rig.sync_error(key)) == (grants("B"), "")
-    assert sorted(await rig.reconcile(rig.delete(key))) == revokes(owned)
+    assert await rig.reconcile(rig.delete(key)) == [REVOKE_ALL]
 
 
 async def test_grant_option_on_an_earlier_grant_is_given_and_taken_back(rig: ReconcilerRig) -> None:
-    rig.sql(*grants("A"))
+    await rig.reconcile(rig.apply(KIND, "one", READS_A))
     key = rig.apply(KIND, "all", {**READS, "withGrantOption": True})
-    assert await rig.reconcile(key) == [f"{each} WITH GRANT OPTION" for each in grants("AB")]
+    assert await rig.reconcile(key) == [f"{GRANT_ALL} WITH GRANT OPTION"]
     assert not rig.sync_error(key)
     option = revokes("A")[0].replace("REVOKE", "REVOKE GRANT OPTION FOR")
     assert await rig.reconcile(rig.delete(key)) == [*revokes("B"), option]
@@ -89,7 +92,7 @@ async def test_removed_single_grant_is_left_to_the_grant_on_all(rig: ReconcilerR
     single, key = rig.apply(KIND, "one", READS_A), rig.apply(KIND, "all", READS)
     assert (await rig.reconcile(single, key), rig.sync_error(key)) == (grants("AB"), "")
     assert (await rig.reconcile(rig.delete(single), key), rig.stored(single)) == ([], {})
-    assert await rig.reconcile(rig.delete(key)) == revokes("AB")
+    assert await rig.reconcile(rig.delete(key)) == [REVOKE_ALL]
 
 
 @pytest.mark.usefixtures("granted")
@@ -103,22 +106,25 @@ async def test_claims_are_transferred_without_a_statement(rig: ReconcilerRig, gr
     rig.stored(granted)["metadata"]["annotations"] = {"freehold.dev/transfer-to": "n/heir"}
     target = rig.apply(KIND, "heir", READS)
     assert (await rig.reconcile(target, rig.delete(granted), target), rig.stored(granted)) == ([], {})
-    assert sorted(await rig.reconcile(rig.delete(target))) == revokes("AB")
+    assert await rig.reconcile(rig.delete(target)) == [REVOKE_ALL]
 
 
 @pytest.mark.parametrize("container", [{"inSchema": "D.S"}, {"inDatabase": "D"}], ids=str)
 async def test_long_object_list_is_read_in_pages(
     rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch, container: dict[str, str]
 ) -> None:
-    monkeypatch.setattr(scope_grants, "SHOW_ROW_LIMIT", 4)
+    monkeypatch.setattr(object_listings, "SHOW_ROW_LIMIT", 4)
     for name in "CDEFG":
         rig.sql(f"CREATE TABLE D.S.{name} (N INT)", "R")
     key = rig.apply(KIND, "all", {**READS, "onSchemaObject": {"all": {"objectTypePlural": "TABLES", **container}}})
-    assert (await rig.reconcile(key), rig.sync_error(key)) == (grants("ABCDEFG"), "")
+    assert (await rig.reconcile(key), rig.sync_error(key)) == ([GRANT_ALL], "")
+    for name in "ADG":
+        rig.sql(*revokes(name))
+    assert (await rig.reconcile(key), rig.sync_error(key)) == (grants("ADG"), "")
 
 
 async def test_truncated_object_list_changes_nothing(rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(scope_grants, "SHOW_ROW_LIMIT", 2)
+    monkeypatch.setattr(object_listings, "SHOW_ROW_LIMIT", 2)
     for name in "XY":
         rig.sql(f"CREATE SEQUENCE D.S.{name}", "R")
     on = {"all": {**TABLES, "objectTypePlural": "SEQUENCES"}}
@@ -137,11 +143,13 @@ async def test_database_wide_grant_respects_allowed_schemas(rig: ReconcilerRig) 
 
 async def test_function_overloads_are_granted_by_signature(rig: ReconcilerRig) -> None:
     rig.sql('CREATE SCHEMA D."s 2"', "R")
-    for argument in ("INT", "TEXT"):
+    for argument in ("INT", "TEXT", "DATE"):
         rig.sql(f"""CREATE FUNCTION D."s 2".F(A {argument}) RETURNS INT AS '1'""", "R")
     on = {"all": {"objectTypePlural": "FUNCTIONS", "inDatabase": "D"}}
-    sent = await rig.reconcile(rig.apply(KIND, "all", {**READS, "privileges": ["USAGE"], "onSchemaObject": on}))
-    assert sorted(sent) == [
+    await rig.reconcile(key := rig.apply(KIND, "all", {**READS, "privileges": ["USAGE"], "onSchemaObject": on}))
+    for argument in ("INT", "TEXT"):
+        rig.sql(f'REVOKE USAGE ON FUNCTION D."s 2".F({argument}) FROM ROLE READER')
+    assert sorted(await rig.reconcile(key)) == [
         f'GRANT USAGE ON FUNCTION "D"."s 2"."F"({each}) TO ROLE "READER"' for each in ("NUMBER", "VARCHAR")
     ]
 
@@ -152,9 +160,7 @@ async def test_all_tables_are_granted_to_share(rig: ReconcilerRig) -> None:
     key = rig.apply(
         "GrantPrivilegesToShare", "all", {"share": "X", "privileges": ["SELECT"], "onAllTablesInSchema": "D.S"}
     )
-    assert sorted(await rig.reconcile(key, key)) == [
-        f'GRANT SELECT ON TABLE "D"."S"."{each}" TO SHARE "X"' for each in "AB"
-    ]
+    assert await rig.reconcile(key, key) == ['GRANT SELECT ON ALL TABLES IN SCHEMA "D"."S" TO SHARE "X"']
     assert not rig.sync_error(key)
 
 
@@ -175,7 +181,7 @@ async def test_grantee_object_and_grant_can_be_deleted_in_any_order(rig: Reconci
         rig.apply("View", "w", {"databaseName": "D", "schemaName": "S", "name": "W", "statement": "SELECT 1 N"}),
         rig.apply(KIND, "all", {**READS, "accountRole": "Q", "onSchemaObject": on}),
     ]
-    assert 'GRANT SELECT ON VIEW "D"."S"."W" TO ROLE "Q"' in await rig.reconcile(*keys)
+    assert 'GRANT SELECT ON ALL VIEWS IN SCHEMA "D"."S" TO ROLE "Q"' in await rig.reconcile(*keys)
     await rig.reconcile(*(rig.delete(keys[at]) for at in order))
     assert not [rig.sync_error(key) for key in keys if rig.stored(key)]
     assert not rig.claims
@@ -187,18 +193,19 @@ async def test_accepted_but_unexecuted_grant_is_reported(rig: ReconcilerRig) -> 
     key = rig.apply(KIND, "all", READS)
     await rig.reconcile(key)
     assert rig.sync_error(key).startswith("GrantNotExecuted")
-    assert '1 of 2 tables cannot be granted: "D"."S"."A". Grant role R ownership' in rig.sync_error(key)
+    assert '1 grant cannot be made: SELECT ON TABLE "D"."S"."A" TO' in rig.sync_error(key)
+    assert "GRANT MANAGE GRANTS" in rig.sync_error(key)
 
 
 async def test_missing_container_is_named(rig: ReconcilerRig) -> None:
     key = rig.apply(KIND, "all", {**READS, "onSchemaObject": {"all": {**TABLES, "inSchema": "D.LATER"}}})
     await rig.reconcile(key)
-    assert 'Create schema "D"."LATER", or grant role R USAGE on it' in rig.sync_error(key)
+    assert 'schema "D"."LATER", which does not exist or is not visible to role R. Create it' in rig.sync_error(key)
 
 
 @pytest.mark.parametrize(
     "on",
-    [READS_A["onSchemaObject"], {"all": {**TABLES, "inSchema": "D.PUBLIC"}}, {"future": TABLES}],
+    [READS_A["onSchemaObject"], {"all": TABLES}, {"future": TABLES}],
     ids=["one", "all", "future"],
 )
 async def test_removed_grant_has_one_event_that_says_revoked(rig: ReconcilerRig, on: object) -> None:
@@ -207,3 +214,11 @@ async def test_removed_grant_has_one_event_that_says_revoked(rig: ReconcilerRig,
     before = len(rig.events)
     await rig.reconcile(rig.delete(key))
     assert [(reason, "was revoked" in message) for reason, message in rig.events[before:]] == [("Revoked", True)]
+
+
+async def test_removed_grant_on_an_empty_schema_does_not_say_revoked(rig: ReconcilerRig) -> None:
+    on = {"all": {**TABLES, "inSchema": "D.PUBLIC"}}
+    await rig.reconcile(key := rig.apply(KIND, "g", {**READS, "onSchemaObject": on}))
+    before = len(rig.events)
+    await rig.reconcile(rig.delete(key))
+    assert [(reason, "needed no REVOKE" in message) for reason, message in rig.events[before:]] == [("Released", True)]

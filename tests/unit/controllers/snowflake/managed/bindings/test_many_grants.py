@@ -7,9 +7,8 @@ from typing import Any
 import pytest
 
 from freehold.snowflake.client.reads import show_cache
-from freehold.snowflake.observer import scope_grants
+from freehold.snowflake.observer import grant_listings
 from freehold_controllers.snowflake import slices
-from freehold_controllers.snowflake.managed.grants import revocation
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
@@ -43,24 +42,24 @@ def on_table(number: int) -> dict[str, Any]:
 
 async def test_statements_do_not_depend_on_the_number_of_tables(rig: ReconcilerRig) -> None:
     key = rig.apply(KIND, "all", {**READS, "privileges": ["SELECT", "INSERT"]})
-    expected = [f'GRANT {each} ON ALL TABLES IN SCHEMA "D"."S" TO ROLE "READER"' for each in ("INSERT", "SELECT")]
+    expected = ['GRANT INSERT, SELECT ON ALL TABLES IN SCHEMA "D"."S" TO ROLE "READER"']
     assert (await rig.reconcile(key), rig.sync_error(key), len(rig.claims)) == (expected, "", 2)
     rig.queries.clear()
-    assert (await rig.reconcile(key), len(rig.queries)) == ([], 2)
-    assert (len(await rig.reconcile(rig.delete(key))), count_readable(rig)) == (2, 0)
+    assert (await rig.reconcile(key), len(rig.queries)) == ([], 4)
+    assert (len(await rig.reconcile(rig.delete(key))), count_readable(rig)) == (1, 0)
 
 
-async def test_revocation_around_a_baseline_shows_its_progress(
+async def test_revocation_around_a_kept_grant_shows_its_progress(
     rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(slices, "SLICE_REQUESTS", 20)
-    rig.sql("GRANT SELECT ON TABLE D.S.T0 TO ROLE READER")
+    await rig.reconcile(rig.apply(KIND, "kept", on_table(0)))
     key = rig.apply(KIND, "all", READS)
     await rig.reconcile(key)
     for done in (20, 40):
         await rig.reconcile(rig.delete(key))
         assert rig.sync_error(key).startswith("InProgress")
-        assert rig.sync_error(key).endswith(f"revoked on {done} of 44 tables")
+        assert rig.sync_error(key).endswith(f"revoked {done} of 44 grants")
     await rig.reconcile(key)
     assert (rig.stored(key), count_readable(rig)) == ({}, 1)
 
@@ -75,17 +74,17 @@ async def test_tables_that_cannot_be_granted_on_are_tried_once(rig: ReconcilerRi
     key = rig.apply(KIND, "all", READS)
     await rig.reconcile(key)
     assert (len(sent), count_readable(rig)) == (1, 25)
-    assert "20 of 45 tables cannot be granted" in rig.sync_error(key)
+    assert "20 grants cannot be made" in rig.sync_error(key)
 
 
 @pytest.mark.slow
 async def test_cut_listing_is_replaced_by_reads_of_each_table(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(scope_grants, "SHOW_ROW_LIMIT", 50)
+    monkeypatch.setattr(grant_listings, "SHOW_ROW_LIMIT", 50)
     rig = account(grant_row_limit=50)
     key = rig.apply(KIND, "all", {**READS, "privileges": ["SELECT", "INSERT"]})
     monkeypatch.setattr(slices, "SLICE_REQUESTS", 20)
     await rig.reconcile(key)
-    assert "read the grants on 18 of 45 tables" in rig.sync_error(key)
+    assert "read the grants on 19 of 45 objects" in rig.sync_error(key)
     assert (await rig.reconcile(key, key, key), rig.sync_error(key)) == ([], "")
     rig.sql("REVOKE SELECT ON TABLE D.S.T9 FROM ROLE READER")
     assert len(await rig.reconcile(*[key] * 3)) == 1
@@ -94,7 +93,7 @@ async def test_cut_listing_is_replaced_by_reads_of_each_table(monkeypatch: pytes
 
 
 async def test_listing_beyond_the_limit_is_complete(rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(scope_grants, "SHOW_ROW_LIMIT", 50)
+    monkeypatch.setattr(grant_listings, "SHOW_ROW_LIMIT", 50)
     key = rig.apply(KIND, "all", {**READS, "privileges": ["SELECT", "INSERT"]})
     await rig.reconcile(key)
     assert not rig.sync_error(key)
@@ -118,7 +117,8 @@ async def test_single_grants_share_the_listing_of_their_grantee(rig: ReconcilerR
     await rig.reconcile(*keys)
     rig.queries.clear()
     rig.kube.writes.clear()
-    assert (await rig.reconcile(*keys, not_before=0), rig.kube.writes, len(rig.queries)) == ([], [], 2)
+    assert (await rig.reconcile(*keys, not_before=0), rig.kube.writes, len(rig.queries)) == ([], [], 5)
+    assert sum(each.startswith("SHOW GRANTS") for each in rig.queries) == 3
 
 
 @pytest.mark.slow
@@ -130,7 +130,7 @@ async def test_grants_on_few_objects_share_the_listings_of_these(rig: Reconciler
     await rig.reconcile(*keys)
     rig.queries.clear()
     await rig.reconcile(*keys, not_before=0)
-    assert len(rig.queries) <= 3
+    assert (len(rig.queries), sum(each.startswith("SHOW GRANTS") for each in rig.queries)) == (4, 2)
 
 
 async def test_listing_of_the_grantee_tells_objects_of_the_same_name_apart(rig: ReconcilerRig) -> None:
@@ -172,12 +172,9 @@ async def test_ownership_of_all_tables_is_transferred_and_returned_in_batches(ri
     assert (rig.stored(key), count_readable(rig)) == ({}, 0)
 
 
-async def test_privileges_of_a_large_scope_are_revoked_from_one_listing(
-    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(revocation, "_LARGE_SCOPE", 10)
+async def test_privileges_of_a_large_scope_are_revoked_from_one_listing(rig: ReconcilerRig) -> None:
     key = rig.apply(KIND, "all", {**READS, "privileges": ["SELECT", "INSERT", "DELETE"]})
     await rig.reconcile(key)
     rig.queries.clear()
-    assert (len(await rig.reconcile(rig.delete(key))), len(rig.queries)) == (3, 2)
+    assert (len(await rig.reconcile(rig.delete(key))), len(rig.queries)) == (1, 5)
     assert (await rig.reconcile(key), rig.stored(key), count_readable(rig)) == ([], {}, 0)

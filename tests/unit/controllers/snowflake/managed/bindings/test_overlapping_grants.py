@@ -10,7 +10,6 @@ import pytest
 
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import OutcomeUnknown
-from freehold.snowflake.planner import scope_grants
 from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
@@ -21,8 +20,10 @@ TARGETS = {
     "database": {"all": {"objectTypePlural": "TABLES", "inDatabase": "D"}},
     "future": {"future": IN_SCHEMA},
     "single": {"objectType": "TABLE", "objectName": "D.S.A"},
+    "other": {"objectType": "TABLE", "objectName": "D.S.B"},
     "view": {"objectType": "TABLE", "objectName": "D.S.V"},
 }
+ADOPT = {"adoptionPolicy": "adopt"}
 
 
 @pytest.fixture
@@ -53,6 +54,11 @@ def readable(rig: ReconcilerRig) -> str:
     return "".join(row["name"][-1] + "*" * (row["grant_option"] == "true") for row in rows)
 
 
+def holders(rig: ReconcilerRig) -> list[str]:
+    """Return the holder of each claim, except of those that only wait for the UNDROP of a replaced table."""
+    return [each.spec["holder"]["name"] for each in rig.claims if not each.spec.get("grant", {}).get("revoked")]
+
+
 def replace_table(rig: ReconcilerRig, name: str, clause: str = "") -> None:
     rig.sql(f"CREATE OR REPLACE TABLE D.S.{name} (N INT) {clause}", "R")
 
@@ -60,8 +66,8 @@ def replace_table(rig: ReconcilerRig, name: str, clause: str = "") -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("at_once", [False, True])
 @pytest.mark.parametrize("order", list(itertools.permutations(("schema", "database", "single"))), ids="-".join)
-async def test_only_the_earlier_grant_is_left(rig: ReconcilerRig, order: tuple[str, ...], at_once: bool) -> None:
-    rig.sql("GRANT SELECT ON TABLE D.S.B TO ROLE READER")
+async def test_only_the_declared_grant_is_left(rig: ReconcilerRig, order: tuple[str, ...], at_once: bool) -> None:
+    await apply(rig, "other")
     keys = [await apply(rig, each) for each in order]
     for name in "AB":
         replace_table(rig, name, "COPY GRANTS")
@@ -70,7 +76,7 @@ async def test_only_the_earlier_grant_is_left(rig: ReconcilerRig, order: tuple[s
     for key in () if at_once else keys:
         assert readable(rig) == "AB"
         await rig.reconcile(rig.delete(key))
-    assert (readable(rig), rig.claims) == ("B", [])
+    assert (readable(rig), holders(rig)) == ("B", ["other"])
 
 
 @pytest.mark.parametrize("order", [("schema", "future"), ("future", "schema")], ids="-".join)
@@ -90,11 +96,11 @@ async def test_grants_from_a_future_grant_are_revoked(rig: ReconcilerRig, order:
 
 @pytest.mark.parametrize("at_once", [False, True])
 @pytest.mark.parametrize("order", [("schema", "future"), ("future", "schema")])
-async def test_table_leaves_the_baseline_when_a_future_grant_gives_its_replacement_the_privilege(
+async def test_adopted_grants_and_those_on_a_replacement_are_revoked(
     rig: ReconcilerRig, order: tuple[str, str], at_once: bool
 ) -> None:
     rig.sql("GRANT SELECT ON ALL TABLES IN SCHEMA D.S TO ROLE READER")
-    keys = [await apply(rig, target) for target in order]
+    keys = [await apply(rig, target, managementPolicies=ADOPT) for target in order]
     replace_table(rig, "A")
     for key in keys:
         rig.delete(key)
@@ -102,40 +108,46 @@ async def test_table_leaves_the_baseline_when_a_future_grant_gives_its_replaceme
             await rig.reconcile(key)
     for key in (*keys, *keys):
         await rig.reconcile(key)
-    assert (readable(rig), rig.claims) == ("B", [])
+    assert (readable(rig), rig.claims) == ("", [])
 
 
-async def test_adopted_future_grant_does_not_shorten_an_earlier_baseline(rig: ReconcilerRig) -> None:
+async def test_grant_from_an_unmanaged_future_grant_needs_adoption(rig: ReconcilerRig) -> None:
     rig.sql("GRANT SELECT ON FUTURE TABLES IN SCHEMA D.S TO ROLE READER")
     replace_table(rig, "A")
-    keys = [await apply(rig, "schema"), await apply(rig, "future", managementPolicies={"adoptionPolicy": "adopt"})]
-    for key in reversed(keys):
+    on_all = declare(rig, "schema")
+    assert not await rig.reconcile(on_all)
+    assert rig.sync_error(on_all).startswith("ResourceAlreadyExists")
+    future = await apply(rig, "future", managementPolicies=ADOPT)
+    await rig.reconcile(on_all)
+    assert (readable(rig), rig.sync_error(on_all)) == ("AB", "")
+    for key in (future, on_all):
         await rig.reconcile(rig.delete(key))
-    assert (readable(rig), rig.claims) == ("A", [])
+    assert (readable(rig), rig.claims) == ("", [])
 
 
-async def test_removed_future_grant_reports_the_objects_that_keep_it(rig: ReconcilerRig) -> None:
+async def test_removed_future_grant_is_revoked_on_the_objects_that_it_reached(rig: ReconcilerRig) -> None:
     key = await apply(rig, "future")
     for name in "CD":
         replace_table(rig, name)
-    await rig.reconcile(rig.delete(key))
     assert readable(rig) == "CD"
-    assert any("stays on 2 objects" in message for _, message in rig.events)
+    await rig.reconcile(rig.delete(key))
+    assert (readable(rig), rig.claims) == ("", [])
 
 
-async def test_single_grant_takes_what_a_future_grant_gave(rig: ReconcilerRig) -> None:
-    await apply(rig, "future")
+async def test_future_grant_keeps_its_privilege_on_a_later_table(rig: ReconcilerRig) -> None:
+    future = await apply(rig, "future")
     replace_table(rig, "A")
     await rig.reconcile(rig.delete(await apply(rig, "single")))
+    assert readable(rig) == "A"
+    await rig.reconcile(rig.delete(future))
     assert not readable(rig)
 
 
 @pytest.mark.parametrize("other", ["schema", "future"])
 async def test_single_grant_must_adopt_a_grant_that_no_claim_gave(rig: ReconcilerRig, other: str) -> None:
     rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
-    await apply(rig, other)
     key = declare(rig, "single")
-    await rig.reconcile(key)
+    await rig.reconcile(declare(rig, other), key)
     assert rig.sync_error(key).startswith("ResourceAlreadyExists")
 
 
@@ -145,9 +157,9 @@ async def test_grant_on_all_tables_does_not_cover_a_view(rig: ReconcilerRig) -> 
     assert readable(rig) == "AB"
 
 
-async def test_table_leaves_every_baseline_when_its_grant_is_given_again(rig: ReconcilerRig) -> None:
+async def test_adopted_grant_that_is_given_again_is_revoked_with_the_last_resource(rig: ReconcilerRig) -> None:
     rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
-    first, second = await apply(rig, "schema"), await apply(rig, "database")
+    first, second = await apply(rig, "schema", managementPolicies=ADOPT), await apply(rig, "database")
     replace_table(rig, "A")
     await rig.reconcile(first)
     await rig.reconcile(rig.delete(first))
@@ -180,7 +192,7 @@ async def test_grant_option_goes_with_the_resource_that_gave_it(
 
 
 async def test_grant_option_that_is_removed_from_the_spec_is_revoked(rig: ReconcilerRig) -> None:
-    rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER WITH GRANT OPTION")
+    await apply(rig, "single", withGrantOption=True)
     key = await apply(rig, "schema", withGrantOption=True)
     del rig.stored(key)["spec"]["withGrantOption"]
     await rig.reconcile(key)
@@ -188,8 +200,8 @@ async def test_grant_option_that_is_removed_from_the_spec_is_revoked(rig: Reconc
 
 
 @pytest.mark.parametrize("deleted", [False, True])
-async def test_grant_option_of_another_resource_does_not_stay_in_a_baseline(rig: ReconcilerRig, deleted: bool) -> None:
-    rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+async def test_grant_option_of_two_resources_goes_with_the_last_one(rig: ReconcilerRig, deleted: bool) -> None:
+    await apply(rig, "single")
     keys = [await apply(rig, each, withGrantOption=True) for each in ("schema", "database")]
     for key in keys:
         assert readable(rig) == "A*B*"
@@ -201,15 +213,12 @@ async def test_grant_option_of_another_resource_does_not_stay_in_a_baseline(rig:
     assert readable(rig) == ("A" if deleted else "AB")
 
 
-async def test_baseline_that_is_too_large_requires_adoption(
-    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(scope_grants, "MAX_BASELINE_BYTES", 5)
+async def test_resource_that_needs_adoption_is_applied_once_it_adopts(rig: ReconcilerRig) -> None:
     rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
     key = declare(rig, "schema")
     assert not await rig.reconcile(key)
     assert "adoptionPolicy" in rig.sync_error(key)
-    rig.stored(key)["spec"]["managementPolicies"] = {"adoptionPolicy": "adopt"}
+    rig.stored(key)["spec"]["managementPolicies"] = ADOPT
     await rig.reconcile(key)
     await rig.reconcile(rig.delete(key))
     assert not readable(rig)
@@ -240,7 +249,7 @@ async def test_grant_on_a_table_that_became_invisible_blocks_the_deletion(rig: R
     rig.sql("REVOKE MANAGE GRANTS ON ACCOUNT FROM ROLE R")
     await rig.reconcile(rig.delete(key))
     assert readable(rig) == "A"
-    assert 'cannot be revoked on 1 of 2 tables: "D"."S"."A"' in rig.sync_error(key)
+    assert '1 grant cannot be revoked: SELECT ON TABLE "D"."S"."A"' in rig.sync_error(key)
 
 
 @pytest.mark.parametrize(
@@ -300,8 +309,8 @@ async def test_removed_privilege_is_reported_while_statements_fail(rig: Reconcil
 @pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True])
 @pytest.mark.parametrize("deleting", [False, True])
-async def test_crash_leaves_only_the_earlier_grant(rig: ReconcilerRig, deleting: bool, done: bool) -> None:
-    rig.sql("GRANT SELECT ON TABLE D.S.B TO ROLE READER")
+async def test_crash_leaves_only_the_declared_grant(rig: ReconcilerRig, deleting: bool, done: bool) -> None:
+    await apply(rig, "other")
     for at in itertools.count(1):
         keys = [await apply(rig, "single"), declare(rig, "schema")]
         if deleting:
@@ -315,6 +324,6 @@ async def test_crash_leaves_only_the_earlier_grant(rig: ReconcilerRig, deleting:
         for _ in range(3):
             await rig.reconcile(*(rig.delete(key) for key in keys if rig.stored(key)))
             rig.seconds += 100
-        assert (readable(rig), rig.claims) == ("B", []), at
+        assert (readable(rig), holders(rig)) == ("B", ["other"]), at
         if not crash.reached:
             break

@@ -8,16 +8,13 @@ from typing import Any
 
 import pytest
 
-from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM
-from freehold.claims.rules import GRACE_PERIOD
-from freehold.claims.store import ClaimStore
 from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.observer import role_access
-from freehold.snowflake.observer.scope_grants import read_overlaps
+from freehold.snowflake.observer import grant_listings, object_listings
 from freehold_controllers.runtime.worker import RetryAfter
+from freehold_controllers.snowflake.managed.grants.handler import MAX_WAIT
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.fakes.estate import Estate, crashed_estates
 from tests.harness.fakes.reconciler import build_dependencies
@@ -65,6 +62,20 @@ class AccessRig(Estate):
         assert self.sync_error(key) == ""
         return key
 
+    async def keep(self, table: str) -> Key:
+        """Declare SELECT on a table in another resource."""
+        on = {"onSchemaObject": {"objectType": "TABLE", "objectName": table}}
+        await self.reconcile(
+            key := self.apply(GRANT, "kept", {"accountRole": "READER", "privileges": ["SELECT"], **on})
+        )
+        assert self.sync_error(key) == ""
+        return key
+
+    async def expect_conflict(self, spec: dict[str, Any]) -> Key:
+        await self.reconcile(key := self.access(spec))
+        assert self.sync_error(key).startswith("ResourceAlreadyExists")
+        return key
+
     def grants(self, role: str = "ROLE READER") -> set[str]:
         rows = (*self.sql(f"SHOW GRANTS TO {role}"), *self.sql(f"SHOW FUTURE GRANTS TO {role}"))
         members = {f"MEMBER {row['grantee_name']}" for row in self.sql(f"SHOW GRANTS OF {role}")}
@@ -79,14 +90,13 @@ def rig() -> AccessRig:
     return AccessRig()
 
 
-async def test_membership_overlaps_only_claims_on_the_same_role(rig: AccessRig) -> None:
-    await rig.synced({"members": {"roles": ["SYSADMIN"]}})
-    store = ClaimStore(rig.kube, resolve_holder)
-    (membership,) = [each.spec.identity.identity async for page in store.pages() for each in page]
+async def test_membership_is_kept_only_by_claims_on_the_same_role(rig: AccessRig) -> None:
+    key = await rig.synced({"members": {"roles": ["SYSADMIN"]}})
     await rig.synced({"roleName": "OTHER", "members": {"roles": ["SYSADMIN"]}}, "other")
     await rig.synced({"roleName": "SYSADMIN", "memberOf": ["READER"], **READS_S}, "parent")
-    (overlap,) = await read_overlaps(store, membership)
-    assert overlap.claim.spec.identity.fqn == 'ACCESS OF ROLE "SYSADMIN" AS MEMBER OF ROLE "READER"'
+    assert await rig.reconcile(rig.delete(key)) == []
+    parent = rig.access({"roleName": "SYSADMIN", **READS_S}, "parent")
+    assert await rig.reconcile(parent) == ['REVOKE ROLE "READER" FROM ROLE "SYSADMIN"']
 
 
 @pytest.mark.parametrize("name", ["NEW.S.*", "NEW.S.A"])
@@ -95,7 +105,7 @@ async def test_entry_that_precedes_the_rename_of_its_database_spares_earlier_gra
     spec = {"objects": [{"type": "TABLE", "name": name, "privileges": ["SELECT", "INSERT"]}]}
     await rig.reconcile(rig.access(spec))
     rig.sql("ALTER DATABASE D RENAME TO NEW", "R")
-    await rig.reconcile(rig.delete(await rig.synced(spec)))
+    await rig.reconcile(rig.delete(await rig.expect_conflict(spec)))
     assert rig.grants() == {"SELECT NEW.S.A"}
 
 
@@ -114,10 +124,10 @@ async def test_entry_waits_for_its_container_and_then_spares_earlier_grants(
     listed = {"schemas": [entry]} if "level" in entry else {"objects": [{**entry, **SELECT_ON_TABLE}]}
     spec = {**listed, "memberOf": ["OTHER"]}
     await rig.reconcile(key := rig.access(spec))
-    assert rig.sync_error(key).startswith('DependencyNotReady: role access "READER": nothing is granted in ')
+    assert rig.sync_error(key).startswith("DependencyNotReady: nothing is granted for ")
     assert rig.grants() == {"SELECT D.S.A", "USAGE OTHER"}
     rig.sql(f"ALTER {rename}", "R")
-    await rig.reconcile(rig.delete(await rig.synced(spec)))
+    await rig.reconcile(rig.delete(await rig.expect_conflict(spec)))
     assert rig.grants() == {f"SELECT {table}"}
 
 
@@ -225,7 +235,7 @@ async def test_blocked_edit_revokes_what_was_removed_and_keeps_the_rest(rig: Acc
     await rig.reconcile(rig.access({**READS_S, "warehouses": [{"name": "W", "level": "Use"}]}))
     assert rig.sync_error(key).startswith("ObjectNotAllowed: spec.warehouses[0].name")
     assert rig.grants() == S_READ
-    assert "remain until" in rig.condition(key, "RevokePending")
+    assert 'are applied: ACCESS OF ROLE "READER" WITH LEVEL READ' in rig.condition(key, "RevokePending")
 
 
 async def test_removing_the_last_entry_revokes_it(rig: AccessRig) -> None:
@@ -272,17 +282,21 @@ async def test_access_that_moves_to_another_entry_is_not_interrupted(
         rig.stored(writer)["metadata"]["deletionTimestamp"] = rig.kube.clock.isoformat()
     else:
         rig.access({})
-    assert await rig.reconcile(writer) == []
-    assert rig.sync_error(writer).startswith("GracePeriod: Waiting until RoleAccess n/other is applied")
-    await rig.reconcile(other)
+    rig.before_write = lambda text: None if rig.grants() >= S_READ else pytest.fail(f"access was lost before {text}")
     await rig.reconcile(writer)
     assert rig.grants() == S_READ
+    assert "RoleAccess n/other" in rig.condition(writer, "RevokePending")
+    await rig.reconcile(other)
+    await rig.reconcile(writer)
+    assert (rig.grants(), len(rig.claims)) == (S_READ, 1 if deleted else 2)
 
 
-async def test_resource_that_is_never_applied_delays_a_removal_for_a_limited_time(rig: AccessRig, writer: Key) -> None:
+async def test_resource_that_is_never_applied_delays_a_deletion_for_a_limited_time(rig: AccessRig, writer: Key) -> None:
     rig.access(READS_S, "other")
-    assert await rig.reconcile(rig.access({})) == []
-    rig.kube.clock += GRACE_PERIOD
+    rig.stored(writer)["metadata"]["deletionTimestamp"] = rig.kube.clock.isoformat()
+    await rig.reconcile(writer)
+    assert rig.grants() == S_READ
+    rig.kube.clock += MAX_WAIT
     await rig.reconcile(writer)
     assert rig.grants() == set()
 
@@ -304,20 +318,23 @@ async def test_removal_does_not_wait_for_a_resource_that_will_not_give_the_acces
 
 
 @pytest.mark.parametrize(("policies", "left"), [({}, {"SELECT D.S.A", "USAGE D"}), (ADOPT, set())])
-async def test_baseline_survives_an_edit_and_is_spared(rig: AccessRig, policies: Any, left: set[str]) -> None:
+async def test_earlier_grants_are_revoked_after_an_edit_only_if_adopted(
+    rig: AccessRig, policies: Any, left: set[str]
+) -> None:
     for each in ("SELECT ON TABLE D.S.A", "SELECT ON TABLE D.S.B", "USAGE ON DATABASE D"):
         rig.sql(f"GRANT {each} TO ROLE READER")
-    await rig.synced({**READS_S, **policies})
+    apply = rig.synced if policies else rig.expect_conflict
+    await apply({**READS_S, **policies})
     rig.sql("CREATE OR REPLACE TABLE D.S.B (N INT)", "R")
-    key = await rig.synced({"schemas": [{"name": "D.S", "level": "Write"}], **policies})
+    key = await apply({"schemas": [{"name": "D.S", "level": "Write"}], **policies})
     await rig.reconcile(rig.delete(key))
     assert rig.grants() == left
 
 
 @pytest.mark.parametrize("allowed_later", [False, True])
-async def test_copied_grant_stays_in_the_baseline_while_there_is_no_future_grant(allowed_later: bool) -> None:
+async def test_copied_grant_stays_with_the_resource_that_declares_it(allowed_later: bool) -> None:
     rig = AccessRig(manages_grants=False)
-    rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER", "R")
+    await rig.keep("D.S.A")
     key = await rig.synced(READS_S)
     rig.create("OR REPLACE TABLE D.S.A (N INT) COPY GRANTS")
     if allowed_later:
@@ -331,16 +348,16 @@ async def test_copied_grant_stays_in_the_baseline_while_there_is_no_future_grant
 async def test_grant_from_a_future_grant_is_revoked_after_a_crash_at_any_point_of_the_removal() -> None:
     async def prepare() -> AccessRig:
         rig = AccessRig()
-        for each in ("A", "B"):
-            rig.sql(f"GRANT SELECT ON TABLE D.S.{each} TO ROLE READER")
-        key = await rig.synced(READS_S)
+        rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+        await rig.keep("D.S.B")
+        key = await rig.synced({**READS_S, **ADOPT})
         rig.create("OR REPLACE TABLE D.S.A (N INT)")
         rig.delete(key)
         return rig
 
     async for rig, _ in crashed_estates(prepare):
         await rig.settle()
-        assert (rig.grants(), rig.claims) == ({"SELECT D.S.B"}, [])
+        assert (rig.grants(), len(rig.claims)) == ({"SELECT D.S.B"}, 1)
 
 
 async def test_adoption_writes_nothing_and_reads_three_listings_of_the_role(rig: AccessRig) -> None:
@@ -353,7 +370,7 @@ async def test_adoption_writes_nothing_and_reads_three_listings_of_the_role(rig:
     key = rig.access({**spec, **ADOPT}, "second")
     assert await rig.reconcile(key) == []
     shown = [each for each in rig.queries if each.startswith("SHOW")]
-    assert (rig.sync_error(key), len(shown), sum('"READER"' in each for each in shown)) == ("", 6, 3)
+    assert (rig.sync_error(key), len(shown), sum('"READER"' in each for each in shown)) == ("", 9, 3)
 
 
 OTHER_KINDS: dict[str, tuple[str, dict[str, Any], Any]] = {
@@ -453,9 +470,7 @@ async def test_objects_that_the_role_may_not_grant_on_are_counted() -> None:
     rig.sql("GRANT OWNERSHIP ON TABLE D.S.B TO ROLE OTHER")
     rig.sql("GRANT REFERENCES ON TABLE D.S.B TO ROLE R")
     await rig.reconcile(key := rig.access(READS_S))
-    assert rig.sync_error(key).startswith(
-        'GrantNotExecuted: role access "READER": 1 of 7 grants cannot be made: SELECT ON TABLE "D"."S"."B"'
-    )
+    assert rig.sync_error(key).startswith('GrantNotExecuted: 1 grant cannot be made: SELECT ON TABLE "D"."S"."B"')
     assert "SELECT D.S.A" in rig.grants()
 
 
@@ -550,7 +565,7 @@ async def test_undeclared_revoke_spares_a_replaced_role_until_it_is_adopted(rig:
 async def test_cut_listing_is_read_by_object_and_revokes_nothing_undeclared(
     rig: AccessRig, owned: dict[str, Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(role_access, "SHOW_ROW_LIMIT", 20)
+    monkeypatch.setattr(grant_listings, "SHOW_ROW_LIMIT", 20)
 
     def cut(text: str, rows: Sequence[Row]) -> Iterable[Row]:
         return [rows[0]] * 20 if text == 'SHOW GRANTS TO ROLE "READER"' else rows
@@ -569,7 +584,7 @@ async def test_read_only_and_observe_only_send_nothing(rig: AccessRig) -> None:
     planned = rig.stored(key)["status"]["plan"]
     observer = rig.access({**READS_S, "managementPolicies": {"observeOnly": True}}, "observer")
     assert (await rig.reconcile(observer), rig.claims) == ([], [])
-    assert "lacks 7 grants" in rig.condition(observer, "Ready")
+    assert "7 grants missing" in rig.condition(observer, "Ready")
     assert sorted(await rig.reconcile(key)) == sorted(planned)
     await rig.reconcile(observer)
     assert rig.condition(observer, "Ready") == 'role access "READER" exists'
@@ -581,7 +596,7 @@ async def test_detect_only_grants_on_new_objects_and_restores_nothing(rig: Acces
     rig.sql("REVOKE SELECT ON TABLE D.S.A FROM ROLE READER")
     rig.create("TABLE D.S.C (N INT)")
     assert await rig.reconcile(key) == ['GRANT SELECT ON TABLE "D"."S"."C" TO ROLE "READER"']
-    assert 'lacks SELECT ON TABLE "D"."S"."A"' in rig.condition(key, "DriftDetected")
+    assert 'revoked outside Freehold: SELECT ON TABLE "D"."S"."A"' in rig.condition(key, "DriftDetected")
 
 
 async def test_renamed_exception_stays_excluded_and_nothing_is_revoked(rig: AccessRig) -> None:
@@ -600,10 +615,10 @@ async def test_renamed_exception_stays_excluded_and_nothing_is_revoked(rig: Acce
     assert (rig.sync_error(key), rig.grants(), len(rig.claims)) == ("", S_READ, 2)
 
 
-async def test_baseline_follows_a_renamed_table(rig: AccessRig) -> None:
+async def test_kept_grant_follows_a_renamed_table(rig: AccessRig) -> None:
     table = {"databaseName": "D", "schemaName": "S", "name": "A", "columns": [{"name": "N", "type": "INT"}], **ADOPT}
     await rig.reconcile(renamed := rig.apply("Table", "a", table))
-    rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+    await rig.keep("D.S.A")
     key = await rig.synced(READS_S)
     rig.stored(renamed)["spec"] |= {"name": "Z", "previousName": "A"}
     await rig.reconcile(renamed)
@@ -631,6 +646,7 @@ RENAME_A = "ALTER TABLE D.S.A RENAME TO D.S.X"
         (EXCEPT_P, "ALTER TABLE D.S.A RENAME TO D.P.X", S_READ - {"SELECT D.S.A"}),
         (EXCEPT_P, "ALTER SCHEMA D.S RENAME TO D.P2", {"USAGE D"}),
         (READS_ANY_S, "ALTER SCHEMA D.S RENAME TO D.X", set()),
+        (READS_ANY_S, "DROP SCHEMA D.S", set()),
         ({"schemas": [{"name": "D*.*", "level": "Read"}]}, "ALTER DATABASE D RENAME TO E", set()),
         ({"warehouses": [{"name": "W*", "level": "Use"}]}, "ALTER WAREHOUSE W RENAME TO X", set()),
     ],
@@ -646,8 +662,8 @@ async def test_object_renamed_out_of_a_pattern_loses_its_grants(
     assert deleted or sorted(planned[0].statements) == sorted(sent)
 
 
-async def test_renamed_schema_keeps_only_the_grants_that_the_pattern_did_not_make(rig: AccessRig) -> None:
-    rig.sql("GRANT SELECT ON TABLE D.S.B TO ROLE READER")
+async def test_renamed_schema_keeps_only_the_grants_that_other_resources_declare(rig: AccessRig) -> None:
+    await rig.keep("D.S.B")
     key = await rig.synced(EXCEPT_P)
     rig.sql("GRANT SELECT ON TABLE D.P.A TO ROLE READER")
     rig.sql("ALTER SCHEMA D.S RENAME TO D.P2", "R")
@@ -678,11 +694,14 @@ async def test_renamed_table_keeps_its_grant_in_detect_only_and_read_only_mode(r
     assert (await rig.reconcile(key), rig.grants()) == (planned, set())
 
 
-async def test_schema_resource_renamed_into_an_exception_keeps_only_its_baseline(rig: AccessRig) -> None:
+async def test_schema_resource_renamed_into_an_exception_keeps_only_declared_grants(rig: AccessRig) -> None:
     await rig.reconcile(schema := rig.apply("Schema", "s", {"databaseName": "D", "name": "S", **ADOPT}))
-    rig.sql("GRANT SELECT ON TABLE D.S.B TO ROLE READER")
+    kept = await rig.keep("D.S.B")
     await rig.synced(EXCEPT_P)
     rig.stored(schema)["spec"] |= {"name": "P2", "previousName": "S"}
+    await rig.settle()
+    assert rig.grants() == {"USAGE D", "SELECT D.P2.B"}
+    rig.edit(kept, onSchemaObject={"objectType": "TABLE", "objectName": "D.P2.B"})
     await rig.settle()
     assert (rig.grants(), rig.errors) == ({"USAGE D", "SELECT D.P2.B"}, {})
 
@@ -724,7 +743,7 @@ WRITES_D = {"schemas": [{"name": "D.*", "except": ["D.X"], "level": "Write"}], "
 async def test_crash_after_each_write_converges(before: Any, after: Any) -> None:
     async def prepare() -> AccessRig:
         rig = AccessRig()
-        rig.sql("GRANT SELECT ON TABLE D.S.B TO ROLE READER")
+        await rig.keep("D.S.B")
         if before:
             await rig.synced(before)
         rig.access(after)
@@ -736,7 +755,7 @@ async def test_crash_after_each_write_converges(before: Any, after: Any) -> None
         assert not (after and any(each.startswith("REVOKE") and "SELECT" in each and '"S"' in each for each in sent))
         rig.delete(rig.key("reader"))
         await rig.settle()
-        assert (rig.grants(), rig.claims) == ({"SELECT D.S.B"}, [])
+        assert (rig.grants(), len(rig.claims)) == ({"SELECT D.S.B"}, 1)
 
 
 @pytest.mark.slow
@@ -867,8 +886,8 @@ async def test_resync_shares_listings_and_enqueues_only_what_changed(rig: Access
 async def test_resync_of_many_databases_lists_the_account(
     rig: AccessRig, monkeypatch: pytest.MonkeyPatch, is_cut: bool, listings: int
 ) -> None:
-    monkeypatch.setattr(role_access, "_MAX_DATABASE_LISTINGS", 1)
-    monkeypatch.setattr(role_access, "SHOW_ROW_LIMIT", 50)
+    monkeypatch.setitem(object_listings._MIN_REQUESTS, 1, 2)
+    monkeypatch.setattr(object_listings, "SHOW_ROW_LIMIT", 50)
     rig.rewrite_rows = lambda text, rows: [rows[0]] * 50 if is_cut and "TABLES IN ACCOUNT" in text else rows
     names = [f"D{index}" for index in range(4)]
     for each in names:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from freehold.admission.result import Outcome
@@ -132,16 +134,6 @@ async def test_pattern_keeps_no_grant_of_the_owner_in_a_skipped_schema(account: 
     assert not [each for each in granted(account) if "PRIVATE" in each]
 
 
-async def test_undeclared_revoke_is_only_for_the_owner_of_the_role(account: SharedAccount) -> None:
-    account.allow(allowedRoles=["SALES_*"])
-    spec = {"roleName": "SALES_NEW", "undeclared": "Revoke"}
-    assert (await account.review(ACCESS, spec)).outcome is Outcome.UNDECIDED
-    consent = {"access": [{"namespaces": ["sales"], "verbs": ["grantTo"]}]}
-    await account.create(finance("AccountRole"), {"name": "SALES_NEW", **consent})
-    assert "because another namespace owns it" in await account.denial(ACCESS, spec)
-    await account.create(finance("RoleAccess"), spec)
-
-
 async def test_identical_entry_is_a_conflict_and_an_overlap_is_not(account: SharedAccount) -> None:
     await account.create(finance("RoleAccess"), reads("SALES.RAW"))
     assert (await account.review(ACCESS, reads("SALES.RAW"))).outcome is Outcome.DENIED
@@ -204,39 +196,6 @@ async def test_owner_of_each_overload_decides(account: SharedAccount) -> None:
     assert (await account.denial(ACCESS, access(objects=objects))).startswith("NotAllowedByOwner")
 
 
-async def test_undeclared_grants_are_named_only_to_the_owner_of_the_role(account: SharedAccount) -> None:
-    account.allow(allowedRoles=["SYSADMIN", "SALES_*"])
-    await account.create(sales("AccountRole"), {"name": "SALES_NEW"})
-    account.sql("CREATE DATABASE MERGER", "R")
-    for role in ("SYSADMIN", "SALES_NEW"):
-        account.sql(f"GRANT USAGE ON DATABASE MERGER TO ROLE {role}")
-        key = await account.create(sales("RoleAccess", role.lower().replace("_", "-")), {"roleName": role})
-        status = str(account.stored(key)["status"])
-        assert ("no resource declares" in status, "MERGER" in status) == (True, role == "SALES_NEW")
-
-
-async def test_undeclared_grants_of_a_replaced_role_are_not_named(account: SharedAccount) -> None:
-    account.allow(allowedRoles=["SALES_*"])
-    await account.create(sales("AccountRole"), {"name": "SALES_NEW"})
-    for each in ("CREATE OR REPLACE ROLE SALES_NEW", "CREATE DATABASE MERGER"):
-        account.sql(each, "R")
-    account.sql("GRANT USAGE ON DATABASE MERGER TO ROLE SALES_NEW")
-    await account.create(ACCESS, {"roleName": "SALES_NEW"})
-    assert "MERGER" not in str(account.stored(ACCESS)["status"])
-
-
-async def test_undeclared_revoke_with_another_role_spares_the_role_of_the_provider(account: SharedAccount) -> None:
-    account.allow(allowedRoles=["SALES_*"])
-    await account.create(sales("AccountRole"), {"name": "SALES_NEW"})
-    account.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE SALES_WRITER")
-    for each in ("R", "SALES_READER"):
-        account.sql(f"GRANT ROLE SALES_NEW TO ROLE {each}")
-    await account.create(
-        ACCESS, {"roleName": "SALES_NEW", "useRole": "SALES_WRITER", "members": {}, "undeclared": "Revoke"}
-    )
-    assert [row["grantee_name"] for row in account.sql("SHOW GRANTS OF ROLE SALES_NEW")] == ["R"]
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("adopts_later", [False, True])
 @pytest.mark.parametrize("pattern", ["SALES.*R*", "SALES.*"])
@@ -276,10 +235,58 @@ async def test_future_grant_in_a_later_schema_is_reported_and_ends_with_an_excep
     assert not [each for each in granted(account) if each.startswith(("SALES.PRIVATE", "SALES.<"))]
 
 
-async def test_grant_option_on_a_declared_grant_is_ignored(account: SharedAccount) -> None:
+ROLE, REVOKE = sales("AccountRole"), {"undeclared": {"privileges": "Revoke", "members": "Revoke"}}
+OBSERVE = {"managementPolicies": {"observeOnly": True}}
+
+
+async def reconcile_a_day_later(account: SharedAccount) -> list[str]:
+    sent = await account.reconcile(ROLE)
+    account.kube.advance(timedelta(days=1))
+    return [*sent, *await account.reconcile(ROLE)]
+
+
+async def test_undeclared_revoke_is_only_for_the_owner_of_the_role(account: SharedAccount) -> None:
     account.allow(allowedRoles=["SALES_*"])
-    await account.create(sales("AccountRole"), {"name": "SALES_NEW"})
-    await account.create(ACCESS, {**reads("SALES.RAW"), "roleName": "SALES_NEW", "undeclared": "Revoke"})
-    account.sql("GRANT USAGE ON SCHEMA SALES.RAW TO ROLE SALES_NEW WITH GRANT OPTION", "R")
-    assert not await account.reconcile(ACCESS)
-    assert "UndeclaredGrants" not in str(account.stored(ACCESS)["status"])
+    consent = {"access": [{"namespaces": ["sales"], "verbs": ["observe"]}]}
+    await account.create(finance("AccountRole"), {"name": "SALES_NEW", **consent})
+    account.sql("GRANT USAGE ON DATABASE SALES TO ROLE SALES_NEW")
+    assert (await account.review(ROLE, {"name": "SALES_NEW", **REVOKE})).outcome is Outcome.DENIED
+    await account.create(ROLE, {"name": "SALES_NEW", **REVOKE, **OBSERVE})
+    assert await reconcile_a_day_later(account) == []
+    assert 'USAGE ON DATABASE "SALES"' in str(account.stored(ROLE)["status"])
+
+
+async def test_undeclared_grants_are_named_only_within_the_lists(account: SharedAccount) -> None:
+    account.allow(allowedRoles=["SALES_*"])
+    await account.create(ROLE, {"name": "SALES_NEW", **REVOKE})
+    account.sql("CREATE DATABASE MERGER", "R")
+    account.sql("CREATE ROLE MERGER_TEAM", "R")
+    for each in ("USAGE ON DATABASE MERGER", "USAGE ON DATABASE SALES", "SELECT ON FUTURE VIEWS IN DATABASE MERGER"):
+        account.sql(f"GRANT {each} TO ROLE SALES_NEW")
+    account.sql("GRANT ROLE SALES_NEW TO ROLE MERGER_TEAM")
+    await account.reconcile(ROLE)
+    status = str(account.stored(ROLE)["status"])
+    assert 'has 4 grants that no resource declares: USAGE ON DATABASE "SALES". The' in status
+    assert len(await reconcile_a_day_later(account)) == 4
+    assert "MERGER" not in f"{status} {account.events}"
+
+
+async def test_undeclared_grants_of_a_replaced_role_are_not_named(account: SharedAccount) -> None:
+    account.allow(allowedRoles=["SALES_*"])
+    await account.create(ROLE, {"name": "SALES_NEW"})
+    account.sql("CREATE OR REPLACE ROLE SALES_NEW", "R")
+    account.sql("GRANT USAGE ON DATABASE SALES TO ROLE SALES_NEW")
+    await account.reconcile(ROLE)
+    assert account.sync_error(ROLE).startswith("Replaced")
+    assert "UndeclaredGrants" not in str(account.stored(ROLE)["status"])
+
+
+async def test_undeclared_revoke_with_another_role_spares_the_role_of_the_provider(account: SharedAccount) -> None:
+    account.allow(allowedRoles=["SALES_*"])
+    await account.create(ROLE, {"name": "SALES_NEW"})
+    account.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE SALES_WRITER")
+    await account.create(ROLE, {"name": "SALES_NEW", "useRole": "SALES_WRITER", **REVOKE})
+    for each in ("R", "SALES_READER"):
+        account.sql(f"GRANT ROLE SALES_NEW TO ROLE {each}")
+    await reconcile_a_day_later(account)
+    assert [row["grantee_name"] for row in account.sql("SHOW GRANTS OF ROLE SALES_NEW")] == ["R"]

@@ -9,7 +9,7 @@ from functools import partial
 from pydantic import ValidationError
 
 from freehold.admission.owners import OwnerLookup
-from freehold.admission.permissions import access_denial
+from freehold.admission.permissions import access_denial, permissions_of
 from freehold.admission.subject import Policy
 from freehold.api.access import WILDCARD
 from freehold.api.text import Verb
@@ -22,9 +22,11 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.grants.access_entries import Inventory, Parts, Selector
 from freehold.snowflake.kinds.grants.access_grants import Grantee
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.planner.grants.listings import Objects
 from freehold.snowflake.planner.grants.rule import GrantRule, is_withdrawn
+from freehold.snowflake.planner.grants.undeclared import MayName
 from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.registry.protection import reached_part
 from freehold.snowflake.sql import bindings
@@ -71,6 +73,29 @@ def with_resource(rule: GrantRule, resource: Object | None) -> GrantRule:
     )
 
 
+def grantee_identity(account: str, grantee: Grantee) -> Identity:
+    """Return an identity by which the claims on the grants of a grantee are listed."""
+    return Identity(account, "", bindings.grant("USAGE", bindings.ACCOUNT, grantee.part))
+
+
+async def name_filter(resource: Object, spec: SnowflakeSpec, get: ResourceGetter, policy: Policy) -> MayName:
+    """Return the test whether the lists of a resource's ProviderConfig allow its namespace to name an object."""
+    provider = await resolve_provider(resource.namespace, spec, get)
+    if not isinstance(provider, Provider):
+        return lambda _type, _name: False
+    permissions = permissions_of(provider, resource.namespace, policy)
+
+    def may_name(object_type: str, name: Parts | None) -> bool:
+        if name is None:
+            return not permissions.restricts_objects
+        if not (name and permissions.restricts_objects):
+            return True
+        touched = TouchedObject(object_type, name, "observe", "")
+        return permissions.check(AccessRequest(KINDS[resource.kind], resource.namespace, touched=(touched,))) is None
+
+    return may_name
+
+
 async def _no_rules() -> Sequence[GrantRule]:
     return ()
 
@@ -106,8 +131,7 @@ class ClusterRules:
         """See `Cluster.list_rules`."""
         claims: list[Claim] = []
         for each in sorted(grantees):
-            any_grant = Identity(self.account, "", bindings.grant("USAGE", bindings.ACCOUNT, each.part))
-            claims += await self.lister.list_by_grantee(any_grant, bulk_only=only_bulk)
+            claims += await self.lister.list_by_grantee(grantee_identity(self.account, each), bulk_only=only_bulk)
         rules = [rule_of(each.spec) for each in claims if not each.spec.pointer]
         claimed = {(each.holder, each.binding) for each in rules if each.declared}
         unclaimed = (each for each in await self.unclaimed() if each.grantee in grantees)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from freehold.admission.claim import adds_claims
 from freehold.admission.owners import Answer, OwnerLookup
@@ -18,7 +18,7 @@ from freehold.api.common import ResourceRef
 from freehold.api.reasons import Reason
 from freehold.api.text import Verb
 from freehold.base.identifiers import InvalidName, qualified
-from freehold.base.identity import Binding
+from freehold.base.identity import Binding, Name
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Provider, Resolved, Unresolved, is_usable_by, resolve, resolve_provider
 from freehold.claims.model import ClaimSpec
@@ -26,7 +26,7 @@ from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.spec import ObjectSpec, SnowflakeSpec
+from freehold.snowflake.model.spec import ObjectSpec, RoleSpec, SnowflakeSpec
 from freehold.snowflake.model.touched import TouchedObject, reference_verbs
 from freehold.snowflake.planner.state import ReconcileInput
 from freehold.snowflake.tenancy import consent
@@ -35,6 +35,19 @@ from freehold.snowflake.tenancy.consent import Consent
 from freehold.snowflake.tenancy.request import AccessRequest, field_path
 
 _APPLY_FIRST = "Apply that change first. With Flux, it needs a separate commit."
+
+
+async def own_role_spared(subject: Subject[Kind, RoleSpec]) -> AsyncIterator[Finding]:
+    """Deny `undeclared: Revoke` for a role that Freehold acts as, whose privileges and user no resource declares."""
+    spec = subject.spec
+    if "Revoke" not in (spec.undeclared_privileges, spec.undeclared_members):
+        return
+    resolved = await cast("SnowflakeSubject", subject).resolve()
+    if isinstance(resolved, Resolved):
+        acting = [Name((each,)) for each in (resolved.provider.role, spec.use_role) if each]
+        if resolved.names[0] in acting:
+            message = f"spec.undeclared: Revoke is not allowed for role {resolved.names[0]}"
+            yield error(Reason.ROLE_NOT_ALLOWED, f"{message}, because Freehold acts as that role. Use Report.")
 
 
 def permissions_of(provider: Provider, namespace: str, policy: Policy) -> Permissions:

@@ -29,7 +29,7 @@ from freehold.kube.objects import Object
 from freehold.postgres.api.cluster import PostgresClusterSpec
 from freehold.postgres.api.database import PostgresDatabaseSpec
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.spec import RenamableSpec, SnowflakeSpec
+from freehold.snowflake.model.spec import RenamableSpec, RoleSpec, SnowflakeSpec
 from freehold.snowflake.provider.config import ProviderConfigSpec
 
 R = TypeVar("R")
@@ -101,6 +101,7 @@ REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
     Check(checks.parents_exist, Kind),
     Check(checks.references_in_schema, Kind),
     Check(permissions.owners_consent, Kind),
+    Check(permissions.own_role_spared, RoleSpec),
     # First, so that the state of a cluster is not revealed to a namespace that it rejects.
     Check(postgres.namespace_allowed, PostgresDatabaseSpec),
     Check(postgres.class_exists, PostgresClusterSpec),

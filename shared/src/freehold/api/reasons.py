@@ -81,7 +81,7 @@ class Reason(StrEnum):
     """A name in `except` of a RoleAccess matches no object. Remedy: Correct its spelling and case, unless the object is
     created later."""
     NOT_DECLARED = "NotDeclared"
-    """The role of a RoleAccess has grants that no resource declares. Remedy: Declare them, or set `spec.undeclared` to
+    """The role has privileges or members that no resource declares. Remedy: Declare them, or set `spec.undeclared` to
     `Revoke` or `Ignore`."""
     LISTING_INCOMPLETE = "ListingIncomplete"
     """SHOW COLUMNS or a listing of keys failed for a schema or reached 10,000 rows, so each resync reads its tables one

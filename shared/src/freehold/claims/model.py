@@ -523,6 +523,10 @@ class ClaimSpec(Model):
     """Written with the first create attempt, so that a field that is removed from the spec after a crash is reset.
     The first edit of the spec clears it.
     """
+    undeclared_since: dict[str, datetime] | None = None
+    """Time at which each undeclared grant of a role was first seen, on the API server's clock, by the hash of the
+    grant. It is set only for the grants that the role's spec revokes.
+    """
     rename: Rename | None = None
     """A rename that is in progress, from or to the claimed name."""
     previous_name: str | None = None

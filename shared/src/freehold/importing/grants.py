@@ -27,7 +27,7 @@ from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS
 from freehold.snowflake.kinds.principals.account_role import SYSTEM_ROLES
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
-_INCOMPLETE_NOTE = "The role may have more grants, because they could not all be read. Do not set undeclared: Revoke."
+_INCOMPLETE_NOTE = "The role may have more grants, because they could not all be read. Do not set undeclared to Revoke."
 
 
 def why_left_alone(held: HeldGrant, excluded: Mapping[Principal, str], provisioners: Collection[str]) -> str:

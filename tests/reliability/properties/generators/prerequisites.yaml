@@ -236,8 +236,6 @@ values:
     - {type: FUNCTION, name: SALES.RAW.ONE(NUMBER), privileges: [USAGE]}
     - {type: STREAM, name: SALES.RAW.*, privileges: [SELECT]}
     - {type: VIEW, name: SALES.*.R*, level: Read}
-  # No resource of the test's namespace owns the roles.
-  RoleAccess.undeclared: [Ignore, Report]
   SCIMIntegration.runAsRole: [OKTA_PROVISIONER, DATA_STEWARD]
   SCIMIntegration.runAsRoleRef: [{name: analyst}]
   # Iceberg tables use the objects of their base specs.

@@ -239,7 +239,7 @@ CASES = {
         given=[*TWO_TEAMS, *WITH_CONSENT], then=THEIR_DATABASE, policy=NAMES_OWNERS,
     ),
     "undeclared grants of Freehold's role": Case(
-        "role_owned", "RoleAccess", {"roleName": "R", "undeclared": "Revoke"}, reason="RoleNotAllowed"
+        "own_role_spared", "AccountRole", {"name": "R", "undeclared": {"members": "Revoke"}}, reason="RoleNotAllowed"
     ),
     "role that matches a pattern": Case(
         "", "AccountRole", {"name": "N_READER", **SHARED}, ALLOWED, "", given=_shared(allowedRoles=["N_*"])

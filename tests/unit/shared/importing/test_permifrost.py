@@ -78,6 +78,8 @@ async def test_account_that_permifrost_has_set_up_is_adopted_without_missing_or_
         for number, each in enumerate(result.resources)
     }
     assert await rig.reconcile(*keys) == []
+    # A role is applied before the resources that declare its grants, and finds their claims at its next resync.
+    assert await rig.reconcile(*(each for each in keys if each.kind == "AccountRole")) == []
     assert not {name: rig.sync_error(key) for key, name in keys.items() if rig.sync_error(key)}
     assert not {
         name: each["message"]
@@ -133,7 +135,7 @@ users:
     lake = {"type": "INTEGRATION", "name": "LAKE", "privileges": ["USAGE"]}
     assert specs(result, "RoleAccess") == [
         {"roleName": "A", "members": {"users": ["JANE", "bot@example.com"]}, "objects": [lake]},
-        {"roleName": "OTHER", "undeclared": "Ignore", "members": {"users": ["bot@example.com"]}},
+        {"roleName": "OTHER", "members": {"users": ["bot@example.com"]}},
     ]
 
 

@@ -630,6 +630,13 @@ spec:
                 - holderUID
                 - appliedHash
                 type: object
+              undeclaredSince:
+                type: object
+                description: Time at which each undeclared grant of a role was first seen, on the API server's clock, by the
+                  hash of the grant. It is set only for the grants that the role's spec revokes.
+                additionalProperties:
+                  format: date-time
+                  type: string
               rename:
                 description: A rename that is in progress, from or to the claimed name.
                 properties:

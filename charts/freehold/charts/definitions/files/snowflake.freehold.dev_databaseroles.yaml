@@ -30,6 +30,9 @@ spec:
     - name: SNOWFLAKE-NAME
       jsonPath: .status.fullyQualifiedName
       type: string
+    - name: UNDECLARED
+      jsonPath: .status.showOutput.undeclared
+      type: string
     - name: PROVIDER
       jsonPath: .spec.providerRef.name
       type: string
@@ -237,6 +240,29 @@ spec:
                 type: string
                 description: Name that the object has now, if name was changed. The object is renamed, and its contents and
                   grants follow. Case-sensitive. It has no effect after the rename.
+              undeclared:
+                description: Actions to take on the privileges and members of the role that no resource in any namespace declares.
+                  Report lists them in the UndeclaredGrants condition, and blocks the DROP of the role. Revoke revokes them
+                  ten minutes after they are first seen. Ownership and the grants that Snowflake makes itself never count.
+                properties:
+                  privileges:
+                    enum:
+                    - Ignore
+                    - Report
+                    - Revoke
+                    type: string
+                    description: 'Action to take on the privileges and roles that are granted to the role: Ignore, Report
+                      or Revoke. Defaults to Report, or to Ignore if the role is observe-only.'
+                  members:
+                    enum:
+                    - Ignore
+                    - Report
+                    - Revoke
+                    type: string
+                    description: 'Action to take on the users and roles that have the role: Ignore, Report or Revoke. Defaults
+                      to Report, or to Ignore if the role is observe-only.'
+                type: object
+                default: {}
               databaseName:
                 maxLength: 255
                 minLength: 1

@@ -3,7 +3,8 @@
 Two decisions lead here, and both require proof of ownership: `Drop` from `planner/decide_deletion.py` (through
 `handlers/removed_object.py`) and `Recreate` from `planner/decide.py` (through `handlers/held_object.py`).
 
-- `find_drop_blocker` checks for lockout, the drop cap and content. The content queries are in `observer/preflight.py`.
+- `find_drop_blocker` checks for lockout, the drop cap, content and the undeclared grants of a role. The content
+  queries are in `observer/preflight.py`.
 - `check_recreatable` adds the checks that `delete.py` has already made for a deletion.
 - `drop` records the intent in the claim, verifies that the object is still the same instance, and sends the statement.
 - `retain_if_needed` and `disable` take the place of the DROP for some objects whose resource sets no deletion policy.
@@ -62,6 +63,7 @@ from freehold_controllers.common.status import parse_status
 from freehold_controllers.snowflake.managed import status, update
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.grants import undeclared
 
 _MAX_STATUS_WRITE_ATTEMPTS = 10
 
@@ -90,6 +92,8 @@ async def find_drop_blocker(
     async with _content_lock(deps, managed):
         tracked = _tracked_fields(managed)
         blocked = await preflight.find_drop_blocker(client, inputs, tracked, force=managed.force_destroy)
+    if blocked is None and managed.kind.is_role and not managed.force_destroy:
+        return await undeclared.find_drop_blocker(deps, managed, inputs.target.parts)
     if blocked is None or inputs.claim is None:
         return blocked
     return decide_deletion.with_retained_contents(blocked, deps.claim_index.released_in(inputs.claim.identity.identity))

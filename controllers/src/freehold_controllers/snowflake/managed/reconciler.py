@@ -5,6 +5,7 @@ Snowflake. This module orders the steps. The `Handler` of a kind plans and sends
 in `freehold.snowflake.planner` make the decisions.
 
 - Objects and attachments: `handlers/objects.py`. Ownership transfers: `handlers/transfers.py`. Grants: `grants/`.
+- Roles and their undeclared grants: `handlers/roles.py`.
 - Crash during CREATE: `create.py` records the attempt in the claim, and `planner/decide.py` recognizes its result.
 - ReadOnly mode: `Dependencies.for_reconcile` keeps the writes to claims in memory, and `record` replaces `apply`.
 - Renames: `rename.py`.
@@ -56,6 +57,7 @@ from freehold_controllers.snowflake.managed.errors import explain_error, merge_f
 from freehold_controllers.snowflake.managed.grants.handler import GrantHandler
 from freehold_controllers.snowflake.managed.handlers.interface import Handler, Held, Plan, PlanResult, ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler
+from freehold_controllers.snowflake.managed.handlers.roles import RoleHandler
 from freehold_controllers.snowflake.managed.handlers.transfers import TransferHandler
 from freehold_controllers.snowflake.managed.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
@@ -76,6 +78,8 @@ def handler_for(kind: Kind) -> type[Handler[Any]]:
         return TransferHandler
     if kind.is_grant:
         return GrantHandler
+    if kind.is_role:
+        return RoleHandler
     return ObjectHandler
 
 

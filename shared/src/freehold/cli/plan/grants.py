@@ -6,21 +6,23 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from freehold.admission.grant_rules import ClusterRules, declared_rule, rule_of
+from freehold.admission.grant_rules import ClusterRules, declared_rule, name_filter, rule_of
 from freehold.base.identity import Binding, Identity, Name
 from freehold.claims.model import ClaimSpec, GrantRecord, Proof
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.grants.access_grants import Grantee
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.spec import RoleSpec
 from freehold.snowflake.observer.grant_listings import GrantReader
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner, Listings
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import reports
 from freehold.snowflake.planner.grants.decision import Decision, Step
-from freehold.snowflake.planner.grants.listings import ListingKey
+from freehold.snowflake.planner.grants.listings import Account, ListingKey
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.statements import build_statements
+from freehold.snowflake.planner.grants.undeclared import check_drop, format_note
 
 
 @dataclass(frozen=True)
@@ -112,6 +114,45 @@ class GrantPlans:
         if blocked := reports.check_removed(decision):
             return replace(entry, action=PlanAction.DENY, reason=blocked.message)
         return entry if entry.statements else None
+
+    async def with_undeclared(
+        self, entry: PlanEntry, cluster: ClusterRules, observer: Observer, own: Collection[Grantee], spec: RoleSpec
+    ) -> PlanEntry:
+        """Add the undeclared grants to the entry of a role. `own` are the members that Freehold logs in or acts as."""
+        if entry.action in (PlanAction.CREATE, PlanAction.RECREATE, PlanAction.DENY) or spec.paused:
+            return entry
+        is_drop = entry.action is PlanAction.DROP
+        actions = ("Report",) if is_drop else ("Report", "Revoke")
+        reader = GrantReader(observer, self._listings.grants, self.not_before)
+        listed = await reader.read_role(Grantee.role(observer.target.parts), spec, actions, own)
+        grantees = {grantee for grantee, _ in listed.candidates}
+        rules = await cluster.list_rules(grantees, only_bulk=False)
+        rules += [rule for each in grantees for rule in self._declared.get(each, ())]
+        planner = GrantPlanner(reader, self._listings.objects, self.not_before)
+        found = await planner.find_undeclared(listed, rules, cluster)
+        may_name = await name_filter(cluster.resource, spec, cluster.get, cluster.policy)
+        if is_drop and (blocked := check_drop(found, may_name)):
+            return PlanEntry(
+                entry.resource, entry.object, PlanAction.DENY, reason=f"the drop is blocked: {blocked.message}"
+            )
+        notes = [format_note(found, may_name)]
+        if steps := found.revocable(spec):
+            revokes = (each.sql.for_review for each in build_statements(steps, Account()))
+            action = PlanAction.ALTER if entry.action is PlanAction.NONE else entry.action
+            entry = replace(entry, action=action, statements=(*entry.statements, *revokes))
+            notes.append("each REVOKE waits ten minutes, and counts against deletion.maxPerHour")
+        return replace(entry, notes=(*entry.notes, *filter(None, notes)))
+
+    @cached_property
+    def _declared(self) -> Mapping[Grantee, list[GrantRule]]:
+        """The rules in the manifests, which may have no claims yet."""
+        found: dict[Grantee, list[GrantRule]] = {}
+        for identity, keys in self.resources.items():
+            kind = KINDS[min(keys).kind]
+            if isinstance(identity.name, Binding) and kind.is_grant and not kind.transfer:
+                rule = GrantRule(identity.name, min(keys))
+                found.setdefault(rule.grantee, []).append(rule)
+        return found
 
     async def _decide(self, cluster: ClusterRules, observer: Observer, rules: Sequence[GrantRule]) -> GrantPlan:
         known = vars(replace(cluster, own=[each.binding for each in rules]))

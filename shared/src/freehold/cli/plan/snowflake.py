@@ -50,6 +50,7 @@ from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import SecretValues
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.kinds.grants.access_grants import Grantee
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
@@ -58,7 +59,7 @@ from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, Requ
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
-from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
+from freehold.snowflake.model.spec import RoleSpec, SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer import preflight, retained
 from freehold.snowflake.observer.dry_run import dry_run
@@ -408,6 +409,7 @@ class SnowflakePlanner:
                 parent_planned=bool(self._containers_of(resolved.identities[:1])),
                 force=is_force_destroy(resource.annotations),
             )
+            entry = await self._with_undeclared(entry, resource, identity, observer, login)
             entry = await self._apply_drop_limit(kind, entry, resolved.provider)
             yield replace(entry, notes=(*notes, *entry.notes))
 
@@ -433,6 +435,18 @@ class SnowflakePlanner:
                 claims[identity.name] = await self._dry_run_claim(identity, resolved, resource) if is_claimed else None
         cluster = self._cluster(resource, identities[0].account)
         return await self.grants.plan(cluster, observer, claims, takeover=takeover is not None)
+
+    async def _with_undeclared(
+        self, entry: PlanEntry, resource: Object, identity: Identity, observer: Observer, login: PlanLogin
+    ) -> PlanEntry:
+        """Add the undeclared grants to the entry of a role. Return any other entry as it is."""
+        spec = resource.parsed(observer.kind.spec)
+        if not isinstance(spec, RoleSpec):
+            return entry
+        provider = (await self._resolve(observer.kind, resource.namespace, spec)).provider
+        own = [Grantee("USER", (each,)) for each in login.users]
+        own += [Grantee("ROLE", (each,)) for each in (login.role, provider.role) if each]
+        return await self.grants.with_undeclared(entry, self._cluster(resource, identity.account), observer, own, spec)
 
     def _cluster(self, resource: Object, account: str) -> ClusterRules:
         policy = replace(ANY_INSTALLATION, registries=lambda: declarations(self.logins.configs, None))
@@ -566,6 +580,8 @@ class SnowflakePlanner:
                 force=force,
                 ignore=partial(self._is_dropped, target),
             ):
+                if entry.action is PlanAction.DROP and not force:
+                    entry = await self._with_undeclared(entry, resource, claim.spec.identity.identity, observer, login)
                 if entry.action is PlanAction.DROP and target.binding is None and (proof := claim.spec.ownership):
                     self.dropped.setdefault(target.parts, set()).add(proof.created_on)
                 yield await self._apply_drop_limit(kind, entry, resolved.provider)

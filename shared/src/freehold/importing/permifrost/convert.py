@@ -42,8 +42,7 @@ def convert(document: object) -> ImportResult:
         memberships = [("memberOf", join_exact([each])) for each in member_of[name]] + members.pop(name, [])
         resources += _access(name, [*memberships, *convert_privileges(file, definitions)])
     for name, items in members.items():
-        # The file has only the users of this role, so its other grants are not undeclared.
-        resources += _access(name, items, undeclared="Ignore")
+        resources += _access(name, items)
     resources += (_user(file, name, definitions) for name, definitions in users.items())
     resources += convert_ownership(file)
     return ImportResult(tuple(resources), tuple(dict.fromkeys(file.skipped)))
@@ -124,10 +123,10 @@ def _role(file: PermifrostFile, name: str, definitions: Sequence[Definition[Role
     return ImportedResource("AccountRole", (name,), spec, _notes(settings.meta), role_group(name), source)
 
 
-def _access(role: str, items: Sequence[Item], **fields: str) -> Iterator[ImportedResource]:
+def _access(role: str, items: Sequence[Item]) -> Iterator[ImportedResource]:
     """Yield one RoleAccess, none if there are no entries, or several if there are too many."""
     for start in range(0, len(items), MAX_ENTRIES):
-        spec: dict[str, Any] = {"roleName": role, **fields}
+        spec: dict[str, Any] = {"roleName": role}
         for field, item in items[start : start + MAX_ENTRIES]:
             (spec.setdefault("members", {}) if field == "users" else spec).setdefault(field, []).append(item)
         name = (role, str(start // MAX_ENTRIES + 1)) if start else (role,)

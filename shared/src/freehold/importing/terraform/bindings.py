@@ -26,7 +26,7 @@ _POLICY_ATTACHMENTS = {
 
 
 def privileges(draft: Draft) -> None:
-    draft.omit("strict_privilege_management", "other privileges are not revoked; use `undeclared` of a RoleAccess")
+    draft.omit("strict_privilege_management", "other privileges are not revoked; use `undeclared` of the role")
     names = sorted({each.upper() for each in draft.take("privileges") or ()})
     if names in (["ALL"], ["ALL PRIVILEGES"]):
         draft.spec["allPrivileges"] = True

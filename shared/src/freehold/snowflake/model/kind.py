@@ -86,7 +86,7 @@ from freehold.snowflake.model.references import (
     Scope,
     resolve_container,
 )
-from freehold.snowflake.model.spec import RenamableSpec, SnowflakeSpec, SnowflakeStatus
+from freehold.snowflake.model.spec import RenamableSpec, RoleSpec, SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.model.suspension import Suspension
 from freehold.snowflake.sql.datatypes import InvalidDataType, signature
 
@@ -259,6 +259,11 @@ class Kind(ABC):
         """True if Snowflake can rename the objects. The spec then has `previousName`."""
         return issubclass(self.spec, RenamableSpec)
 
+    @property
+    def is_role(self) -> bool:
+        """True if the objects have privileges and members. The spec then has `undeclared`."""
+        return issubclass(self.spec, RoleSpec)
+
     def previous_name(self, spec: SnowflakeSpec) -> str | None:
         """Return `spec.previousName`, or None if it is unset or equal to the name."""
         previous = spec.previous_name if isinstance(spec, RenamableSpec) else None
@@ -275,6 +280,8 @@ class Kind(ABC):
             PrinterColumn("DATABASE", f".status.showOutput.{database_column}"),
             PrinterColumn("SCHEMA", ".status.showOutput.schema_name"),
         )[: self.scope.value if database_column else 1]
+        if self.is_role:
+            names += (PrinterColumn("UNDECLARED", ".status.showOutput.undeclared"),)
         return Resource(
             path=ResourceType(SNOWFLAKE_GROUP, VERSION, plural(self.name).lower(), self.name),
             spec=self.spec,
@@ -300,6 +307,8 @@ class Kind(ABC):
     @property
     def deletion_spec(self) -> type[SnowflakeSpec]:
         """The part of the spec that is parsed while the resource is being deleted."""
+        if self.is_role:
+            return RoleSpec
         part = self.transfer or self.failover
         return part.deletion_spec if part else SnowflakeSpec
 

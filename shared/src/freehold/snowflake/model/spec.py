@@ -85,6 +85,50 @@ class RenamableSpec(SnowflakeSpec):
     """
 
 
+UndeclaredAction = Literal["Ignore", "Report", "Revoke"]
+
+
+class UndeclaredPolicy(Model):
+    """Actions to take on the grants that no resource declares."""
+
+    privileges: UndeclaredAction | None = None
+    """Action to take on the privileges and roles that are granted to the role: Ignore, Report or Revoke. Defaults to
+    Report, or to Ignore if the role is observe-only.
+    """
+    members: UndeclaredAction | None = None
+    """Action to take on the users and roles that have the role: Ignore, Report or Revoke. Defaults to Report, or to
+    Ignore if the role is observe-only.
+    """
+
+
+class RoleSpec(SnowflakeSpec):
+    """Base spec of the kinds whose objects have privileges and members."""
+
+    undeclared: UndeclaredPolicy = UndeclaredPolicy()
+    """Actions to take on the privileges and members of the role that no resource in any namespace declares. Report
+    lists them in the UndeclaredGrants condition, and blocks the DROP of the role. Revoke revokes them ten minutes after
+    they are first seen. Ownership and the grants that Snowflake makes itself never count.
+    """
+
+    @property
+    def undeclared_privileges(self) -> UndeclaredAction:
+        """The action in effect for privileges."""
+        return self._action(self.undeclared.privileges)
+
+    @property
+    def undeclared_members(self) -> UndeclaredAction:
+        """The action in effect for members."""
+        return self._action(self.undeclared.members)
+
+    def _action(self, value: UndeclaredAction | None) -> UndeclaredAction:
+        policies = self.management_policies
+        if value is None:
+            return "Ignore" if policies.observe_only else "Report"
+        if value == "Revoke" and (policies.observe_only or policies.drift_policy == "detect-only"):
+            return "Report"
+        return value
+
+
 class ReconcileInputs(Model):
     """Inputs of a successful reconcile. A controller that starts skips the resource if they are unchanged."""
 

@@ -12,7 +12,7 @@ from functools import partial
 from freehold.base import sql
 from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identifiers import InvalidName, printed_forms, split
+from freehold.base.identifiers import InvalidName, printed_forms, split, unquote
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.snowflake.client.client import inherited_roles
@@ -37,12 +37,15 @@ from freehold.snowflake.kinds.grants.access_grants import (
     parse_future_row,
     parse_grant_row,
     parse_inherited_row,
+    parse_member_row,
 )
 from freehold.snowflake.model.observation import Row, UnrecognizedRow, has_grant_option, select_rows
+from freehold.snowflake.model.spec import RoleSpec
 from freehold.snowflake.observer.object_listings import Demand, SharedReads, is_unusable, read_complete
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants.listings import GranteeGrants, GrantRow
 from freehold.snowflake.planner.grants.rule import GrantRule
+from freehold.snowflake.planner.grants.undeclared import RoleGrants
 
 _MAX_CACHED_ROWS = 50_000
 _MIN_OBJECTS = 3
@@ -50,6 +53,8 @@ _MIN_OBJECTS = 3
 
 _UNUSABLE_SECONDS = 6 * 3600.0
 """Time for which a listing that timed out or was refused is not sent again."""
+
+_UNREADABLE = GranteeGrants(complete=False, unreadable=frozenset({()}))
 
 _RowsByGrantee = Mapping[str, Sequence[Row]]
 ObjectReads = MutableMapping[tuple[Grantee, Grant], Mapping[Grant, GrantRow] | None]
@@ -157,28 +162,72 @@ class GrantReader:
 
     async def read_listing(self, grantee: Grantee, *, futures: bool) -> GranteeGrants:
         """Return the grantee's own listing, with its future grants if asked. It may be unreadable or not complete."""
-        key = self.observer.settings, grantee, futures
-        return await self.shared.by_grantee.get(key, self.not_before, partial(self._list, grantee, futures=futures))
-
-    async def _list(self, grantee: Grantee, *, futures: bool) -> GranteeGrants:
         queries = [show_grants_to((f"TO {grantee.type}", Name(grantee.parts)))]
         if futures:
             queries.append(sql.sql("SHOW FUTURE GRANTS TO {it}", it=sql.name_sql(Binding(grantee.part))))
+
+        async def read(query: Sql) -> GranteeGrants:
+            key = self.observer.settings, query.text
+            return await self.shared.by_grantee.get(key, self.not_before, partial(self._list, grantee, query))
+
+        listed, *others = await run_concurrently([partial(read, each) for each in queries])
+        for each in others:
+            if each.unreadable or listed.unreadable:
+                return _UNREADABLE
+            problem = listed.problem or each.problem
+            rows, unknown = {**listed.rows, **each.rows}, (*listed.unknown, *each.unknown)
+            listed = GranteeGrants(rows, not problem, unknown, problem=problem)
+        return listed
+
+    async def _list(self, grantee: Grantee, query: Sql) -> GranteeGrants:
         try:
-            results = await run_concurrently([partial(self._query_unless_unusable, each) for each in queries])
+            listed, problem = await self._query_unless_unusable(query)
         except SnowflakeError as error:
             if error.error_class is not ErrorClass.MISSING:
                 raise
-            return GranteeGrants(complete=False, unreadable=frozenset({()}))
+            return _UNREADABLE
         grants, unknown = defaultdict[Grant, list[Row]](list), list[Row]()
-        for row in (row for rows, _ in results for row in rows):
+        for row in listed:
             if grant := _parse_row(row):
                 grants[grant].append(row)
             else:
                 unknown.append(row)
-        problem = next((each for _, each in results if each), "")
         merged = {grant: merge_rows(grantee, rows) for grant, rows in grants.items()}
         return GranteeGrants(merged, not problem, unknown, problem=problem)
+
+    async def read_role(
+        self, role: Grantee, spec: RoleSpec, actions: Collection[str], ignored: Collection[Grantee]
+    ) -> RoleGrants:
+        """Return the privileges of a role, and its members other than `ignored`, if the spec has one of the actions."""
+        privileges, members = spec.undeclared_privileges in actions, spec.undeclared_members in actions
+        listed = await self.read_listing(role, futures=True) if privileges else GranteeGrants()
+        rows, problem = await self._list_members(role) if members else ([], "")
+        if listed.unreadable:
+            problem = f"role {self.observer.role} cannot list them"
+        by_member, unknown = defaultdict[Grantee, list[Row]](list), list[Row]()
+        for row in rows:
+            if (member := _parse_member(role, row)) is None:
+                unknown.append(row)
+            elif member not in ignored:
+                by_member[member].append(row)
+        grant = Grant("USAGE", *role)
+        found = {each: GranteeGrants({grant: merge_rows(each, own)}) for each, own in by_member.items()}
+        return RoleGrants(role, listed, found, unknown, listed.problem or problem)
+
+    async def _list_members(self, role: Grantee) -> tuple[list[Row], str]:
+        """Return the rows of SHOW GRANTS OF, and the reason if they are not all."""
+        query = sql.sql("SHOW GRANTS OF {role}", role=sql.name_sql(Binding(role.part)))
+        key = self.observer.settings, query.text
+        try:
+            by_grantee = await self.shared.by_object.get(key, self.not_before, partial(self._query_object, query))
+        except SnowflakeError as error:
+            if not is_unusable(error):
+                raise
+            return [], f"{query} was cut, refused or too slow"
+        if by_grantee is None:
+            return [], f"role {self.observer.role} cannot list them"
+        # The row of a share is also there under its name without the account.
+        return [row for name, rows in by_grantee.items() for row in rows if name == (row.get("grantee_name") or "")], ""
 
     async def _query_unless_unusable(self, query: Sql) -> tuple[Sequence[Row], str]:
         """Return the rows of a grantee's listing, and the reason if they are not all."""
@@ -264,6 +313,13 @@ class GrantReader:
 
 def _is_inherited(selector: Selector) -> bool:
     return selector.on_container and Grant(selector.privileges[0], selector.type, ()).is_inherited
+
+
+def _parse_member(role: Grantee, row: Row) -> Grantee | None:
+    if row.get("granted_to") == "SHARE" and (name := str(row.get("grantee_name") or "")):
+        return Grantee("SHARE", (unquote(name.partition(".")[2] or name),))
+    member = parse_member_row(role.parts, row)
+    return Grantee(member.type, member.parts) if member else None
 
 
 def _parse_row(row: Row) -> Grant | None:

@@ -16,10 +16,11 @@ from freehold.snowflake.observer.future_grants import find_limits
 from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader, read_grantable
 from freehold.snowflake.observer.object_listings import ObjectListings
 from freehold.snowflake.planner.grants import instances, reports
-from freehold.snowflake.planner.grants.decision import Decision, Held, decide, select
+from freehold.snowflake.planner.grants.decision import Action, Decision, Held, decide, select
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, ListingKey, Objects
 from freehold.snowflake.planner.grants.reports import FutureGrantLimits
 from freehold.snowflake.planner.grants.rule import GrantRule
+from freehold.snowflake.planner.grants.undeclared import RoleGrants, Undeclared, find_undeclared
 
 
 @dataclass(frozen=True)
@@ -108,6 +109,22 @@ class GrantPlanner:
         objects = await self._load(Objects(), partial(instances.listings_for, selectors), selectors)
         grants = await self._read_grants(rules, objects)
         return reports.fingerprint(rules, Account(objects, grants))
+
+    async def find_undeclared(self, listed: RoleGrants, rules: Sequence[GrantRule], cluster: Cluster) -> Undeclared:
+        """Return the grants of a role that none of the rules selects. They need only the state of their claims."""
+        account = await self.with_objects_of(listed.candidates, rules, listed.account)
+        found = find_undeclared(listed, rules, account)
+        if not found.count:
+            return found
+        # The rest is read only if a grant is left: shared databases, renamed members, and options not recorded yet.
+        objects = await self._load(account.objects, lambda _: {("DATABASE", ())})
+        if any(each.grantee != listed.role for each in found.steps):
+            objects = await self._follow([each for each in rules if each.grantee not in account.grants], objects)
+        account = replace(account, objects=objects)
+        options = {(each.grantee, each.grant) for each in found.steps if each.action is Action.REVOKE_OPTION}
+        selecting = [each for each in rules if options and not options.isdisjoint(select(each, account).grants)]
+        with_holders = await run_concurrently([partial(cluster.with_holder, each) for each in selecting])
+        return find_undeclared(listed, [*rules, *with_holders], account)
 
     async def _observe(self, rules: Sequence[GrantRule], cluster: Cluster) -> Account:
         # The objects are listed first, so that a future grant has already applied to each of them.

@@ -144,7 +144,7 @@ class AccessRequest:
             return
         if self.adopts:
             yield self._adoption(Operation.ADOPT)
-        if is_force_destroy(self.annotations) and not kind.is_grant:
+        if is_force_destroy(self.annotations) and not (kind.is_grant or kind.is_role):
             description = f"dropping {self._target} with its contents"
             yield RequiredOperation(Operation.FORCE_DESTROY, FORCE_DESTROY, description, "Remove the annotation")
         if self.spec and FORCE_NEW_ANNOTATION in self.annotations and kind.holds_data:

@@ -11,7 +11,6 @@ from functools import partial
 from typing import Any
 
 from freehold.api.resource import SNOWFLAKE_GROUP
-from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Identity
 from freehold.claims.model import CLAIM
@@ -135,8 +134,10 @@ class ScopeCheck:
     def _tag(self) -> QueryTag:
         return QueryTag(self.scope.kind, "", "", "")
 
-    async def find_unchanged(self, records: Mapping[Key, ReconcileInputs], members: Collection[Key]) -> set[Key]:
-        """Return the keys whose inputs still have the recorded hash.
+    async def find_unchanged(
+        self, records: Mapping[Key, ReconcileInputs], members: Collection[Key], since: float
+    ) -> set[Key]:
+        """Return the keys whose inputs still have the recorded hash. `since` is `ScopeReads.started`.
 
         The dependencies of the keys that are still in `members` are tracked, as a reconcile would track them.
         """
@@ -144,7 +145,7 @@ class ScopeCheck:
         if not deps.reflectors[CLAIM.kind].complete or not deps.reflectors[self.scope.kind].complete:
             return set()
         identities = {key: held_identities(deps, key) for key in records}
-        reads = ScopeReads(deps, KINDS[self.scope.kind], self.login, self._tag, monotonic())
+        reads = ScopeReads(deps, KINDS[self.scope.kind], self.login, self._tag, since)
         fingerprints = await self.handler.fingerprint(reads, identities)
         self.found.update(fingerprints)
         declared = deps.registry.find(self.login.account.key)

@@ -87,6 +87,7 @@ class ResyncScheduler:
         self._listing_matched: set[Key] = set()
         self._running: set[Key] = set()
         self._reported: dict[ResyncScope, Mapping[str, str]] = {}
+        self._shared_checks: dict[tuple[tuple[str, str], float], float] = {}
         self._changed = asyncio.Event()
         _PENDING.set_function(self._pending.__len__)
 
@@ -140,16 +141,17 @@ class ResyncScheduler:
             await each.attempted.wait()
         limits = WeakValueDictionary[object, asyncio.Semaphore]()
 
-        async def check(scope: ResyncScope) -> None:
+        async def check(scope: ResyncScope, since: float) -> None:
             group = scope.provider, _tenant(self._members.get(scope, ()))
             async with limits.setdefault(group, asyncio.Semaphore(MAX_CONCURRENT_REQUESTS)):
-                enqueue(await self._check(scope))
+                enqueue(await self._check(scope, since))
 
         async with asyncio.TaskGroup() as tasks:
             while True:
                 self._changed.clear()
+                since = monotonic()
                 for scope in await self._place_restored():
-                    tasks.create_task(check(scope))
+                    tasks.create_task(check(scope, since))
                 while self._new_scopes:
                     scope = self._new_scopes.pop()
                     tasks.create_task(self._run_timer(scope, (scope.interval or interval).total_seconds(), check))
@@ -158,19 +160,31 @@ class ResyncScheduler:
     async def check_all(self) -> list[ReconcileRequest]:
         """Compare every scope once, and return the resources to reconcile."""
         await self._place_restored()
-        return [each for scope in list(self._members) for each in await self._check(scope)]
+        since = monotonic()
+        return [each for scope in list(self._members) for each in await self._check(scope, since)]
 
     async def _run_timer(
-        self, scope: ResyncScope, seconds: float, check: Callable[[ResyncScope], Awaitable[None]]
+        self, scope: ResyncScope, seconds: float, check: Callable[[ResyncScope, float], Awaitable[None]]
     ) -> None:
         started = monotonic()
         while self._members[scope]:
-            # The jitter only shortens the interval, so that drift is found within it.
-            await asyncio.sleep(started + seconds * random.uniform(0.9, 1) - monotonic())  # noqa: S311 - jitter
-            started = monotonic()
-            await check(scope)
+            due = self._next_check(scope, started, seconds)
+            await asyncio.sleep(due - monotonic())
+            started = max(due, monotonic())
+            await check(scope, due)
         del self._members[scope]
         self._reported.pop(scope, None)
+
+    def _next_check(self, scope: ResyncScope, started: float, seconds: float) -> float:
+        """Return the monotonic time of a scope's next check. Roles and grants share listings, and thus that time."""
+        # The jitter only shortens the interval, so that drift is found within it.
+        due, kind = started + seconds * random.uniform(0.9, 1), KINDS[scope.kind]  # noqa: S311 - jitter
+        if not (kind.is_role or kind.is_grant):
+            return due
+        group = scope.provider, seconds
+        if self._shared_checks.get(group, 0) <= started:
+            self._shared_checks[group] = due
+        return self._shared_checks[group]
 
     async def _place_restored(self) -> set[ResyncScope]:
         """Add the restored resources to their scopes, which needs the cached claims. Return those scopes."""
@@ -203,8 +217,11 @@ class ResyncScheduler:
     def _cached(self, key: Key) -> Object | None:
         return self._deps.reflectors[key.kind].store.get((key.namespace, key.name))
 
-    async def _check(self, scope: ResyncScope) -> list[ReconcileRequest]:
-        """Compare the members of a scope, and return those to reconcile. After a failure, these are all of them."""
+    async def _check(self, scope: ResyncScope, since: float) -> list[ReconcileRequest]:
+        """Compare the members of a scope, and return those to reconcile. After a failure, these are all of them.
+
+        Shared listings that were read after the monotonic time `since` are acceptable.
+        """
         members = self._members.get(scope, set())
         if not (keys := sorted(members - self._running)):
             return []
@@ -212,7 +229,7 @@ class ResyncScheduler:
         try:
             with context.use_priority(Priority.RESYNC, _tenant(keys)):
                 async with asyncio.timeout(RECONCILE_TIMEOUT.total_seconds()):
-                    unchanged = await self._find_unchanged(scope, keys)
+                    unchanged = await self._find_unchanged(scope, keys, since)
         except (SnowflakeError, ConfigurationError, ReconcileError, ApiError, NotActive, TimeoutError) as error:
             # The reconciles report it in the status of each resource.
             _log.debug("cannot compare the %s resources of a scope: %s", scope.kind, error)
@@ -232,7 +249,7 @@ class ResyncScheduler:
         resource = self._cached(key) if key in self._unconfirmed else None
         return initial_priority(resource) if resource else Priority.RESYNC
 
-    async def _find_unchanged(self, scope: ResyncScope, keys: Sequence[Key]) -> set[Key]:
+    async def _find_unchanged(self, scope: ResyncScope, keys: Sequence[Key], since: float) -> set[Key]:
         deps, members = self._deps, self._members[scope]
         login = await deps.connector.login(keys[0], *scope.provider, deleting=False)
         due, records = self._history.due_for_deep(keys, scope.provider), {}
@@ -242,7 +259,7 @@ class ResyncScheduler:
             if count % _RESOURCES_PER_YIELD == 0:
                 await asyncio.sleep(0)
         check = ScopeCheck(deps, scope, login.acting_as(scope.role), self._handler_for(KINDS[scope.kind]))
-        unchanged = await check.find_unchanged(records, members)
+        unchanged = await check.find_unchanged(records, members, since)
         detailed = {
             key: each for key, each in records.items() if each.listings and deps.column_listings and key in check.found
         }

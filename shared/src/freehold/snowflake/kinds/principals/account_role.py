@@ -18,13 +18,13 @@ from freehold.snowflake.model.fields import comment, object_name
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
+from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec, RoleSpec
 
 SYSTEM_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "GLOBALORGADMIN", "SECURITYADMIN", "USERADMIN", "SYSADMIN", "PUBLIC")
 """Roles that every account has. Source: "System-defined roles" in the Snowflake documentation."""
 
 
-class AccountRoleSpec(RenamableSpec, ObjectSpec):
+class AccountRoleSpec(RoleSpec, RenamableSpec, ObjectSpec):
     """A Snowflake account role. No user or role, including its owner, inherits its privileges until it is granted."""
 
     name: OwnName = object_name()

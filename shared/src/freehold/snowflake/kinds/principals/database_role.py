@@ -12,10 +12,10 @@ from freehold.snowflake.model.capabilities import AlterOptions, DropOptions, Obj
 from freehold.snowflake.model.fields import comment, identifying, object_name, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
+from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec, RoleSpec
 
 
-class DatabaseRoleSpec(RenamableSpec, ObjectSpec):
+class DatabaseRoleSpec(RoleSpec, RenamableSpec, ObjectSpec):
     """A Snowflake database role, which holds privileges on a database and its objects. It takes effect through the
     account roles to which it is granted.
     """

@@ -20,7 +20,8 @@ applied while the grantee has a selected grant that no rule with a proof selects
 The REVOKE waits while a rule of the same namespace that also selects the grant is not applied yet. It is never sent for
 a grant that Snowflake makes itself, or for the role with which a protected ProviderConfig logs in.
 
-Grants that no rule selects are left to their role, which revokes them only under `undeclared: Revoke`.
+Grants that no rule selects are left to their role, which revokes them only under `undeclared: Revoke`
+(`undeclared.py`).
 """
 
 from __future__ import annotations

@@ -7,10 +7,12 @@ from typing import Any
 import pytest
 
 from freehold.api.annotations import FORCE_DESTROY
+from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
 from tests.harness.permissions import ALLOW_EVERYTHING
+from tests.reliability.model.resync.controller import started
 
 CONDITION = "UndeclaredGrants"
 REVOKE = {"privileges": "Revoke", "members": "Revoke"}
@@ -251,3 +253,114 @@ async def test_force_destroy_on_a_role_needs_no_operation(rig: AccessEstate) -> 
     rig.stored(key)["metadata"]["annotations"] = {FORCE_DESTROY: "true"}
     await rig.remove(key)
     assert rig.sql("SHOW ROLES LIKE 'TEAM'") == []
+
+
+async def test_grant_that_is_made_again_is_seen_for_the_first_time(rig: AccessEstate) -> None:
+    rig.run(grant := "GRANT USAGE ON WAREHOUSE W TO ROLE READER")
+    key = await adopt(rig, **REVOKE)
+    rig.advance(minutes=9)
+    rig.run("REVOKE USAGE ON WAREHOUSE W FROM ROLE READER", grant)
+    assert await resync_after(rig, key, minutes=2) == []
+    assert len(await resync_after(rig, key, minutes=10)) == 1
+    assert [each.undeclared_since for each in rig.claim_specs] == [None]
+
+
+@pytest.mark.parametrize("claim", ["restored", "rebuilt"])
+async def test_nothing_is_revoked_within_a_day_of_a_restored_or_rebuilt_claim(rig: AccessEstate, claim: str) -> None:
+    rig.run("GRANT USAGE ON WAREHOUSE W TO ROLE READER")
+    key = await adopt(rig, **REVOKE)
+    rig.advance(hours=1)
+    (stored,) = (each for each in rig.kube.objects.values() if each["kind"] == "Claim")
+    if claim == "restored":
+        stored["metadata"]["creationTimestamp"] = rig.kube.clock.isoformat()
+    else:
+        stored["spec"]["holder"]["since"] = rig.kube.clock.isoformat()
+    assert await resync_after(rig, key, hours=23) == []
+    assert len(await resync_after(rig, key, hours=1)) == 1
+
+
+async def test_detect_only_role_only_reports(rig: AccessEstate) -> None:
+    rig.run("GRANT USAGE ON WAREHOUSE W TO ROLE READER")
+    key = rig.edit(await adopt(rig, **REVOKE), managementPolicies={"driftPolicy": "detect-only"})
+    assert [*await rig.reconcile(key), *await resync_after(rig, key, days=2)] == []
+    assert "WAREHOUSE W" in rig.condition(key, CONDITION)
+
+
+async def test_revoke_spares_the_login_of_freehold(rig: AccessEstate) -> None:
+    rig.kube.objects["providerconfigs", "n", "default"]["status"] |= {"user": "BOB", "role": "R"}
+    rig.run("GRANT ROLE READER TO USER BOB", "GRANT ROLE READER TO ROLE R")
+    key = await adopt(rig, **REVOKE)
+    assert (await resync_after(rig, key, days=2), count(rig, key)) == ([], 0)
+
+
+async def test_grant_that_cannot_be_revoked_leaves_the_role_ready(rig: AccessEstate) -> None:
+    key = await adopt(rig, **REVOKE)
+    foreign = {"privilege": "USAGE", "granted_on": "WAREHOUSE", "name": "W", "granted_by": "SYSADMIN"}
+    rig.rewrite_rows = lambda query, rows: [*rows, foreign] if query == 'SHOW GRANTS TO ROLE "READER"' else rows
+    await rig.reconcile(key)
+    assert len(await resync_after(rig, key, minutes=11)) == 1
+    assert "granted by SYSADMIN" in rig.sync_error(key)
+    assert (rig.not_ready_reason(key), count(rig, key), rig.revocation_events) == ("", 1, [])
+
+
+async def test_membership_of_a_renamed_user_is_not_undeclared(rig: AccessEstate) -> None:
+    await rig.declare(SPELLINGS["user-assignment"])
+    key = await adopt(rig, "ROLE ANALYST", **REVOKE)
+    rig.run("ALTER USER BOB RENAME TO ROBERT")
+    async with started(rig) as controller:
+        await controller.reconcile(key)
+    assert count(rig, key) == 0
+
+
+async def test_new_role_is_not_listed(rig: AccessEstate) -> None:
+    async with started(rig) as controller:
+        assert await controller.reconcile(key := rig.apply("AccountRole", "team", {"name": "TEAM"})) == {key}
+        assert not [each for each in rig.queries if '"TEAM"' in each and "GRANTS" in each]
+        assert await controller.resync() == set()
+
+
+@pytest.mark.parametrize("change", ["INSERT ON TABLE D.S.A TO ROLE READER", "ROLE READER TO USER BOB", "orphan"])
+async def test_resync_finds_an_undeclared_grant_and_otherwise_only_reads(rig: AccessEstate, change: str) -> None:
+    rule, key = await rig.declare(SPELLINGS["pattern"], deletionPolicy="Orphan"), await adopt(rig)
+    async with started(rig) as controller:
+        assert await controller.reconcile(key, rule) == {key, rule}
+        rig.advance(minutes=5)
+        rig.queries.clear()
+        rig.kube.writes.clear()
+        assert (await controller.resync(), rig.kube.writes) == (set(), [])
+        listings = [each for each in rig.queries if each.endswith('ROLE "READER"')]
+        assert len(listings) == len(set(listings)) == 3
+        if change == "orphan":
+            await rig.remove(rule)
+        else:
+            rig.run(f"GRANT {change}")
+        rig.advance(minutes=5)
+        assert key in await controller.resync()
+        await controller.reconcile(key)
+    assert rig.condition(key, CONDITION)
+
+
+async def test_plan_and_read_only_mode_show_the_revokes_that_are_sent(rig: AccessEstate) -> None:
+    rig.run("GRANT USAGE ON WAREHOUSE W TO ROLE READER", "GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+    key, rule = await adopt(rig), SPELLINGS["single"]
+    specs = {key: rig.stored(key)["spec"], Key(rule.kind, "n", "x"): {**rule.spec, **ADOPT}}
+    (entry,) = (each for each in await rig.plan(specs) if each.resource == key)
+    assert entry.statements == ()
+    assert 'has 1 grant that no resource declares: USAGE ON WAREHOUSE "W"' in entry.notes[0]
+    specs[key] = rig.stored(rig.edit(key, undeclared=REVOKE))["spec"]
+    (entry,) = (each for each in await rig.plan(specs) if each.resource == key)
+    await rig.declare(rule, **ADOPT)
+    assert await rig.reconcile(key, read_only=True) == []
+    planned = rig.stored(key)["status"]["plan"]
+    await rig.reconcile(key)
+    sent = await resync_after(rig, key, minutes=11)
+    assert sent == planned == list(entry.statements) == ['REVOKE USAGE ON WAREHOUSE "W" FROM ROLE "READER"']
+
+
+async def test_plan_shows_that_undeclared_grants_block_the_drop(rig: AccessEstate) -> None:
+    await rig.create("AccountRole", "team", {"name": "TEAM"})
+    other = await adopt(rig)
+    rig.run("GRANT ROLE TEAM TO USER BOB")
+    entries = await rig.plan({other: rig.stored(other)["spec"]}, prune=True)
+    (entry,) = (each for each in entries if each.resource != other)
+    assert (entry.action, "BOB" in entry.reason) == (PlanAction.DENY, True)

@@ -13,6 +13,7 @@ from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer import grant_listings, object_listings
+from freehold.snowflake.planner.grants.undeclared import RESTORE_DELAY
 from freehold_controllers.runtime.worker import RetryAfter
 from freehold_controllers.snowflake.managed.grants.handler import MAX_WAIT
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
@@ -75,6 +76,20 @@ class AccessRig(Estate):
         await self.reconcile(key := self.access(spec))
         assert self.sync_error(key).startswith("ResourceAlreadyExists")
         return key
+
+    async def undeclared(self, **actions: str) -> str:
+        """Adopt and reconcile the role with these actions, and return the message about its undeclared grants."""
+        await self.reconcile(
+            key := self.apply("AccountRole", "role", {"name": "READER", "undeclared": actions, **ADOPT})
+        )
+        return self.condition(key, "UndeclaredGrants")
+
+    async def revoke_undeclared(self) -> None:
+        """Let the role revoke its undeclared grants."""
+        await self.undeclared(privileges="Revoke", members="Revoke")
+        # The clock of the API server may be so far from the emulator's that the claim counts as restored.
+        self.kube.advance(RESTORE_DELAY)
+        await self.reconcile(Key("AccountRole", "n", "role"))
 
     def grants(self, role: str = "ROLE READER") -> set[str]:
         rows = (*self.sql(f"SHOW GRANTS TO {role}"), *self.sql(f"SHOW FUTURE GRANTS TO {role}"))
@@ -188,7 +203,7 @@ async def test_every_list_is_granted_and_revoked(rig: AccessRig) -> None:
     assert {each for each in rig.grants() if "D.P." not in each} == S_READ | others
     assert sorted(each.split()[0] for each in rig.grants() if "D.P." in each) == ["READ", "USAGE", "WRITE"]
     assert len(rig.claims) == 9
-    assert rig.stored(key)["status"]["showOutput"] == {"entries": "9", "grants": "16", "undeclared": "0"}
+    assert rig.stored(key)["status"]["showOutput"] == {"entries": "9", "grants": "16"}
     rig.kube.writes.clear()
     assert (await rig.reconcile(key), rig.kube.writes) == ([], [])
     await rig.reconcile(rig.delete(key))
@@ -442,7 +457,7 @@ async def test_pattern_of_databases_does_not_mean_one_without_a_matching_schema(
     if source == "hand":
         rig.sql("GRANT USAGE ON DATABASE E TO ROLE READER")
         await rig.reconcile(key)
-        assert 'USAGE ON DATABASE "E"' in rig.condition(key, "UndeclaredGrants")
+        assert 'USAGE ON DATABASE "E"' in await rig.undeclared()
         await rig.reconcile(rig.delete(key))
         assert rig.grants() == {"USAGE E"}
 
@@ -503,63 +518,23 @@ async def test_whole_database_gets_future_grants_on_schemas_only_where_they_are_
 
 @pytest.fixture
 async def owned(rig: AccessRig) -> dict[str, Any]:
-    """Adopt the role, give it undeclared grants and return a spec that revokes them."""
-    await rig.reconcile(rig.apply("AccountRole", "reader", {"name": "READER", **ADOPT}))
+    """Give the role undeclared grants, and return a spec that selects none of them."""
     for each in ("INSERT ON TABLE D.S.A", "MONITOR USAGE ON ACCOUNT", "SELECT ON FUTURE VIEWS IN SCHEMA D.P"):
         rig.sql(f"GRANT {each} TO ROLE READER")
     rig.sql("GRANT ROLE READER TO USER JANE")
     rig.sql("GRANT OWNERSHIP ON TABLE D.P.A TO ROLE READER")
     await rig.reconcile(rig.apply(GRANT, "update", {"accountRole": "READER", "privileges": ["UPDATE"], **ON_A}))
-    return {**READS_S, "members": {}, "undeclared": "Revoke"}
-
-
-async def test_undeclared_grants_are_reported_or_revoked(rig: AccessRig, owned: dict[str, Any]) -> None:
-    key = await rig.synced({**owned, "undeclared": "Report"})
-    assert 'role "READER" has 4 grants that no resource declares' in rig.condition(key, "UndeclaredGrants")
-    await rig.synced({**owned, "undeclared": "Ignore"})
-    assert rig.condition(key, "UndeclaredGrants") == ""
-    await rig.synced(owned)
-    assert rig.grants() == {*S_READ, "OWNERSHIP D.P.A", "UPDATE D.S.A"}
-    assert rig.condition(key, "UndeclaredGrants") == ""
-
-
-async def test_undeclared_revocations_count_as_drops(rig: AccessRig, owned: dict[str, Any]) -> None:
-    rig.apply_provider_config(deletion={"maxPerHour": 3})
-    sent = await rig.reconcile(key := rig.access(owned), key)
-    assert sum(each.startswith("REVOKE") for each in sent) == 3
-    assert "deletion.maxPerHour of 3" in rig.sync_error(key)
+    return {**READS_S, "members": {}}
 
 
 @pytest.mark.parametrize("case", OTHER_KINDS)
 async def test_undeclared_revoke_spares_future_ownership_and_each_kind_of_claim(rig: AccessRig, case: str) -> None:
     kind, spec, given = OTHER_KINDS[case]
-    await rig.reconcile(rig.apply("AccountRole", "role", {"name": "READER", **ADOPT}), rig.apply(kind, "other", spec))
+    await rig.reconcile(rig.apply(kind, "other", spec))
     for each in ("OWNERSHIP ON FUTURE VIEWS IN SCHEMA D.P", "USAGE ON WAREHOUSE W"):
         rig.sql(f"GRANT {each} TO ROLE READER")
-    await rig.synced({"members": {}, "undeclared": "Revoke"})
+    await rig.revoke_undeclared()
     assert rig.grants() == {*given, "OWNERSHIP D.P.<VIEW>"}
-
-
-async def test_undeclared_revoke_needs_a_role_of_the_namespace(rig: AccessRig) -> None:
-    key = rig.access({**READS_S, "undeclared": "Revoke"})
-    assert await rig.reconcile(key) == []
-    assert 'Revoke is not allowed for role "READER" until an AccountRole in namespace n owns it' in rig.sync_error(key)
-
-
-async def test_undeclared_revoke_spares_a_replaced_role_until_it_is_adopted(rig: AccessRig) -> None:
-    role, spec = rig.apply("AccountRole", "new", {"name": "NEW"}), {"roleName": "NEW", "undeclared": "Revoke"}
-    await rig.reconcile(role, key := rig.access(spec))
-    rig.sql("CREATE OR REPLACE ROLE NEW", "R")
-    rig.sql("GRANT USAGE ON WAREHOUSE W TO ROLE NEW")
-    assert await rig.reconcile(key, read_only=True) == []
-    assert rig.sync_error(key).startswith("Replaced")
-    assert await rig.reconcile(key) == []
-    assert rig.sync_error(key).startswith("Replaced")
-    (entry,) = await rig.plan({key: spec})
-    assert (entry.action, entry.statements) == (PlanAction.DENY, ())
-    revoke, adopting = 'REVOKE USAGE ON WAREHOUSE "W" FROM ROLE "NEW"', {"name": "NEW", **ADOPT}
-    assert [text for each in await rig.plan({role: adopting, key: spec}) for text in each.statements] == [revoke]
-    assert await rig.reconcile(rig.apply("AccountRole", "new", adopting), key) == [revoke]
 
 
 async def test_cut_listing_is_read_by_object_and_revokes_nothing_undeclared(
@@ -573,7 +548,8 @@ async def test_cut_listing_is_read_by_object_and_revokes_nothing_undeclared(
     before, rig.rewrite_rows = rig.grants(), cut
     key = await rig.synced(owned)
     assert (rig.grants(), await rig.reconcile(key)) == (before | S_READ, [])
-    assert "not looked for" in rig.condition(key, "UndeclaredGrants")
+    await rig.revoke_undeclared()
+    assert "reached its limit of 20 rows. None is revoked" in await rig.undeclared()
     await rig.reconcile(rig.delete(key))
     assert rig.grants() == before
 
@@ -688,7 +664,7 @@ async def test_table_with_the_same_creation_time_does_not_count_as_renamed(rig: 
 async def test_renamed_table_keeps_its_grant_in_detect_only_and_read_only_mode(rig: AccessRig) -> None:
     key = await rig.synced({**tables("D.S.A*"), "managementPolicies": {"driftPolicy": "detect-only"}})
     rig.sql(RENAME_A, "R")
-    assert (await rig.reconcile(key), '"X"' in rig.condition(key, "UndeclaredGrants")) == ([], True)
+    assert (await rig.reconcile(key), rig.grants()) == ([], {"SELECT D.S.X"})
     assert await rig.reconcile(rig.access(tables("D.S.A*")), read_only=True) == []
     planned = rig.stored(key)["status"]["plan"]
     assert (await rig.reconcile(key), rig.grants()) == (planned, set())
@@ -729,7 +705,7 @@ async def test_rows_that_imported_privileges_imply_are_neither_undeclared_nor_re
     ]
     rig.rewrite_rows = lambda text, rows: [*rows, *implied] if text == 'SHOW GRANTS TO ROLE "READER"' else rows
     assert not [each for each in await rig.reconcile(rig.access(imported)) if "SNOWFLAKE" in each]
-    assert (rig.sync_error(key), rig.condition(key, "UndeclaredGrants")) == ("", "")
+    assert (rig.sync_error(key), await rig.undeclared()) == ("", "")
 
 
 WRITES_D = {"schemas": [{"name": "D.*", "except": ["D.X"], "level": "Write"}], "members": {"users": ["JANE"]}}
@@ -761,7 +737,7 @@ async def test_crash_after_each_write_converges(before: Any, after: Any) -> None
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after"),
-    [(None, WRITES_D), (WRITES_D, READS_S), (READS_S, {**WRITES_D, "undeclared": "Revoke"}), (WRITES_D, None)],
+    [(None, WRITES_D), (WRITES_D, READS_S), (READS_S, WRITES_D), (WRITES_D, None)],
 )
 async def test_plan_shows_the_statements_that_are_sent(
     rig: AccessRig, owned: dict[str, Any], before: Any, after: Any
@@ -784,6 +760,8 @@ async def test_future_grants_on_a_schema_follow_the_revocation_of_those_on_its_d
     key = await rig.synced({"memberOf": ["OTHER"]} if source == "undeclared" else whole)
     if source != "entry":
         rig.sql(f"GRANT SELECT ON FUTURE TABLES IN DATABASE D TO ROLE {'OTHER' if source == 'shared' else 'READER'}")
+    if source == "undeclared":
+        await rig.revoke_undeclared()
     after = owned if source == "undeclared" else READS_S
     specs = {each: rig.stored(each)["spec"] for each in rig.keys}
     entries = await rig.plan(specs | {key: {"roleName": "READER", **after}})
@@ -793,16 +771,13 @@ async def test_future_grants_on_a_schema_follow_the_revocation_of_those_on_its_d
     assert not await rig.reconcile(key)
 
 
-async def test_plan_names_adoption_shut_out_schemas_and_undeclared_grants(rig: AccessRig) -> None:
+async def test_plan_names_adoption_and_shut_out_schemas(rig: AccessRig) -> None:
     rig.sql("GRANT SELECT ON FUTURE TABLES IN DATABASE D TO ROLE OTHER")
     rig.sql("GRANT USAGE, MONITOR ON DATABASE D TO ROLE READER")
     key, spec = Key("RoleAccess", "n", "reader"), {"roleName": "READER", **READS_S, **ADOPT}
     (entry,) = await rig.plan({key: spec})
     assert entry.action is PlanAction.ADOPT
     assert 'no future grant is made in "D"."S"' in entry.notes[0]
-    assert 'declares: MONITOR ON DATABASE "D"' in entry.notes[1]
-    (entry,) = await rig.plan({key: {**spec, "undeclared": "Revoke"}})
-    assert (entry.action, "until an AccountRole" in entry.reason) == (PlanAction.DENY, True)
 
 
 async def test_plan_names_patterns_and_exceptions_that_match_nothing(rig: AccessRig) -> None:
@@ -816,12 +791,11 @@ async def test_plan_names_patterns_and_exceptions_that_match_nothing(rig: Access
 
 async def test_plan_matches_patterns_against_the_schemas_that_it_creates(rig: AccessRig) -> None:
     specs: dict[Key, Any] = {
-        Key("AccountRole", "n", "new"): {"name": "NEW"},
+        Key("AccountRole", "n", "new"): {"name": "NEW", "undeclared": {"privileges": "Revoke"}},
         Key("Schema", "n", "new"): {"databaseName": "D", "name": "NEW"},
         Key("RoleAccess", "n", "new"): {
             "roleRef": {"name": "new"},
             "schemas": [{"name": "D.N*", "privileges": ["USAGE"]}],
-            "undeclared": "Revoke",
         },
     }
     (entry,) = (each for each in await rig.plan(specs) if each.resource.kind == "RoleAccess")

@@ -1,5 +1,5 @@
 - case: no entries
-  spec: {roleName: R, undeclared: Report}
+  spec: {roleName: R}
   create: []
 
 - case: member of roles

@@ -1,0 +1,133 @@
+"""The search for the undeclared grants of a role, with the listings and the claims that a controller has."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from freehold.admission.grant_rules import ClusterRules, grantee_identity, name_filter, rule_of
+from freehold.api.reasons import Blocked
+from freehold.base.identity import Identity, Name
+from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.claims.store import parse_claim
+from freehold.kube.objects import Object
+from freehold.snowflake.kinds.grants.access_grants import Grantee
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.spec import RoleSpec
+from freehold.snowflake.observer.grant_listings import GrantReader
+from freehold.snowflake.observer.grant_planner import GrantPlanner
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner.grants.undeclared import MayName, RoleGrants, Undeclared, check_drop
+from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.snowflake.managed.connector import VerifiedLogin
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+
+
+def _is_rule(claim: ClaimSpec) -> bool:
+    kind = KINDS.get(claim.holder.kind)
+    return kind is not None and kind.is_grant and not (kind.transfer or claim.pointer)
+
+
+async def choose_login(deps: Dependencies, login: VerifiedLogin, use_role: str | None, tag: QueryTag) -> VerifiedLogin:
+    """Return the login that lists the grants of a role, given that of its ProviderConfig.
+
+    SHOW GRANTS TO omits the objects that a role cannot see, and the owner of a role often sees few.
+    """
+    if use_role in (None, login.role) or await deps.snowflake.can_see_all_objects(login.settings, tag):
+        return login
+    return login.acting_as(use_role)
+
+
+@dataclass(frozen=True)
+class RoleSearch:
+    """Looks for the undeclared grants of one role. Methods raise `SnowflakeError` if Snowflake is unavailable.
+
+    Attributes:
+        managed: Its spec is a `RoleSpec`.
+        login: That of the ProviderConfig.
+        reading: The result of `choose_login`.
+        not_before: Shared listings that were read after this monotonic time are acceptable.
+    """
+
+    deps: Dependencies
+    managed: ManagedResource
+    role: Grantee
+    login: VerifiedLogin
+    reading: VerifiedLogin
+    not_before: float = math.inf
+
+    @classmethod
+    async def start(cls, deps: Dependencies, managed: ManagedResource, parts: tuple[str, ...]) -> RoleSearch:
+        """Return the search for the role with an exact name. It uses no earlier listing."""
+        login = await deps.connector.login(managed.key, *managed.provider)
+        reading = await choose_login(deps, login, managed.spec.use_role, managed.tag)
+        return cls(deps, managed, Grantee.role(parts), login, reading)
+
+    @property
+    def spec(self) -> RoleSpec:
+        if not isinstance(self.managed.spec, RoleSpec):
+            raise TypeError(f"{self.managed.kind.name} is not a role")
+        return self.managed.spec
+
+    @property
+    def _planner(self) -> GrantPlanner:
+        deps, kind, login = self.deps, self.managed.kind, self.reading
+        target = kind.target(self.role.parts)
+        observer = Observer(deps.snowflake, login.settings, login.role, kind, target, self.managed.tag)
+        reader = GrantReader(observer, deps.listings.grants, self.not_before)
+        return GrantPlanner(reader, deps.listings.objects, self.not_before)
+
+    async def list_grants(self, actions: Collection[str] = ("Report", "Revoke")) -> RoleGrants:
+        """List the privileges and the members for which the spec has one of the actions."""
+        spec, login = self.spec, self.login
+        logins = self.deps.protected_logins(self.managed, login.account.key)
+        own = {Grantee("USER", (user,)) for user in (login.user, *(user for user, _ in logins))}
+        own |= {Grantee("ROLE", (each,)) for each in (login.role, spec.use_role) if each}
+        return await self._planner.reader.read_role(self.role, spec, actions, own)
+
+    def fingerprint(self, listed: RoleGrants) -> str:
+        """Return a hash that changes with the result of `find`. It needs no request."""
+        claims = self._cached_claims(listed) or ()
+        return listed.fingerprint(f"{each.uid}/{each.resource_version}" for each in claims)
+
+    async def find(self, listed: RoleGrants, *, live: bool = False) -> Undeclared:
+        """Return the undeclared grants. A cache that lags shows too many, so a REVOKE needs `live`."""
+        deps, cached = self.deps, self._cached_claims(listed)
+        cluster = ClusterRules(deps.store, deps.store.get, deps.policy, self.login.account.key, self.managed.object)
+        claims = (parse_claim(each).spec for each in cached or ())
+        rules = [rule_of(each) for each in claims if _is_rule(each)]
+        found = await self._planner.find_undeclared(listed, rules, cluster)
+        if found.steps and (live or cached is None):
+            # A claim precedes its GRANT, so the claims are read after the grants.
+            rules += await cluster.list_rules({each.grantee for each in found.steps}, only_bulk=False)
+            found = await self._planner.find_undeclared(listed, rules, cluster)
+        return found
+
+    def _cached_claims(self, listed: RoleGrants) -> list[Object] | None:
+        """Return the claims that may select a listed grant, or None if the cache cannot tell."""
+        index, cache, account = self.deps.claim_index, self.deps.reflectors[CLAIM.kind], self.login.account.key
+        grantees, names = {grantee for grantee, _ in listed.candidates}, set[str]()
+        for each in grantees:
+            if (selected := index.select_by_grantee(grantee_identity(account, each), bulk_only=False)) is None:
+                return None
+            names.update(selected)
+        if grantees - {self.role}:
+            # The claim on a member that was renamed has another grantee, but it also names the role.
+            names.update(index.followers_of(Identity(account, self.role.type, Name(self.role.parts))))
+        claims = [claim for each in names if (claim := cache.store.get(("", each)))]
+        if not cache.complete or len(claims) < len(names):
+            return None
+        return claims
+
+    async def name_filter(self) -> MayName:
+        """Return the filter for the names in messages."""
+        managed = self.managed
+        return await name_filter(managed.object, managed.spec, self.deps.getter_for(managed.key), self.deps.policy)
+
+
+async def find_drop_blocker(deps: Dependencies, managed: ManagedResource, parts: tuple[str, ...]) -> Blocked | None:
+    """Block the DROP of a role with undeclared grants that its spec only reports."""
+    search = await RoleSearch.start(deps, managed, parts)
+    found = await search.find(await search.list_grants(("Report",)))
+    return check_drop(found, await search.name_filter())

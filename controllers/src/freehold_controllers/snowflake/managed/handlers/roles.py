@@ -1,0 +1,209 @@
+"""The handler of account roles and database roles: that of objects, followed by the role's undeclared grants.
+
+The rules are in `planner/grants/undeclared.py`.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from functools import partial
+
+from freehold.api.reasons import Blocked, Reason
+from freehold.base.concurrency import run_concurrently
+from freehold.base.identity import Identity
+from freehold.base.text import pluralize
+from freehold.kube.conditions import is_current
+from freehold.kube.objects import Key
+from freehold.snowflake.kinds.grants.access_grants import Grantee
+from freehold.snowflake.planner.decide_deletion import allowed_drops, blocked_by_revoke_limit
+from freehold.snowflake.planner.grants.decision import Step
+from freehold.snowflake.planner.grants.listings import Account
+from freehold.snowflake.planner.grants.statements import build_statements
+from freehold.snowflake.planner.grants.undeclared import (
+    Revokes,
+    RoleGrants,
+    Undeclared,
+    format_names_of,
+    format_note,
+    plan_revokes,
+)
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.status import READY, UNDECLARED_GRANTS
+from freehold_controllers.snowflake.managed import drop, rename
+from freehold_controllers.snowflake.managed.context import ManagedResource
+from freehold_controllers.snowflake.managed.grants import sending
+from freehold_controllers.snowflake.managed.grants.undeclared import RoleSearch, choose_login
+from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult, ReconcileContext, ScopeReads
+from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler, ObjectPlan
+from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
+from freehold_controllers.snowflake.managed.read_only import Recorder
+from freehold_controllers.snowflake.managed.status import ObjectResult
+
+
+@dataclass(frozen=True, slots=True)
+class RolePlan(ObjectPlan):
+    """The plan of a role. Its preview also has the REVOKEs that are not due yet."""
+
+    async def preview(self, recorder: Recorder) -> PlanResult:
+        result = await ObjectPlan.preview(self, recorder)
+        if self.held is None or not result.objects:
+            return result
+        role = await _ObservedRole.of(self.ctx, self.held, result.objects[0])
+        found = await role.search.find(await role.search.list_grants())
+        await role.report(found, Revokes())
+        if steps := found.revocable(role.search.spec):
+            recorder.record([each.sql for each in build_statements(steps, Account())])
+        return PlanResult([role.with_count(found)])
+
+
+class RoleHandler(ObjectHandler):
+    """The `Handler` of the kinds whose spec is a `RoleSpec`."""
+
+    async def plan(self, held: Held | None, removed: Sequence[RemovedClaim]) -> ObjectPlan:
+        plan = await super().plan(held, removed)
+        return RolePlan(plan.ctx, plan.held, plan.operations, plan.observations)
+
+    async def apply(self, plan: ObjectPlan) -> PlanResult:
+        if plan.held is None:
+            return await super().apply(plan)
+        (handle,) = plan.held.handles
+        before = handle.spec.create_attempt
+        result = await super().apply(plan)
+        role = await _ObservedRole.of(self.ctx, plan.held, result.objects[0])
+        attempt, search = handle.spec.create_attempt, role.search
+        is_new = attempt != before and attempt is not None and attempt.outcome == "succeeded"
+        listed = RoleGrants(search.role) if is_new else await search.list_grants()
+        fingerprint = search.fingerprint(listed)
+        found = await role.converge(handle, await search.find(listed))
+        fingerprint = f"{result.fingerprint},{fingerprint}"
+        return replace(result, objects=[role.with_count(found)], fingerprint=result.fingerprint and fingerprint)
+
+    @staticmethod
+    async def fingerprint(reads: ScopeReads, identities: Mapping[Key, Sequence[Identity]]) -> Mapping[Key, str]:
+        """Add the grants of each role, and the versions of the claims on them, to the hash of its row."""
+        deps, rows = reads.deps, await ObjectHandler.fingerprint(reads, identities)
+        cached = (deps.reflectors[key.kind].store.get((key.namespace, key.name)) for key in rows if identities[key])
+        resources = [ManagedResource(each, reads.kind, each.parsed(reads.kind.spec)) for each in cached if each]
+        if not resources:
+            return {}
+        login = await deps.connector.login(resources[0].key, *resources[0].provider, deleting=False)
+        reading = await choose_login(deps, login, reads.login.role, reads.tag)
+
+        async def read(managed: ManagedResource) -> tuple[Key, str]:
+            role = Grantee.role(identities[managed.key][0].parts)
+            search = RoleSearch(deps, managed, role, login, reading, reads.started)
+            return managed.key, f"{rows[managed.key]},{search.fingerprint(await search.list_grants())}"
+
+        return dict(await run_concurrently([partial(read, each) for each in resources]))
+
+
+@dataclass(frozen=True)
+class _ObservedRole:
+    """A role that exists, and is the claimed one unless its resource is observe-only."""
+
+    ctx: ReconcileContext
+    held: Held
+    result: ObjectResult
+    search: RoleSearch
+
+    @classmethod
+    async def of(cls, ctx: ReconcileContext, held: Held, result: ObjectResult) -> _ObservedRole:
+        search = await RoleSearch.start(ctx.deps, held.resource.managed, result.target.parts)
+        return cls(ctx, held, result, replace(search, not_before=ctx.not_before))
+
+    def with_count(self, found: Undeclared) -> ObjectResult:
+        """Return the row for the status, with the number of undeclared grants unless all are ignored."""
+        spec, observed = self.search.spec, self.result.observed
+        if spec.undeclared_privileges == spec.undeclared_members == "Ignore":
+            return self.result
+        return replace(self.result, observed=replace(observed, row={**observed.row, "undeclared": found.count}))
+
+    async def report(self, found: Undeclared, revokes: Revokes) -> None:
+        """Set or remove the UndeclaredGrants condition."""
+        note = format_note(found, await self.search.name_filter(), revokes.next_time)
+        reason = Reason.LISTING_INCOMPLETE if found.problem else Reason.NOT_DECLARED
+        self.ctx.writer.report_notice(UNDECLARED_GRANTS, reason, note)
+
+    async def converge(self, handle: ClaimHandle, found: Undeclared) -> Undeclared:
+        """Revoke the grants that are due, and return those that are left. Raise `ReconcileError` if that fails."""
+        ctx, blocked = self.ctx, None
+        revokes = self._decide(handle, found)
+        # A failure keeps only a role Ready that already is, and other resources wait for the role.
+        if revokes.due and is_current(ctx.writer.resource, READY):
+            found, blocked = await self._revoke(handle, found)
+            revokes = self._decide(handle, found)
+        await handle.update(undeclared_since=revokes.sightings)
+        await self.report(found, revokes)
+        if blocked:
+            row = self.with_count(found).observed.row
+            await ctx.writer.write_fields(show_output=self.search.managed.kind.status_columns(row))
+            raise ReconcileError.of(blocked)
+        if revokes.due:
+            ctx.timers.append(timedelta())
+        if revokes.next_time:
+            ctx.timers.append(revokes.next_time - ctx.deps.now)
+        return found
+
+    def _decide(self, handle: ClaimHandle, found: Undeclared) -> Revokes:
+        search = self.search
+        return plan_revokes(found.revocable(search.spec), handle.claim, search.deps.now, search.managed.takeover)
+
+    async def _revoke(self, handle: ClaimHandle, found: Undeclared) -> tuple[Undeclared, Blocked | None]:
+        """Decide again from live reads, and send the REVOKEs. Return the grants that are left, and the reason."""
+        search = replace(self.search, not_before=math.inf)
+        deps, managed = search.deps, search.managed
+        # Check the limit before any read, because a role that waits for it is retried often.
+        config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
+        if config and not allowed_drops(config, deps.now, 1):
+            return found, blocked_by_revoke_limit(config)
+        before = await search.find(await search.list_grants(), live=True)
+        due = self._decide(handle, before).due
+        await self._check_unchanged(due)
+        reserved_at, count = await drop.reserve_drops(deps, managed, len(due))
+        work, client = deps.work.of(managed.object), self.held.resource.client_for(handle.spec.identity.identity.name)
+        while (untried := [each for each in due[:count] if each not in work.attempts]) and not work.exhausted:
+            statements = build_statements(untried, Account(), splits=work.splits)
+            await sending.send(work, dict.fromkeys(untried, client), statements)
+        listed = await search.list_grants()
+        after = await search.find(listed)
+        # An incomplete listing does not show that a grant is gone.
+        gone = [] if after.problem else [each for each in due[:count] if each not in after.steps]
+        if gone:
+            names = format_names_of(Undeclared(search.role, gone), await search.name_filter())
+            self.ctx.writer.record_event(Reason.REVOKED, f"revoked {pluralize(len(gone), 'undeclared grant')}{names}")
+        failed = [each for each in due[:count] if each in after.steps and each in work.attempts]
+        await drop.cancel_drop_reservations(deps, managed, reserved_at, len(failed) + len(untried))
+        if failed:
+            return after, await self._explain_failed(failed, listed)
+        if count < len(due) and (config := await deps.store.get(PROVIDER_CONFIG.path, *managed.provider)):
+            return after, blocked_by_revoke_limit(config)
+        return after, None
+
+    async def _check_unchanged(self, due: Sequence[Step]) -> None:
+        """Raise `ReconcileError` if the listed grants may be those of another role, or their claims may be moving."""
+        deps, managed, account = self.search.deps, self.search.managed, self.search.login.account.key
+        # The grants were first seen minutes ago, so the cache has any rename that made them look undeclared.
+        if deps.claim_index.renames:
+            for each in due:
+                identity = Identity(account, "", each.grant.binding(each.grantee.part))
+                await rename.check_not_renaming(deps, managed, identity, nested=True)
+        client = self.held.resource.client_for(self.held.resource.resolved.names[0])
+        if not client.is_same_instance(await client.observe("shallow"), self.result.observed):
+            raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} has changed during the reconcile")
+
+    async def _explain_failed(self, failed: Sequence[Step], listed: RoleGrants) -> Blocked:
+        search, may_name = self.search, await self.search.name_filter()
+        role = search.spec.use_role or search.login.role
+        # Snowflake's error and the grantor may name what the namespace may not.
+        if may_name("", None):
+            work = search.deps.work.of(search.managed.object)
+            message = sending.explain_not_revoked(work, failed, listed.account, role).message
+        else:
+            names = format_names_of(Undeclared(search.role, failed), may_name)
+            message = f"role {role} cannot revoke {pluralize(len(failed), 'grant')}{names}. Ask their grantor."
+        return Blocked(Reason.PRIVILEGE_NOT_REVOKED, f"spec.undeclared: {message}", keeps_ready=True, retryable=True)

@@ -34,7 +34,7 @@ from freehold.claims.store import ClaimStore
 from freehold.kube.objects import NAMESPACES
 
 _Record = GrantRecord | OwnershipProof | CreateAttempt | CreatedFields | Intent | Rename
-_FieldValue = _Record | list[AccessRule] | bool | tuple[str, ...] | datetime | None
+_FieldValue = _Record | list[AccessRule] | bool | tuple[str, ...] | datetime | dict[str, datetime] | None
 
 
 class ClaimHandle:

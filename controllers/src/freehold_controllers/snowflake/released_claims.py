@@ -36,7 +36,7 @@ from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, reconcile_request
 from freehold_controllers.snowflake.managed.grants.released import remove_released_rule
-from freehold_controllers.snowflake.managed.history import DEEP_RESYNC_INTERVAL
+from freehold_controllers.snowflake.managed.resync.history import DEEP_RESYNC_INTERVAL
 
 POLL_INTERVAL = timedelta(seconds=5)
 """Time between two checks whether an account is due. A check reads only the cache."""

@@ -24,7 +24,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.declaration import CLUSTER_NAMESPACE
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.snowflake import resync_inputs
-from freehold_controllers.snowflake.managed import history
+from freehold_controllers.snowflake.managed.resync import history
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample

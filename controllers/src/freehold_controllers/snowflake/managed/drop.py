@@ -60,10 +60,9 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.common.status import parse_status
-from freehold_controllers.snowflake.managed import status, update
+from freehold_controllers.snowflake.managed import status, undeclared, update
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
-from freehold_controllers.snowflake.managed.grants import undeclared
 
 _MAX_STATUS_WRITE_ATTEMPTS = 10
 

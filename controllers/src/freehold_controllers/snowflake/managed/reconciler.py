@@ -5,7 +5,7 @@ Snowflake. This module orders the steps. The `Handler` of a kind plans and sends
 in `freehold.snowflake.planner` make the decisions.
 
 - Objects and attachments: `handlers/objects.py`. Ownership transfers: `handlers/transfers.py`. Grants: `grants/`.
-- Roles and their undeclared grants: `handlers/roles.py`.
+- Roles and their undeclared grants: `grants/roles.py`.
 - Crash during CREATE: `create.py` records the attempt in the claim, and `planner/decide.py` recognizes its result.
 - ReadOnly mode: `Dependencies.for_reconcile` keeps the writes to claims in memory, and `record` replaces `apply`.
 - Renames: `rename.py`.
@@ -55,14 +55,14 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, recording_reads
 from freehold_controllers.snowflake.managed.errors import explain_error, merge_failures, try_all
 from freehold_controllers.snowflake.managed.grants.handler import GrantHandler
+from freehold_controllers.snowflake.managed.grants.roles import RoleHandler
 from freehold_controllers.snowflake.managed.handlers.interface import Handler, Held, Plan, PlanResult, ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler
-from freehold_controllers.snowflake.managed.handlers.roles import RoleHandler
 from freehold_controllers.snowflake.managed.handlers.transfers import TransferHandler
-from freehold_controllers.snowflake.managed.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
 from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.resync.check import settled_inputs
+from freehold_controllers.snowflake.managed.resync.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.resync.scheduler import ResyncScheduler
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter
 from freehold_controllers.snowflake.registry.takeover import check_resource

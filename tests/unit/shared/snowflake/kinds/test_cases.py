@@ -29,6 +29,7 @@ from typing import Any
 
 import pytest
 import yaml
+from freehold.snowflake.planner.role_access import offline_statements
 
 from freehold.api.reasons import Blocked
 from freehold.base.identity import Identity, Name
@@ -44,7 +45,6 @@ from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.diff import with_spec_changes
-from freehold.snowflake.planner.role_access import offline_statements
 from freehold.snowflake.planner.simulate import plan_statements, simulate
 from freehold.snowflake.planner.state import Absence, Drop, ReconcileInput
 from freehold.snowflake.planner.statements import build_alter, build_create_or_alter

@@ -36,8 +36,8 @@ from freehold_controllers.runtime.watches import ReconcileRequest, initial_prior
 from freehold_controllers.runtime.worker import RECONCILE_TIMEOUT
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
 from freehold_controllers.snowflake.managed.handlers.interface import Handler
-from freehold_controllers.snowflake.managed.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.resync.check import ResyncScope, ScopeCheck, held_identities
+from freehold_controllers.snowflake.managed.resync.history import ReconcileHistory
 from freehold_controllers.snowflake.resync_inputs import STATUS_FIELD, ResyncState
 
 _CHECKS = Counter(

@@ -364,3 +364,9 @@ async def test_plan_shows_that_undeclared_grants_block_the_drop(rig: AccessEstat
     entries = await rig.plan({other: rig.stored(other)["spec"]}, prune=True)
     (entry,) = (each for each in entries if each.resource != other)
     assert (entry.action, "BOB" in entry.reason) == (PlanAction.DENY, True)
+
+
+async def test_adopted_role_is_listed_in_its_first_reconcile(rig: AccessEstate) -> None:
+    rig.run("GRANT ROLE READER TO USER BOB")
+    await rig.reconcile(key := rig.apply("AccountRole", "role", {"name": "READER", **ADOPT}))
+    assert "BOB" in rig.condition(key, CONDITION)

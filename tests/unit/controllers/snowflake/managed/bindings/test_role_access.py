@@ -82,6 +82,7 @@ class AccessRig(Estate):
         await self.reconcile(
             key := self.apply("AccountRole", "role", {"name": "READER", "undeclared": actions, **ADOPT})
         )
+        assert self.sync_error(key) == ""
         return self.condition(key, "UndeclaredGrants")
 
     async def revoke_undeclared(self) -> None:
@@ -743,6 +744,7 @@ async def test_plan_shows_the_statements_that_are_sent(
     rig: AccessRig, owned: dict[str, Any], before: Any, after: Any
 ) -> None:
     del owned
+    before, after = before and {**before, **ADOPT}, after and {**after, **ADOPT}
     key = await rig.synced({**before, "memberOf": ["OTHER"]}) if before else Key("RoleAccess", "n", "reader")
     specs = {each: rig.stored(each)["spec"] for each in rig.keys if each != key}
     entries = await rig.plan(specs | ({key: {"roleName": "READER", **after}} if after else {}), prune=True)
@@ -756,7 +758,7 @@ async def test_plan_shows_the_statements_that_are_sent(
 async def test_future_grants_on_a_schema_follow_the_revocation_of_those_on_its_database(
     rig: AccessRig, owned: dict[str, Any], source: str
 ) -> None:
-    whole = {"schemas": [{"name": "D.*", "level": "Read"}]}
+    whole = {"schemas": [{"name": "D.*", "level": "Read"}], **ADOPT}
     key = await rig.synced({"memberOf": ["OTHER"]} if source == "undeclared" else whole)
     if source != "entry":
         rig.sql(f"GRANT SELECT ON FUTURE TABLES IN DATABASE D TO ROLE {'OTHER' if source == 'shared' else 'READER'}")

@@ -37,12 +37,12 @@ from freehold_controllers.common.status import READY, UNDECLARED_GRANTS
 from freehold_controllers.snowflake.managed import drop, rename
 from freehold_controllers.snowflake.managed.context import ManagedResource
 from freehold_controllers.snowflake.managed.grants import sending
-from freehold_controllers.snowflake.managed.grants.undeclared import RoleSearch, choose_login
 from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult, ReconcileContext, ScopeReads
 from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler, ObjectPlan
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
 from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ObjectResult
+from freehold_controllers.snowflake.managed.undeclared import RoleSearch, choose_login
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,11 +72,11 @@ class RoleHandler(ObjectHandler):
         if plan.held is None:
             return await super().apply(plan)
         (handle,) = plan.held.handles
-        before = handle.spec.create_attempt
+        before = handle.spec.ownership
         result = await super().apply(plan)
         role = await _ObservedRole.of(self.ctx, plan.held, result.objects[0])
-        attempt, search = handle.spec.create_attempt, role.search
-        is_new = attempt != before and attempt is not None and attempt.outcome == "succeeded"
+        proof, search = handle.spec.ownership, role.search
+        is_new = before is None and proof is not None and proof.origin == "created"
         listed = RoleGrants(search.role) if is_new else await search.list_grants()
         fingerprint = search.fingerprint(listed)
         found = await role.converge(handle, await search.find(listed))

@@ -258,6 +258,7 @@ _MISSING = frozenset(
         Reason.EXTERNAL_OBJECT_MISSING,
         Reason.NOT_VISIBLE,
         Reason.REPLACED,
+        Reason.RENAMED_EXTERNALLY,
         Reason.OWNED_BY_ANOTHER_ROLE,
         Reason.OBSERVE_ONLY,
     }

@@ -152,9 +152,11 @@ def is_attached_error(error: Exception) -> bool:
 
 def plan_disable(client: ExternalClient, inputs: ReconcileInput) -> Sql | Release:
     """Return the statement that disables an object, or the decision to leave it enabled because Freehold uses it."""
-    if _lockout_blocker(client, inputs) or inputs.kind.drop.disable is None:
+    # A ProviderConfig may have verified its user before or after a rename.
+    is_login = _lockout_blocker(client, inputs) or _lockout_blocker(client, replace(inputs, target=client.target))
+    if is_login or inputs.kind.drop.disable is None:
         return decide_deletion.retain_by_default(inputs, "It stays enabled because a ProviderConfig logs in with it.")
-    return inputs.kind.drop.disable.statement(inputs.target)
+    return inputs.kind.drop.disable.statement(client.target)
 
 
 async def disable(
@@ -184,6 +186,8 @@ async def disable(
         raise
     deps.in_flight.finish(handle.uid, "DROP")
     await handle.clear_intent()
+    if inputs.renamed_to:
+        return decide_deletion.retain_by_default(inputs, "It was disabled.")
     return decide_deletion.retain_by_default(inputs, "It was disabled until a resource manages it again.")
 
 

@@ -43,6 +43,7 @@ from freehold.snowflake.client.errors import SnowflakeError, before_write
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer.dry_run import dry_run_rename
+from freehold.snowflake.observer.renamed import with_new_name
 from freehold.snowflake.planner.decide import Decision
 from freehold.snowflake.planner.decide_deletion import grace_period
 from freehold.snowflake.planner.decide_rename import (
@@ -221,7 +222,8 @@ async def _rename_claimed(
     old = await with_ownership_details(
         client, source.spec, await client.observe_or_absence("deep", source.spec.ownership)
     )
-    decision = decide_rename(_build_input(deps, managed, client, source), old, new, name)
+    inputs = await with_new_name(client, deps.store, _build_input(deps, managed, client, source), old)
+    decision = decide_rename(inputs, old, new, name)
     if not isinstance(decision, SendRename):
         # The observations mean nothing if the container was renamed since the last check.
         await check_not_renaming(deps, managed, source.spec.identity.identity)

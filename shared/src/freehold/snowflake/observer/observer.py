@@ -47,15 +47,21 @@ async def was_dropped(
     The `dropped_on` column is set for dropped objects that can still be restored (SHOW DATABASES, SHOW SCHEMAS and SHOW
     TABLES in the Snowflake documentation). `account` is passed to `show.row_filter`.
     """
-    if kind.show.history and any(
-        is_dropped_instance(row, proof) for row in await _query_history(query, kind, target, account)
-    ):
+    if await was_instance_dropped(query, kind, target, proof, account):
         return True
     for container, container_target in _containers(target):
         rows = await _query_history(query, container, container_target, account)
         if any(is_dropped_container(row, proof) for row in rows):
             return True
     return False
+
+
+async def was_instance_dropped(
+    query: QueryFunction, kind: Kind, target: Target, proof: OwnershipProof, account: str = ""
+) -> bool:
+    """Like `was_dropped`, but ignore the containers."""
+    rows = await _query_history(query, kind, target, account) if kind.show.history else ()
+    return any(is_dropped_instance(row, proof) for row in rows)
 
 
 def is_dropped_instance(row: Row, proof: OwnershipProof) -> bool:

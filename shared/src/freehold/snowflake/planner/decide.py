@@ -21,7 +21,7 @@ from freehold.base.identifiers import quote
 from freehold.claims.model import ClaimSpec
 from freehold.snowflake.model.capabilities import Broken, Pending, Unmanageable
 from freehold.snowflake.model.observation import NO_TIMESTAMP, UNKNOWN, Observation
-from freehold.snowflake.model.property import Change
+from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import diff, hashes, statements, validation
@@ -45,6 +45,7 @@ from freehold.snowflake.planner.state import (
     fields_set_on_deletion,
     format_diffs,
     format_not_visible,
+    format_renamed,
     has_pending_create,
     is_owned_by_role,
     is_spec_change,
@@ -72,6 +73,8 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
         return _decide_unobserved(subject)
     if subject.spec.management_policies.observe_only:
         return _decide_observe_only(subject, observed)
+    if subject.renamed_to and not _adopts_replacement(subject, observed):
+        return _block_renamed(subject, subject.renamed_to, observed)
     if isinstance(observed, NameTaken):
         return _block_name_taken(subject)
     if isinstance(observed, Absence):
@@ -459,6 +462,29 @@ def _block_name_taken(subject: ReconcileInput) -> Blocked:
         f"CREATE failed because the name of {subject} is in use by {holder} that role {subject.role} cannot see. "
         f"Use another name, or ask the owner to free it and set the annotation {RECONCILE_NOW} to a new value.",
     )
+
+
+def _adopts_replacement(subject: ReconcileInput, observed: ObservedState) -> bool:
+    """Return True if the resource gives up a renamed object for the one that has its name now, as after a swap.
+
+    A user is never given up, because nothing would disable it later.
+    """
+    return isinstance(observed, Observation) and _should_adopt(subject, observed) and not subject.kind.drop.disable
+
+
+def _block_renamed(subject: ReconcileInput, new: Target, observed: ObservedState) -> Blocked:
+    old = subject.target
+    message = f"{format_renamed(subject, new)}. Freehold will not alter, recreate or drop it."
+    if isinstance(observed, Observation):
+        message += " Another object has its old name."
+    if new.parts[:-1] == old.parts[:-1]:
+        remedy = f"Rename it back, or set spec.name to {new.parts[-1]!r} and spec.previousName to {old.parts[-1]!r}."
+    else:
+        remedy = "Undo the rename or swap of it or its container, or delete the resource to give the object up."
+    message += f" {remedy}"
+    if isinstance(observed, Observation) and not subject.kind.drop.disable:
+        message += f" To manage the other object instead, {_ADOPT_HINT}."
+    return Blocked(Reason.RENAMED_EXTERNALLY, message, condition="DriftDetected")
 
 
 def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Blocked:

@@ -39,6 +39,7 @@ from freehold.snowflake.planner.state import (
     blocked_in_flight,
     format_diffs,
     format_not_visible,
+    format_renamed,
     format_resolve_all_grant,
     has_pending_create,
     is_owned_by_role,
@@ -61,7 +62,7 @@ def decide_deletion(
     """Decide the next action for a resource that is being deleted.
 
     Ownership is determined by the claim alone, which may be None. References, the ProviderConfig and permissions may no
-    longer exist. `observed` is None if Snowflake has not been queried yet.
+    longer exist. `observed` is None if Snowflake has not been queried yet. With `renamed_to`, it is of that name.
     """
     claim, spec = subject.claim, subject.spec
     if claim is None or (claim.proof is None and not has_pending_create(claim)):
@@ -105,6 +106,10 @@ def _removes_own_access(subject: ReconcileInput, claim: ClaimSpec) -> bool:
 def _decide_drop(
     subject: ReconcileInput, claim: ClaimSpec, observed: ObservedState
 ) -> RecordOwnership | Drop | Disable | Release | Blocked:
+    if subject.renamed_to:
+        if subject.kind.drop.disable and isinstance(observed, Observation):
+            return _decide_disable(subject, observed)
+        return retain_by_default(subject, "")
     if isinstance(observed, Observation) and not observed.has_created_on:
         observed = Absence.UNPROVED
     if isinstance(observed, Observation):
@@ -324,7 +329,10 @@ def _default_retention_reason(subject: ReconcileInput) -> str | None:
 
 
 def retain_by_default(subject: ReconcileInput, note: str) -> Release:
-    """Return the decision to keep an object whose resource sets no deletion policy."""
+    """Return the decision to keep an object whose resource sets no deletion policy, or that has another name."""
+    if subject.renamed_to:
+        # A Released claim would reserve a name that the object no longer has.
+        return Release(False, f"{format_renamed(subject, subject.renamed_to)}, so it was not dropped. {note}".rstrip())
     return retain(subject, _default_retention_reason(subject) or "deletionPolicy is not set", note)
 
 

@@ -84,6 +84,7 @@ class ReconcileInput:
         transfer_target: The resource that receives the object when this one is deleted.
         withdrawn: The target is a privilege that was removed from the spec, so no deletion policy keeps it.
         on_own_object: The target is a protective binding on an object of the resource's namespace.
+        renamed_to: The current name of the owned object, if it was renamed, moved or swapped outside Freehold.
         takeover: Time at which this installation took the resource over from another one, on Snowflake's clock.
     """
 
@@ -114,6 +115,7 @@ class ReconcileInput:
     withdrawn: bool = False
     on_own_object: bool = False
     container: ClaimSpec | None = None
+    renamed_to: Target | None = None
     takeover: datetime | None = None
 
     def __str__(self) -> str:
@@ -238,6 +240,23 @@ def matches_ownership(proof: OwnershipProof | None, kind: Kind, observed: Observ
     if proof is None or proof.created_on != observed.created_on:
         return False
     return proof.value_hashes is None or hashes.observed_value_hash(kind, observed) in proof.value_hashes
+
+
+def may_be_renamed(subject: ReconcileInput, observed: ObservedState | None) -> bool:
+    """Return True if the owned object is not under its name, and a rename outside Freehold could explain that."""
+    claim = subject.claim
+    if claim is None or claim.ownership is None or claim.dropping or claim.released:
+        return False
+    if subject.target.binding or not subject.kind.renamable:
+        return False
+    if isinstance(observed, Observation):
+        return observed.has_created_on and not matches_ownership(claim.ownership, subject.kind, observed)
+    return isinstance(observed, Absence)
+
+
+def format_renamed(subject: ReconcileInput, new: Target) -> str:
+    """Return the message for an object that has another name."""
+    return f"{subject} was renamed to {new.name} outside Freehold"
 
 
 def _is_redefined(proof: OwnershipProof, kind: Kind, observed: Observation) -> bool:

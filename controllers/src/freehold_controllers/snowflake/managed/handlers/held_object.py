@@ -23,6 +23,7 @@ from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer import retained
 from freehold.snowflake.observer.dry_run import dry_run
 from freehold.snowflake.observer.observer import is_owner
+from freehold.snowflake.observer.renamed import with_new_name
 from freehold.snowflake.planner import diff, hashes, statements
 from freehold.snowflake.planner.decide import (
     Decision,
@@ -104,6 +105,7 @@ class HeldObject:
         ctx, managed, client = self.ctx, self.managed, self.client
         inputs, _ = await self.read_inputs()
         ctx.observed_deep, state = True, await client.observe_or_absence("deep", self.handle.spec.ownership)
+        inputs = await with_new_name(client, ctx.deps.store, inputs, state)
         ctx.writer.drift[client.target] = await _find_drift(inputs, state)
         check = partial(drop.check_recreatable, ctx.deps, managed, self.handle.spec.identity.identity, client)
         plan = await dry_run(
@@ -168,6 +170,7 @@ class HeldObject:
             writer.drift[client.target] = await _find_drift(inputs, state)
             state = await with_ownership_details(client, handle.spec, state)
             inputs = await _record_redefined(handle, inputs, state)
+            inputs = await with_new_name(client, deps.store, inputs, state)
             decision = await _decide(inputs, state)
             await rename.check_decision(deps, managed, handle.spec, decision)
             inputs = await _record_used_promotion(ctx, inputs, decision, state)

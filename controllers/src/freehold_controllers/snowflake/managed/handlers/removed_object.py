@@ -10,7 +10,9 @@ from dataclasses import dataclass, replace
 from freehold.api.reasons import Blocked, Reason
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.observer.renamed import with_new_name
 from freehold.snowflake.planner.decide_deletion import also_revoked, decide_deletion
+from freehold.snowflake.planner.decide_rename import is_owned
 from freehold.snowflake.planner.state import Absence, Disable, Drop, ReconcileInput, RecordOwnership, Release
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import drop, rename, update
@@ -64,7 +66,8 @@ class RemovedObject:
     async def remove(self, client: ExternalClient) -> Release | Blocked:
         """Decide, act and observe until the object is gone or stays. Return the decision about the claim."""
         deps, managed, handle = self.removed.deps, self.removed.managed, self.removed.handle
-        state, inputs, dropped = await self.observe(client), replace(self.removed.inputs, role=client.role), False
+        client, inputs, state = await self._locate(client, await self.observe(client))
+        dropped = False
         for _ in range(_MAX_DECISIONS):
             state = await with_ownership_details(client, handle.spec, state)
             match decide_deletion(replace(inputs, claim=handle.spec), state), state:
@@ -83,6 +86,22 @@ class RemovedObject:
                         await rename.check_not_renaming(deps, managed, handle.spec)
                     return result
         return Blocked(Reason.DELETING, f"{inputs} keeps changing during the deletion")
+
+    async def _locate(
+        self, client: ExternalClient, state: Observation | Absence
+    ) -> tuple[ExternalClient, ReconcileInput, Observation | Absence]:
+        """Return the client, the input and the observation for the name that the object has now."""
+        claim = self.removed.handle.spec
+        state = await with_ownership_details(client, claim, state)
+        inputs = replace(self.removed.inputs, claim=claim, role=client.role)
+        inputs = await with_new_name(client, self.removed.deps.store, inputs, state)
+        if inputs.renamed_to is None:
+            return client, inputs, state
+        client = replace(client, target=inputs.renamed_to)
+        state = await client.observe_ignoring_parent()
+        if not is_owned(inputs, state):
+            raise ReconcileError(Reason.DELETING, f"{inputs} keeps changing during the deletion")
+        return client, inputs, state
 
     async def _drop(
         self, client: ExternalClient, inputs: ReconcileInput, observed: Observation
@@ -106,9 +125,7 @@ class RemovedObject:
     async def preview_removal(self, client: ExternalClient, recorder: Recorder) -> Release | Blocked | None:
         """Record the statements of `remove`. If there are none, return the decision about the claim."""
         deps, managed, handle = self.removed.deps, self.removed.managed, self.removed.handle
-        state = await client.observe_ignoring_parent(handle.spec.ownership)
-        state = await with_ownership_details(client, handle.spec, state)
-        inputs = replace(self.removed.inputs, role=client.role)
+        client, inputs, state = await self._locate(client, await client.observe_ignoring_parent(handle.spec.ownership))
         match decide_deletion(inputs, state), state:
             case ((RecordOwnership() | Drop()), Observation() as observed):
                 if blocked := await drop.find_drop_blocker(deps, managed, client, inputs, deps.claim_lister(handle)):

@@ -7,6 +7,8 @@ from typing import Any
 
 import pytest
 
+from freehold.kube.objects import Key
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from tests.harness.fakes.grants.spellings import (
     ADOPT,
     MEMBERSHIPS,
@@ -241,3 +243,109 @@ async def test_objects_with_the_same_creation_time_are_followed_by_name(rig: Acc
     await rig.settle()
     await rig.remove(key)
     assert rig.grants() == {"SELECT D.S.B"}
+
+
+async def create_object(rig: AccessEstate, kind: str, **fields: Any) -> Key:
+    policies = {"managementPolicies": {"missingPolicy": "Recreate"}}
+    return await rig.create(kind, "x", {**OBJECTS[kind][0], **policies, **fields})
+
+
+@pytest.mark.parametrize("kind", ["User", "Table"])
+@pytest.mark.parametrize("remedy", ["rename back", "edit the spec"])
+async def test_remedies_for_a_renamed_object_send_no_statement(rig: AccessEstate, kind: str, remedy: str) -> None:
+    (spec, rename, name), key = OBJECTS[kind], await create_object(rig, kind)
+    rig.run(f"ALTER {rename}")
+    await rig.settle()
+    assert f"spec.name to '{name}' and spec.previousName to '{spec['name']}'" in rig.condition(key, "Ready")
+    if remedy == "rename back":
+        object_type, old, _, _, new = rename.split()
+        rig.run(f"ALTER {object_type} {new} RENAME TO {old}")
+    else:
+        rig.edit(key, name=name, previousName=spec["name"])
+    assert (await rig.settle(), rig.errors, len(rig.claims)) == ([], {}, 1)
+
+
+async def test_rename_in_the_spec_reports_an_object_that_has_a_third_name(rig: AccessEstate) -> None:
+    key = await create_object(rig, "Table")
+    rig.run("ALTER TABLE D.S.T RENAME TO D.S.ARCHIVE")
+    rig.edit(key, name="U", previousName="T")
+    assert (await rig.settle(), rig.not_ready_reason(key)) == ([], "RenamedExternally")
+
+
+@pytest.mark.parametrize(
+    ("statement", "name"),
+    [
+        ("ALTER TABLE D.S.T RENAME TO D.P.T", "D.P.T"),
+        ("ALTER TABLE D.S.T SWAP WITH D.S.A", "D.S.A"),
+        ("ALTER SCHEMA D.S SWAP WITH D.P", "D.P.T"),
+    ],
+)
+async def test_moved_or_swapped_table_is_reported_and_not_dropped(rig: AccessEstate, statement: str, name: str) -> None:
+    key = await create_object(rig, "Table", deletionPolicy="Delete")
+    rig.run(statement)
+    assert (await rig.settle(), rig.not_ready_reason(key)) == ([], "RenamedExternally")
+    assert f"renamed to {name} " in rig.condition(key, "Ready")
+    assert (await rig.remove(key), rig.claims) == ([], [])
+    assert f"renamed to {name} " in rig.events[-1][1].replace('"', "")
+
+
+async def test_schema_that_moves_to_another_database_is_reported(rig: AccessEstate) -> None:
+    key = await rig.create("Schema", "x", {"name": "X", "databaseName": "D"})
+    rig.run("CREATE DATABASE E", "ALTER SCHEMA D.X RENAME TO E.X")
+    assert (await rig.settle(), "renamed to E.X " in rig.condition(key, "Ready")) == ([], True)
+
+
+@pytest.mark.parametrize(
+    ("kind", "holder", "reason"),
+    [("AccountRole", "ROLE TEAM", ""), ("User", "USER JANE LOGIN_NAME = NEW", "RenamedExternally")],
+)
+async def test_adoption_takes_the_new_holder_of_a_name_except_for_a_user(
+    rig: AccessEstate, kind: str, holder: str, reason: str
+) -> None:
+    key, rename = await create_object(rig, kind, **ADOPT), OBJECTS[kind][1]
+    rig.run(f"ALTER {rename}", f"CREATE {holder}")
+    await rig.settle()
+    assert rig.not_ready_reason(key) == reason
+
+
+async def test_only_the_renamed_user_is_disabled_if_another_has_her_name(rig: AccessEstate) -> None:
+    key = await create_object(rig, "User")
+    rig.run("ALTER USER JANE RENAME TO JANE_DOE", "CREATE USER JANE LOGIN_NAME = NEW")
+    await rig.remove(key)
+    disabled = {row["name"]: row["disabled"] for row in rig.sql("SHOW USERS LIKE 'JANE%'")}
+    assert (disabled, rig.claims) == ({"JANE": "false", "JANE_DOE": "true"}, [])
+
+
+@pytest.mark.parametrize("verified", ["JANE", "JANE_DOE"])
+async def test_renamed_user_of_a_provider_config_stays_enabled(rig: AccessEstate, verified: str) -> None:
+    key = await create_object(rig, "User")
+    rig.run("ALTER USER JANE RENAME TO JANE_DOE")
+    rig.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["status"]["user"] = verified
+    assert await rig.remove(key) == []
+    assert "stays enabled" in rig.events[-1][1]
+
+
+@pytest.mark.parametrize("change", ["ALTER TABLE D.S.T RENAME TO D.S.ARCHIVE", "DROP TABLE D.S.T"])
+async def test_table_with_the_time_of_another_one_is_no_match(rig: AccessEstate, change: str) -> None:
+    rig.rewrite_rows = lambda query, rows: (
+        [{**row, "created_on": rig.kube.clock} for row in rows] if query.startswith("SHOW TABLES") else rows
+    )
+    rig.run("CREATE TABLE D.S.T (N INT)")
+    key = await create_object(rig, "Table", **ADOPT)
+    rig.run(change)
+    await rig.settle()
+    assert rig.not_ready_reason(key) == "ExternalObjectMissing"
+
+
+async def test_object_is_searched_only_after_it_has_left_its_name(rig: AccessEstate) -> None:
+    def searches() -> int:
+        return sum(each.startswith('SHOW TABLES IN DATABASE "D"') for each in rig.queries)
+
+    key = await create_object(rig, "Table", deletionPolicy="Delete")
+    await rig.settle([rig.edit(key, comment="changed")])
+    await rig.settle([rig.edit(key, name="U", previousName="T")])
+    await rig.remove(key)
+    assert searches() == 0
+    key = await create_object(rig, "Table")
+    rig.run("DROP TABLE D.S.T")
+    assert (len(await rig.reconcile(key)), searches()) == (1, 1)

@@ -70,4 +70,5 @@ async def test_deletion_bypasses_cache(env: ReconcilerEnv) -> None:
     env.delete()
     await resync(env)
     assert not env.exists
-    assert env.snowflake.sent == []
+    # The listing shows that the warehouse was not renamed.
+    assert env.snowflake.sent == [("SHOW WAREHOUSES", "ok")]

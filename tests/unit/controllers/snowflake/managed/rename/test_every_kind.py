@@ -213,6 +213,25 @@ async def test_every_sample_is_renamed_as_planned() -> None:
     assert not re.search(r'"(SALES|RAW|ANALYST)\\"', json.dumps([each.spec for each in estate.claims]))
 
 
+@pytest.mark.slow
+async def test_every_sample_that_is_renamed_by_hand_is_reported_and_not_recreated() -> None:
+    estate, failures = await sample_estate(), {}
+    identities = {each.holder.resource_key: each.identity.identity for each in estate.claim_specs if each.ownership}
+    keys = [key for key in estate.keys if key.kind in RENAMABLE and not KINDS[key.kind].has_bindings]
+    for key in keys:
+        kind, old = KINDS[key.kind], identities[key]
+        new = old.with_name(f"{old.own_name}_2")
+        estate.sql(kind.build_rename(kind.target_for(old.name), new.own_name).text, "R")
+        sent = await estate.reconcile(key)
+        error = estate.sync_error(key)
+        estate.sql(kind.build_rename(kind.target_for(new.name), old.own_name).text, "R")
+        sent += await estate.reconcile(key)
+        if sent or estate.sync_error(key) or not (error.startswith("RenamedExternally") and new.fqn in error):
+            failures[key] = (sent, error, estate.sync_error(key))
+    assert failures == {}
+    assert {key.kind for key in keys} == set(RENAMABLE) - {"TableConstraint"}
+
+
 QUOTED_ROLE = 'free "hold".role'
 NAME_COLUMNS = ("owner", "database_name", "catalog_name", "schema_name", "warehouse", "query_warehouse")
 

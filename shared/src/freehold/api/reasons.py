@@ -20,7 +20,7 @@ class Reason(StrEnum):
     """The object was renamed."""
     RENAMED_EXTERNALLY = "RenamedExternally"
     """An object was renamed, moved or swapped outside Freehold. Remedy: Rename it back, or change the spec to its new
-    name."""
+    name. After an intended swap, a grant needs no change."""
     RENAMING = "Renaming"
     """The object, its container or an object that the spec names is being renamed. Remedy: Wait. If it lasts, check the
     resource of the renamed object."""
@@ -32,7 +32,8 @@ class Reason(StrEnum):
     """Long work, such as a grant on thousands of objects, runs in slices. The message shows the progress. Remedy: Wait.
     """
     PRIVILEGE_NOT_REVOKED = "PrivilegeNotRevoked"
-    """A privilege was removed from the spec, but is not revoked yet. Remedy: Fix the cause in the message."""
+    """A rule gives up a privilege that is not revoked yet. Remedy: Fix the cause in the message. If it names another
+    rule, check why that one is not applied."""
     GRACE_PERIOD = "GracePeriod"
     """An object or grant is about to be removed, unless another resource takes it over first. Or a new resource may
     revert a rename. Remedy: Wait until the time in the message. The ProviderConfig's `deletion.gracePeriod` sets
@@ -44,9 +45,9 @@ class Reason(StrEnum):
     DROPPED = "Dropped"
     """The object was dropped."""
     REVOKED = "Revoked"
-    """The grant was revoked."""
+    """Grants were revoked, and observed to be gone. The message says if any may be left."""
     RELEASED = "Released"
-    """The object was kept in Snowflake and is no longer managed by Freehold."""
+    """The object was kept in Snowflake and is no longer managed by Freehold, or a removed grant needed no REVOKE."""
     CLAIM_TRANSFERRED = "ClaimTransferred"
     """The object is now owned by another resource. No statement was sent."""
     DRIFT_DETECTED = "DriftDetected"
@@ -85,8 +86,8 @@ class Reason(StrEnum):
     `Revoke` or `Ignore`."""
     LISTING_INCOMPLETE = "ListingIncomplete"
     """SHOW COLUMNS or a listing of keys failed for a schema or reached 10,000 rows, so each resync reads its tables one
-    by one. Or SHOW GRANTS is cut for the role of a RoleAccess. Remedy: Split the schema or the role, or increase
-    resyncInterval.
+    by one. Or SHOW GRANTS is cut, times out or is refused for a grantee, so its grants are read by object. Remedy:
+    Split the schema or the role, or increase resyncInterval.
     """
     DANGLING_REFERENCE = "DanglingReference"
     """A dropped sequence is still the default of Table columns, so inserts that use the default fail. Remedy: Set
@@ -116,9 +117,9 @@ class Reason(StrEnum):
     dropped.
     """
     RESOURCE_ALREADY_EXISTS = "ResourceAlreadyExists"
-    """The object exists, and Freehold did not create it. Remedy: Choose another name, or set
-    `managementPolicies.adoptionPolicy: adopt`. If you drop the object instead, `freehold.dev/reconcile-now` retries at
-    once."""
+    """The object, or a grant that a rule selects, exists and no resource manages it. Remedy: Choose another name, or
+    set `managementPolicies.adoptionPolicy: adopt`. If you drop or revoke it instead, `freehold.dev/reconcile-now`
+    retries at once."""
     OWNED_BY_ANOTHER_ROLE = "OwnedByAnotherRole"
     """The new object is owned by another role, usually because of a future OWNERSHIP grant. Remedy: Grant its
     ownership, or the owner role, to Freehold's role."""

@@ -105,7 +105,8 @@ spec:
                 properties:
                   adoptionPolicy:
                     description: Action to take if the object already exists and is not managed by this resource. adopt takes
-                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error. A grant resource adopts the
+                      existing grants that it selects, and revokes them on removal.
                     enum:
                     - adopt
                     - fail-if-exists
@@ -165,8 +166,9 @@ spec:
                   for the account, stages or tags.
               withGrantOption:
                 type: boolean
-                description: Allows the grantee to grant the privileges to other roles. Omit it in a managed access schema,
-                  where grantees cannot grant privileges and Snowflake reports the option as false.
+                description: Allows the grantee to grant the privileges to other roles. Removing it revokes the grant option,
+                  and false also revokes one that was added by hand. Omit it in a managed access schema, where grantees cannot
+                  grant privileges and Snowflake reports the option as false.
               databaseRole:
                 maxLength: 1024
                 minLength: 1
@@ -269,7 +271,8 @@ spec:
                     minLength: 1
                     pattern: ^[^\x00]+$
                     type: string
-                    description: Selects future schemas in this database. Case-sensitive.
+                    description: Selects future schemas in this database. Case-sensitive. On removal, the privileges are also
+                      revoked from the schemas that were created after the future grant, unless another rule keeps them.
                   futureSchemasInDatabaseRef:
                     description: Reference to a Database resource. Alternative to futureSchemasInDatabase. Once the object
                       exists, an edit must resolve to the same object.
@@ -437,8 +440,7 @@ spec:
                     type: object
                   all:
                     description: Selects all objects of a type. New objects get the grant at the next resync. On removal,
-                      it is revoked from every object, except where the grantee had it before or another resource declares
-                      it.
+                      it is revoked from every object, whoever granted it, unless another rule keeps it.
                     properties:
                       objectTypePlural:
                         description: Type of the objects, in plural form, such as TABLES.
@@ -551,7 +553,8 @@ spec:
                       rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1
                         : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'
                   future:
-                    description: Selects future objects of a type.
+                    description: Selects future objects of a type. On removal, the privileges are also revoked from the objects
+                      that were created after the future grant, unless another rule keeps them.
                     properties:
                       objectTypePlural:
                         description: Type of the objects, in plural form, such as TABLES.

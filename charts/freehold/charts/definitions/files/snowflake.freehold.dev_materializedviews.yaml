@@ -109,7 +109,8 @@ spec:
                 properties:
                   adoptionPolicy:
                     description: Action to take if the object already exists and is not managed by this resource. adopt takes
-                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error. A grant resource adopts the
+                      existing grants that it selects, and revokes them on removal.
                     enum:
                     - adopt
                     - fail-if-exists

@@ -108,7 +108,8 @@ spec:
                 properties:
                   adoptionPolicy:
                     description: Action to take if the object already exists and is not managed by this resource. adopt takes
-                      ownership of it. fail-if-exists leaves it unchanged and reports an error.
+                      ownership of it. fail-if-exists leaves it unchanged and reports an error. A grant resource adopts the
+                      existing grants that it selects, and revokes them on removal.
                     enum:
                     - adopt
                     - fail-if-exists
@@ -457,7 +458,7 @@ spec:
                       type: string
                     name:
                       description: 'Name of the object. Case-sensitive. For a function or procedure, add the argument types:
-                        DB.S.F(NUMBER). In DATABASE.SCHEMA.NAME, * matches any characters, and a last part of * includes future
+                        DB.S.F(NUMBER). In DATABASE.SCHEMA.NAME, * matches any characters, and a last part of * selects future
                         objects.'
                       maxLength: 1024
                       minLength: 1

@@ -20,7 +20,8 @@ class ManagementPolicies(Model):
 
     adoption_policy: Literal["adopt", "fail-if-exists"] = "fail-if-exists"
     """Action to take if the object already exists and is not managed by this resource. adopt takes ownership of it.
-    fail-if-exists leaves it unchanged and reports an error.
+    fail-if-exists leaves it unchanged and reports an error. A grant resource adopts the existing grants that it
+    selects, and revokes them on removal.
     """
     assume_applied: bool = False
     """If true, values that Snowflake does not return, such as secrets, are not sent when the object is adopted. They

@@ -90,7 +90,9 @@ class OnSchema(Model):
     all_schemas_in_database_ref: Reference | None = ref("Database", resolves_to="all_schemas_in_database", parent=True)
     """Reference to a Database resource. Alternative to allSchemasInDatabase."""
     future_schemas_in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
-    """Selects future schemas in this database. Case-sensitive."""
+    """Selects future schemas in this database. Case-sensitive. On removal, the privileges are also revoked from the
+    schemas that were created after the future grant, unless another rule keeps them.
+    """
     future_schemas_in_database_ref: Reference | None = ref(
         "Database", resolves_to="future_schemas_in_database", parent=True
     )
@@ -158,10 +160,12 @@ class OnSchemaObject(Model):
     """Reference to the resource that manages the object. Alternative to objectName."""
     all: AllObjects | None = None
     """Selects all objects of a type. New objects get the grant at the next resync. On removal, it is revoked from every
-    object, except where the grantee had it before or another resource declares it.
+    object, whoever granted it, unless another rule keeps it.
     """
     future: FutureObjects | None = None
-    """Selects future objects of a type."""
+    """Selects future objects of a type. On removal, the privileges are also revoked from the objects that were created
+    after the future grant, unless another rule keeps them.
+    """
     inherited: InheritedObjects | None = None
     """Selects existing and future objects of a type with a single inherited grant, which does not support the grant
     option. This Snowflake preview feature requires FEATURE_RBAC_INHERITED_GRANTS to be ENABLED on the account.
@@ -193,8 +197,9 @@ class GrantSpec(PrivilegesSpec):
     stages or tags.
     """
     with_grant_option: bool | None = grant_option()
-    """Allows the grantee to grant the privileges to other roles. Omit it in a managed access schema, where grantees
-    cannot grant privileges and Snowflake reports the option as false.
+    """Allows the grantee to grant the privileges to other roles. Removing it revokes the grant option, and false
+    also revokes one that was added by hand. Omit it in a managed access schema, where grantees cannot grant privileges
+    and Snowflake reports the option as false.
     """
 
 

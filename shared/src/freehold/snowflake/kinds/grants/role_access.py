@@ -138,7 +138,7 @@ class ObjectAccess(_Access):
     """Type of the objects."""
     name: Annotated[_Dotted, Names(attrgetter("type"), "grantOn", split_exact_signature)]
     """Name of the object. Case-sensitive. For a function or procedure, add the argument types: DB.S.F(NUMBER). In
-    DATABASE.SCHEMA.NAME, * matches any characters, and a last part of * includes future objects.
+    DATABASE.SCHEMA.NAME, * matches any characters, and a last part of * selects future objects.
     """
     level: Literal["Read", "Write"] | None = None
     """For tables and views, the privileges that the same level on a schema gives on them."""

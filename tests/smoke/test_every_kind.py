@@ -15,6 +15,9 @@ from freehold.base.identity import Binding, Identity
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import BindingKind
+from freehold.snowflake.planner.grants.decision import Action
+from freehold.snowflake.planner.grants.listings import Account
+from freehold.snowflake.planner.grants.statements import build_statements, exact_steps
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.snowflake.engine.journal import JournalEntry
 from tests.harness.paths import SAMPLES
@@ -89,7 +92,7 @@ def _edit(kind: str, name: str) -> _Edit:
         target = re.escape(name.partition("(")[0])
         statement = f"(ALTER|COMMENT ON) [A-Z ]+ {target}.* (SET COMMENT =|IS) 'Edited {kind}'$"
         return _Edit({"comment": f"Edited {kind}"}, statement, ("'Edited ", "'Drifted "))
-    if "withGrantOption" in mutable:
+    if "with_grant_option" in declared.spec.model_fields:
         return _Edit({"withGrantOption": True}, f"GRANT {re.escape(name.partition(', ')[0])} WITH GRANT OPTION$")
     if "policyName" in mutable and (reference := fields["policyRef"].reference):
         policy = _SAMPLES[reference.kind]["spec"]["name"]
@@ -213,10 +216,12 @@ def _drift_and_wait_for_repair(
 
 def _unbind(kind: str, fqn: str) -> str:
     """Return the statement that removes a binding, or an empty string if there is none."""
-    declared = KINDS["GrantPrivilegesToAccountRole" if kind == "RoleAccess" else kind]
-    assert isinstance(declared, BindingKind), f"{kind} has no field that can drift"
+    declared = KINDS[kind]
+    assert declared.has_bindings, f"{kind} has no field that can drift"
     binding = Identity.parse("A", declared.object_class, fqn).name
     assert isinstance(binding, Binding)
+    if not isinstance(declared, BindingKind):
+        return build_statements(exact_steps([binding], Action.REVOKE), Account())[0].sql.text
     statement = declared.statements.unbind(binding, False)
     return statement.text if statement else ""
 
@@ -282,7 +287,7 @@ def _exported(tenant: Tenant) -> Any:
 def _statement_prefixes(kind: str, name: str) -> list[tuple[str, str | None]]:
     """Return the prefixes of a sample's create and delete statements. None means that deletion sends nothing."""
     declared = KINDS[kind]
-    if not isinstance(declared, BindingKind):
+    if not declared.has_bindings:
         # CREATE has a space between a function's name and its arguments.
         bare = f"{name.partition('(')[0]} (" if declared.signature else name
         modifier = declared.create.modifier(declared.spec.model_validate(_sample(kind)["spec"]))

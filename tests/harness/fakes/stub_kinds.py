@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
 from functools import partial
 from types import MappingProxyType
 from typing import Annotated, Any
@@ -16,11 +17,11 @@ from freehold.api.text import Names
 from freehold.base import schedules
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.identity import Binding
-from freehold.snowflake.kinds.grants._privileges import GRANT_STATEMENTS
+from freehold.snowflake.kinds.grants.grant_ownership import GRANT_OWNERSHIP
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import ObjectType, Transfer
 from freehold.snowflake.model.fields import checked, prop, ref
-from freehold.snowflake.model.kind import BindingKind, Kind, ObjectKind
+from freehold.snowflake.model.kind import BindingKind, GrantKind, Kind, ObjectKind
 from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_reference
 from freehold.snowflake.model.spec import InSchemaSpec, SnowflakeSpec
 from freehold.snowflake.sql import bindings, datatypes, lexer, privileges
@@ -155,9 +156,15 @@ def _binding_kind(
         domain=Domain.ACCOUNT,
         namespace=namespace_class,
         bindings=compute,
-        statements=GRANT_STATEMENTS,
+        statements=replace(GRANT_OWNERSHIP.statements, value_fields=(), rebind=None),
         **attributes,
     )
+
+
+def _grant_kind(
+    spec: type[SnowflakeSpec], namespace_class: str, compute: Callable[..., BindingsResolver], **attributes: Any
+) -> Kind:
+    return GrantKind(spec=spec, domain=Domain.ACCOUNT, namespace=namespace_class, bindings=compute, **attributes)
 
 
 def _attachment_binding(spec: PolicyAttachmentSpec) -> Binding:
@@ -171,8 +178,8 @@ VIEW = _schema_kind(ViewSpec, "VIEW", namespace="TABLE")
 MASKING_POLICY = _schema_kind(MaskingPolicySpec, "MASKING POLICY")
 FUNCTION = _schema_kind(FunctionSpec, "FUNCTION", signature=lambda spec: [each.type for each in spec.arguments])
 TASK = _schema_kind(TaskSpec, "TASK")
-GRANT = _binding_kind(GrantSpec, "GRANT", _grant_bindings, validate=_privilege_errors, warnings=_privilege_warnings)
-ROLE_ASSIGNMENT = _binding_kind(
+GRANT = _grant_kind(GrantSpec, "GRANT", _grant_bindings, validate=_privilege_errors, warnings=_privilege_warnings)
+ROLE_ASSIGNMENT = _grant_kind(
     RoleAssignmentSpec,
     "ROLE ASSIGNMENT",
     _single_binding(

@@ -21,11 +21,15 @@ from freehold.importing.reader import AccountReader
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Key, Object
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
+from freehold.snowflake.kinds.grants.access_entries import Inventory
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import find_references
+from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
@@ -247,8 +251,14 @@ class PropertyEnvironment:
         return [kind.target_for(each.identity.identity.name) for each in kept]
 
     async def observe(self, kind: Kind, target: Target) -> Observation | None:
-        """Observe an object or binding, including all detail queries."""
+        """Observe an object or binding, including all detail queries. A grant has the columns of a `GrantRow`."""
         tag = QueryTag(kind=kind.name, namespace="", name="", uid="")
+        if kind.is_grant_rule and target.binding:
+            grantee, selectors = parse_rule(target.binding)
+            reader = GrantReader(Observer(self._deps.snowflake, SETTINGS, "", kind, target, tag), GrantListings())
+            listed = await reader.read(grantee, selectors[:1], Inventory(), options=True)
+            rows = [listed.rows[each] for each in listed.selected_by(selectors[:1], Inventory())]
+            return Observation(rows[0]._asdict()) if rows else None
         return await self._deps.snowflake.observe(
             SETTINGS, kind, target, "deep", tag, details=[each.name for each in kind.queries]
         )

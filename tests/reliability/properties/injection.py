@@ -79,6 +79,9 @@ def _statements(
     old, new = resources.resolve(old, hostile=hostile), resources.resolve(new, hostile=hostile)
     # Two targets are enough, because the statements for all privileges contain the same names.
     for target in resources.targets(kind, old, hostile=hostile)[:2]:
+        if kind.is_grant_rule and target.binding:
+            yield from statements.of_grant_rule(target.binding)
+            continue
         yield kind.build_create(target, old)
         yield from statements.queries_and_drop(kind, target)
         yield from statements.update_statements(kind, target, old, new)

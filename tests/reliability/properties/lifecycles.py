@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import random
+import re
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -14,7 +15,6 @@ from freehold.api.annotations import CONFIRM_CHANGE, RECONCILE_NOW
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.grants.access_entries import is_pattern, parse_entry
-from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.model.property import SpecField, Target
@@ -79,7 +79,7 @@ class LifecycleRunner:
 def _names_one_object(target: Target) -> bool:
     if entry := parse_entry(target.binding):
         return bool(entry.type) and not is_pattern(entry.parts)
-    return bulk_grants.parse_bulk_grant(target.binding) is None
+    return target.binding is None or not re.match(r"(?!INHERITED ).* ON ALL ", str(target.binding.elements[0]))
 
 
 class Lifecycle:
@@ -140,6 +140,10 @@ class Lifecycle:
         resource = self._env.get(self._key)
         assert resource
         assert_no_exportable_secret(self._kind, resource)
+        for target in filter(_names_one_object, self._env.claimed(self._kind) if self._kind.is_grant_rule else ()):
+            observed = await self._env.observe(self._kind, target)
+            assert observed, f"{target} isn't there"
+            assert observed.row["grant_option"] == bool(tree.get("withGrantOption")), f"grant option of {target}"
         return await self._observe()
 
     async def _reduce(self, tree: SpecTree, previous: SpecTree, before: ObservedValues) -> ObservedValues:
@@ -175,10 +179,10 @@ class Lifecycle:
         assert env.get(self._key) is None, "the resource was not deleted"
         assert not env.claimed(self._kind), "a claim was not deleted"
         for target in dict.fromkeys(targets):
-            if observed := await env.observe(self._kind, target):
+            if (observed := await env.observe(self._kind, target)) and not observed.row.get("built_in"):
                 assert isinstance(kind, BindingKind), "the object was not dropped"
                 assert target.binding
-                assert kind.is_built_in(target, observed.row) or (
+                assert (
                     kind.statements.unbind(kind.statements.unbind_target(target.binding, observed.row), False) is None
                 ), f"{target} stays"
                 if self._kind.reverts_on_delete(self._kind.spec.model_validate(tree)):
@@ -200,7 +204,7 @@ class Lifecycle:
 
     async def _is_built_in(self, target: Target) -> bool:
         observed = await self._env.observe(self._kind, target)
-        return observed is not None and self._kind.is_built_in(target, observed.row)
+        return observed is not None and bool(observed.row.get("built_in"))
 
     def _is_kept(self, each: SpecField, tree: SpecTree) -> bool:
         return each.property.reset.keep and each.name not in tree

@@ -6,16 +6,24 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
+from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds.common.grant_rows import show_grants_on, show_grants_to
 from freehold.snowflake.kinds.tables._constraints import CanonicalConstraint
 from freehold.snowflake.model.capabilities import BindingStatements
 from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.object_scope import ObjectScope
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Change, Target, values_to_compare
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import statements
+from freehold.snowflake.planner.grants.decision import Action
+from freehold.snowflake.planner.grants.listings import Account
+from freehold.snowflake.planner.grants.rule import parse_rule
+from freehold.snowflake.planner.grants.statements import build_statements, exact_steps, offline_statements
 from freehold.snowflake.planner.hashes import field_hashes
+from freehold.snowflake.sql.securables import SECURABLES
 
 
 def queries_and_drop(kind: Kind, target: Target) -> Iterator[Sql]:
@@ -35,6 +43,20 @@ def queries_and_drop(kind: Kind, target: Target) -> Iterator[Sql]:
         and (unbind := kind.statements.unbind(target.binding, False))
     ):
         yield unbind
+
+
+def of_grant_rule(rule: Binding) -> Iterator[Sql]:
+    """Yield the queries and statements of the grant engine for a rule, in an account of which nothing is known."""
+    grantee, selectors = parse_rule(rule)
+    yield show_grants_to((f"TO {grantee.type}", Name(grantee.parts)))
+    for each in selectors:
+        if each.is_pattern and each.prefix:
+            yield ObjectScope(SECURABLES[each.type], each.prefix).query()
+    yield from offline_statements([rule], grant_option=True)
+    for action in (Action.REVOKE, Action.REVOKE_OPTION):
+        for statement in build_statements(exact_steps([rule], action), Account(), cascade=True):
+            yield show_grants_on(statement.steps[0].grant.securable)
+            yield statement.sql
 
 
 def update_statements(kind: Kind, target: Target, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[Sql, ...]:

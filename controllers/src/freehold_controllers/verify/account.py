@@ -3,20 +3,28 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection, Iterable
+from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
 from contextlib import aclosing, suppress
 from dataclasses import dataclass
 
+from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.claims.model import Account
 from freehold.importing.reader import AccountReader
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.grants.access_entries import Inventory
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import Scope
+from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner.grants import listings
+from freehold.snowflake.planner.grants.decision import Action, Step
+from freehold.snowflake.planner.grants.rule import parse_rule
+from freehold.snowflake.planner.grants.statements import build_statements, exact_steps
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.verify.safety import Limits, is_read
@@ -72,6 +80,15 @@ class GuardedAccount:
     async def observe(self, kind: Kind, target: Target) -> Observation | None:
         """Return the SHOW row of an object or binding, or None if it is not listed."""
         return await self.snowflake.observe(self.login.settings, kind, target, "shallow", _TAG)
+
+    async def find_revokes(self, kind: Kind, rules: Sequence[Binding]) -> list[Sql]:
+        """Return the REVOKEs for the existing grants that some rules name exactly."""
+        observer = Observer(self.snowflake, self.login.settings, self.login.role, kind, kind.target_for(rules[0]), _TAG)
+        reader, steps = GrantReader(observer, GrantListings()), set[Step]()
+        for rule in rules:
+            listed = await reader.read(*parse_rule(rule), Inventory())
+            steps.update(each for each in exact_steps([rule], Action.REVOKE) if listed.find(each.grant))
+        return [each.sql for each in build_statements(steps, listings.Account())]
 
     async def missing_privileges(self, privileges: Iterable[str]) -> set[str]:
         """Return those of the account privileges that the role does not have, directly or by inheritance."""

@@ -15,16 +15,13 @@ from typing import Any
 
 from freehold.api.reasons import Reason
 from freehold.base import sql
-from freehold.base.identity import is_entry
 from freehold.base.sql import Sql
 from freehold.kube.conditions import STALLED, get_conditions, is_current
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import Scope
-from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.verify.account import GuardedAccount
 from freehold_controllers.verify.safety import Refused
 from freehold_controllers.verify.samples import RENAMED_SUFFIX, Manifest, Samples
@@ -157,9 +154,6 @@ class _Steps:
         self._run, self._manifest, self._kind = run, sample, sample.kind
         fields = (each for each in self._kind.fields if each.property.change.in_place)
         self._mutable = {each.name: each for each in fields if not each.property.recreate_when}
-        # The entries of a RoleAccess are observed and revoked as single grants.
-        is_access = any(map(is_entry, run.samples.names(sample)))
-        self._target_kind = KINDS["GrantPrivilegesToAccountRole"] if is_access else self._kind
 
     async def create(self) -> Outcome:
         _expect_writes(await self._run.apply(self._manifest))
@@ -189,10 +183,12 @@ class _Steps:
 
     async def drift(self) -> Outcome:
         """A change outside of Freehold is corrected: another comment, or the removal of a binding."""
-        account, kind, target = self._run.account, self._target_kind, self._targets()[0]
+        account, kind, target = self._run.account, self._kind, self._targets()[0]
         if not kind.has_bindings and "comment" in self._mutable:
             comment = sql.literal(f"{account.limits.marker} Drifted")
             await account.execute(target.alter(sql.sql("SET COMMENT = {comment}", comment=comment)))
+        elif kind.is_grant_rule:
+            await account.execute((await self._find_revokes())[0])
         elif kind.has_bindings and kind.can_drop(target):
             observed = await account.observe(kind, target)
             await account.execute(kind.build_drop(target, observed.row if observed else None))
@@ -211,13 +207,19 @@ class _Steps:
     async def delete(self) -> Outcome:
         self._run.controller.delete(self._manifest.key)
         writes, targets = await self._run.settle(self._manifest.key), self._targets()
-        if all(map(self._target_kind.can_drop, targets)):
+        if self._kind.is_grant_rule:
+            _expect_writes(writes)
+            if revokes := await self._find_revokes():
+                raise StepFailed(f"a grant still exists, which needs {revokes[0]}")
+        elif all(map(self._kind.can_drop, targets)):
             _expect_writes(writes)
             await self._expect_absent(set(targets))
         return Outcome.OK
 
     def _changes(self) -> Iterator[dict[str, Any]]:
-        """Yield changes that keep the object: the comment, and each boolean."""
+        """Yield changes that keep the object: the grant option, the comment, and each boolean."""
+        if "with_grant_option" in self._kind.spec.model_fields:
+            yield {"withGrantOption": not self._manifest.spec.get("withGrantOption")}
         if "comment" in self._mutable:
             yield {"comment": f"{self._run.account.limits.marker} Changed"}
         for each in self._mutable.values():
@@ -226,8 +228,11 @@ class _Steps:
 
     def _targets(self) -> list[Target]:
         """Return the object or the bindings."""
-        names = self._run.samples.names(self._manifest)
-        return list(map(self._target_kind.target_for, AccessRequest(self._kind, "", names).bindings or names))
+        return list(map(self._kind.target_for, self._run.samples.names(self._manifest)))
+
+    async def _find_revokes(self) -> list[Sql]:
+        rules = [each.binding for each in self._targets() if each.binding]
+        return await self._run.account.find_revokes(self._kind, rules)
 
     async def _edit(self, **fields: Any) -> list[Sql]:
         """Apply the manifest with other values. None removes a field."""
@@ -245,7 +250,7 @@ class _Steps:
 
     async def _expect_absent(self, targets: set[Target]) -> None:
         for each in sorted(targets, key=str):
-            if await self._run.account.observe(self._target_kind, each):
+            if await self._run.account.observe(self._kind, each):
                 raise StepFailed(f"{each} still exists")
 
 

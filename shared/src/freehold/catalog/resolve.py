@@ -32,8 +32,8 @@ from freehold.kube.errors import ApiError
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model import bulk_grants
-from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
@@ -225,9 +225,9 @@ async def resolve_holder(claim: Claim, get: ResourceGetter) -> HolderState:
 def requester_of(resource: Object) -> Requester:
     """Return the properties that decide whether a resource of any kind may succeed the holder of a claim."""
     kind = KINDS.get(resource.kind)
-    if not isinstance(kind, BindingKind):
+    if kind is None:
         return Requester.of(resource)
-    return Requester.of(resource, moves_grants=kind.statements.is_grant, has_bindings=True)
+    return Requester.of(resource, moves_grants=kind.is_grant, has_bindings=kind.has_bindings)
 
 
 async def resolves_to(resource: Object, identity: Identity, get: ResourceGetter) -> bool | None:
@@ -295,9 +295,8 @@ async def _may_own_any(resource: Object, identities: Iterable[Identity], get: Re
 
 
 def _covers(declared: Identity, identity: Identity) -> bool:
-    bulk_grant = bulk_grants.parse_bulk_grant(declared.name)
-    transfers = bulk_grant is not None and not bulk_grant.grantee and bulk_grant.covers(identity.name)
-    return transfers and declared.account == identity.account
+    scope = parse_bulk_transfer(declared.name)
+    return scope is not None and scope.has_transfer(identity.name) and declared.account == identity.account
 
 
 async def resolve_account(

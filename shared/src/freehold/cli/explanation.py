@@ -25,8 +25,8 @@ from freehold.cli.manifests import apply_manifest, error_messages
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.bulk_grants import is_bulk_transfer
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
@@ -179,7 +179,7 @@ async def _stale_claims(store: ClaimStore, subject: SnowflakeSubject) -> AsyncIt
     for each in stale.pinned:
         if not await awaits_rename(subject, each, identities[0], store):
             yield Finding(Severity.DENIED, (identity_changed_message(each, identities[0]),))
-    if is_bulk_transfer(identities[0].name):
+    if parse_bulk_transfer(identities[0].name):
         # Each transferred object has its own claim, and only Snowflake can tell which objects the spec still covers.
         return
     for each in stale.bound:

@@ -37,12 +37,9 @@ class Recorder:
     def __init__(self) -> None:
         self._recorded: list[ReconcileError] = []
 
-    def record(self, statements: Sequence[Sql], side_effects: str = "") -> None:
-        """Record the change of one object. Without statements, only its proof of ownership would be written.
-
-        `side_effects` is as in `read_only_result`.
-        """
-        self._recorded.append(ReconcileError.of(read_only_result(statements, side_effects)))
+    def record(self, statements: Sequence[Sql]) -> None:
+        """Record the change of one object. Without statements, only its proof of ownership would be written."""
+        self._recorded.append(ReconcileError.of(read_only_result(statements)))
 
     def raise_if_recorded(self) -> None:
         """Raise a `ReconcileError` that carries the recorded statements, if there are any changes, and forget them."""
@@ -60,13 +57,10 @@ class Recorder:
         return result
 
 
-def read_only_result(statements: Sequence[Sql], side_effects: str = "") -> Blocked:
-    """Return the result of a reconcile that would have sent statements or recorded ownership.
-
-    `side_effects` is a message suffix for effects that the statements do not show.
-    """
+def read_only_result(statements: Sequence[Sql]) -> Blocked:
+    """Return the result of a reconcile that would have sent statements or recorded ownership."""
     detail = "the statements in status.plan are not run" if statements else "ownership of the object is not recorded"
-    message = f"ReadOnly mode: {detail}{side_effects}"
+    message = f"ReadOnly mode: {detail}"
     return Blocked(Reason.READ_ONLY, message, keeps_ready=True, plan=tuple(each.redacted for each in statements))
 
 

@@ -76,7 +76,7 @@ def handler_for(kind: Kind) -> type[Handler[Any]]:
     """Return the handler that the declaration of a kind selects."""
     if kind.transfer:
         return TransferHandler
-    if kind.is_grant:
+    if kind.is_grant_rule:
         return GrantHandler
     if kind.is_role:
         return RoleHandler

@@ -60,7 +60,7 @@ class _Sources:
 
 async def for_principal(login: Login, name: tuple[str, ...], *, is_user: bool, expand: bool) -> Answer:
     """Return what a user or role can reach. Exit if it is not found."""
-    subject = Principal("USER", name) if is_user else Principal.role(*name)
+    subject = Principal("USER", name) if is_user else Principal.role(name)
     with show_progress() as progress:
         reach = await read_reach(account := _account(login, progress), subject)
     _require_visible(login, account, f"grants to {subject}", str(subject))
@@ -163,9 +163,9 @@ def _privilege_labels(grants: Iterable[HeldGrant], reach: Reach, sources: _Sourc
     """Yield one label for each object and source, or for all such objects of a container."""
     by_object: defaultdict[tuple[HeldGrant, Label], list[str]] = defaultdict(list)
     for held in grants:
-        target = held._replace(grant=held.grant._replace(privilege=""), grantor="", created_on=None)
+        target = held.without_privilege
         by_object[target, (sources.label(held), _no_privilege_on(reach.missing_containers(held)))].append(
-            held.privilege
+            held.grant.privilege
         )
     similar: defaultdict[tuple[HeldGrant, str, Label], list[str]] = defaultdict(list)
     for (target, remarks), privileges in by_object.items():
@@ -190,7 +190,7 @@ def _readers_tree(readers: Readers, sources: _Sources, *, expand: bool) -> Node:
         grantee, members = held.grantee, _sorted(readers.edges.get(held.grantee, ()))
         name = f"{grantee} (every user and role)" if grantee == PUBLIC else str(grantee)
         node = parent.add(
-            (name if held.granted_role else f"{held.privilege} to {name}", "bold" if grantee.is_role else ""),
+            (name if held.granted_role else f"{held.grant.privilege} to {name}", "bold" if grantee.is_role else ""),
             sources.label(held),
             _no_privilege_on(readers.missing_containers(grantee)),
             ("(only with secondary roles)" if readers.needs_secondary_roles(grantee) else "", "yellow"),

@@ -71,7 +71,7 @@ def _grant_rows(grants: Iterable[HeldGrant]) -> list[tuple[str, str, str]]:
     privileges: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
     for each in grants:
         key = str(each.grantee), f"{each.object_type} {each.object_name}".rstrip()
-        privileges[key].append(each.privilege + (" WITH GRANT OPTION" if each.grant_option else ""))
+        privileges[key].append(each.grant.privilege + (" WITH GRANT OPTION" if each.grant_option else ""))
     return [(grantee, ", ".join(each), securable) for (grantee, securable), each in privileges.items()]
 
 

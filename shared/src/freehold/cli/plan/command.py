@@ -14,6 +14,7 @@ from freehold.admission.subject import Subject
 from freehold.admission.validate import spec_error
 from freehold.api.common import ResourceRef
 from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.catalog.crd_rules import can_evaluate_cel
 from freehold.catalog.registry import CUSTOM_KINDS
@@ -35,13 +36,13 @@ from freehold.cli.plan.output import PlanAction, PlanEntry, format_statement, pr
 from freehold.cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
 from freehold.kube.environment import context_namespace
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.kinds.grants.access_entries import is_pattern, parse_entry
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.references import find_references, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.planner.grants.statements import offline_statements
 from freehold.snowflake.planner.simulate import plan_create
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
@@ -101,13 +102,15 @@ def _create_statements(
     statements: list[Sql] = []
     warnings = [*annotation_warnings(kind.resource.path, Object(dict(manifest))), *diff.spec_warnings(kind, spec)]
     names = _resolve_offline(kind.resolve_names(spec, namespace, KINDS), manifests)
-    if entries := list(filter(None, map(parse_entry, names))):
-        if any(is_pattern(each.parts) for each in entries):
+    if kind.is_grant_rule:
+        rules = [each for each in names if isinstance(each, Binding)]
+        if any(each.is_pattern and not each.only_later for rule in rules for each in parse_rule(rule)[1]):
             warnings.append("a pattern also gets grants on the objects that it matches, which are not known offline")
-        return tuple(offline_statements(each.binding for each in entries)), tuple(warnings)
+        grant_option = bool(manifest["spec"].get("withGrantOption"))
+        return tuple(offline_statements(rules, grant_option=grant_option)), tuple(warnings)
     for name in names:
-        if bulk_grant := bulk_grants.parse_bulk_grant(name):
-            warnings.append(f"{name} is granted on each object separately; list the objects with {bulk_grant.query}")
+        if scope := parse_bulk_transfer(name):
+            warnings.append(f"{name} is granted on each object separately; list the objects with {scope.query()}")
             continue
         statements += plan_create(kind, kind.target_for(name), resolved_spec)
     return tuple(statements), tuple(warnings)

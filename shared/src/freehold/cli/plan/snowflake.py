@@ -39,7 +39,7 @@ from freehold.cli.login.provider import LoginResolver, PlanLogin
 from freehold.cli.plan.grants import GrantPlans
 from freehold.cli.plan.manifests import check_admission, overlay_manifests, with_access_change
 from freehold.cli.plan.output import PlanAction, PlanEntry
-from freehold.cli.plan.registry import PlanRegistries
+from freehold.cli.plan.registry import PlanRegistries, RegistryView
 from freehold.cli.plan.renames import PlannedRenames, merge_with_rename, plan_rename
 from freehold.kube.client import KubeClient
 from freehold.kube.conditions import get_conditions
@@ -52,9 +52,9 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.grants.access_grants import Grantee
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, RequiredCells, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import find_references
@@ -189,7 +189,7 @@ class SnowflakePlanner:
     _logins: dict[tuple[str, str, str | None, str], PlanLogin] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.grants = GrantPlans(self.resources, self.started_at)
+        self.grants = GrantPlans(self.manifests, self.resources, self.started_at)
 
     @property
     def get(self) -> ResourceGetter:
@@ -335,8 +335,7 @@ class SnowflakePlanner:
             return
         takeover = await self._check_registry(resource, spec, resolved, notes)
         self._check_reserved(resource, stored, spec)
-        status = SnowflakeStatus.model_validate(resource.status)
-        tracked = status.tracked_parameters
+        tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters
         login = await self._login(resolved.provider, spec.use_role, key.namespace)
         if renamed := await self._plan_rename(resource, resolved, spec, login):
             yield replace(renamed, notes=(*notes, *renamed.notes))
@@ -356,7 +355,7 @@ class SnowflakePlanner:
             yield _plan_identity_change(key, stale.pinned[0], identities[0], tracked or {}, prepared)
             return
         self.removed |= {key: stale.bound} if stale.bound else {}
-        if kind.is_grant and not kind.transfer:
+        if kind.is_grant_rule:
             observer = observer_for(identities[0].name)
             entry = await self._plan_grants(resource, resolved, observer, identities, stale.bound, takeover)
             yield replace(entry, notes=(*notes, *entry.notes))
@@ -364,54 +363,58 @@ class SnowflakePlanner:
         for identity in identities:
             # Statements for an object follow the renames. A binding is shown under the names that it is observed by.
             target = kind.target_for((resolved.identities[0] if identity.parts else identity).name)
-            if bulk_grants.is_bulk_transfer(identity.name):
+            if parse_bulk_transfer(identity.name):
                 reason = "each object is transferred separately; new objects are transferred after they are created"
                 yield PlanEntry(key, str(target), PlanAction.NONE, reason=reason, notes=tuple(notes))
                 continue
-            claim = (
-                None
-                if spec.management_policies.observe_only
-                else await self._dry_run_claim(identity, resolved, resource)
-            )
-            reconcile_input = ReconcileInput(
-                kind,
-                spec,
-                target,
-                claim,
-                login.role,
-                digests=kind.digests(status.show_output or {}),
-                force_new_hash=resource.annotations.get(FORCE_NEW_ANNOTATION),
-                confirmed_hash=resource.annotations.get(CONFIRM_CHANGE),
-                spec_hash=prepared.spec_hash,
-                takeover=takeover,
-            )
-            if (database := kind.created_with(identity)) and (
-                found := await claim_store(self.kube).read(database.hash)
-            ):
-                reconcile_input = replace(reconcile_input, container=found.spec)
-            expires_at = resource.status.get("previousKeyExpiresAt")
-            overlap = overlap_state(datetime.fromisoformat(expires_at), self.kube.server_time) if expires_at else None
-            reconcile_input = replace(reconcile_input, overlap=overlap)
-            reconcile_input = await self._apply_annotations(reconcile_input, resource, resolved)
-            if claim and await retained.is_on_own_object(claim_store(self.kube), kind, claim):
-                reconcile_input = replace(reconcile_input, on_own_object=True)
-            applied = claim.with_applied(tracked) if claim else tracked
-            applied = await self._without_ceded(resource, spec, claim, applied) if claim else applied
-            observer = replace(observer_for(identity.name), details=required_detail_queries(kind, spec, applied or ()))
-            applied = await tracked_after_renames(claim_store(self.kube), kind, spec, claim, applied)
-            entry = await _plan_reconcile(
-                key,
-                observer,
-                with_spec_changes(reconcile_input, applied, prepared.field_hashes),
-                login,
-                claim_store(self.kube, self.get),
-                not_before=self.started_at,
-                parent_planned=bool(self._containers_of(resolved.identities[:1])),
-                force=is_force_destroy(resource.annotations),
-            )
-            entry = await self._with_undeclared(entry, resource, identity, observer, login)
-            entry = await self._apply_drop_limit(kind, entry, resolved.provider)
+            subject = ReconcileInput(kind, spec, target, None, login.role, takeover=takeover)
+            entry = await self._plan_object(resource, resolved, prepared, login, identity, subject)
             yield replace(entry, notes=(*notes, *entry.notes))
+
+    async def _plan_object(
+        self,
+        resource: Object,
+        resolved: Resolved,
+        prepared: PreparedSpec,
+        login: PlanLogin,
+        identity: Identity,
+        subject: ReconcileInput,
+    ) -> PlanEntry:
+        """Plan one object, attachment or ownership transfer. `subject` lacks the claim and the resource's state."""
+        kind, spec, store = subject.kind, subject.spec, claim_store(self.kube)
+        status = SnowflakeStatus.model_validate(resource.status)
+        claim = None
+        applied: Mapping[str, str] | None = status.tracked_parameters
+        if not spec.management_policies.observe_only:
+            claim = await self._dry_run_claim(identity, resolved, resource)
+            subject = replace(subject, claim=claim, on_own_object=await retained.is_on_own_object(store, kind, claim))
+            applied = await self._without_ceded(resource, spec, claim, claim.with_applied(applied))
+        if (database := kind.created_with(identity)) and (found := await store.read(database.hash)):
+            subject = replace(subject, container=found.spec)
+        if expires_at := resource.status.get("previousKeyExpiresAt"):
+            subject = replace(subject, overlap=overlap_state(datetime.fromisoformat(expires_at), self.kube.server_time))
+        subject = replace(
+            await self._apply_annotations(subject, resource, resolved),
+            digests=kind.digests(status.show_output or {}),
+            force_new_hash=resource.annotations.get(FORCE_NEW_ANNOTATION),
+            confirmed_hash=resource.annotations.get(CONFIRM_CHANGE),
+            spec_hash=prepared.spec_hash,
+        )
+        details = required_detail_queries(kind, spec, applied or ())
+        observer = self._observer(resource, login, kind.target_for(identity.name), details, spec)
+        applied = await tracked_after_renames(store, kind, spec, claim, applied)
+        entry = await _plan_reconcile(
+            resource.key,
+            observer,
+            with_spec_changes(subject, applied, prepared.field_hashes),
+            login,
+            claim_store(self.kube, self.get),
+            not_before=self.started_at,
+            parent_planned=bool(self._containers_of((resolved.identities or ())[:1])),
+            force=is_force_destroy(resource.annotations),
+        )
+        entry = await self._with_undeclared(entry, resource, identity, observer, login)
+        return await self._apply_drop_limit(kind, entry, resolved.provider)
 
     async def _plan_grants(
         self,
@@ -551,14 +554,11 @@ class SnowflakePlanner:
         tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters or {}
         detail_queries = frozenset(kind.query_names if kind.drop.veto else ())
         registry = await self.registries.view(self.snowflake, self.logins, resolved.provider)
+        rules: list[ClaimSpec] = []
         for claim in claims:
             target = kind.target_for(claim.spec.identity.identity.name)
-            if claim.spec.may_own_object and (refusal := registry.refusal([claim.spec.identity.identity])):
-                action = PlanAction.NONE if refusal.reason is Reason.FENCED else PlanAction.DENY
-                yield PlanEntry(resource.key, str(target), action, reason=refusal.message)
-                continue
-            if (successor := self.claimants.get(claim.name, resource.key)) != resource.key:
-                yield PlanEntry(resource.key, str(target), PlanAction.NONE, reason=f"kept, and moves to {successor}")
+            if entry := self._check_removable(resource.key, claim, target, registry):
+                yield entry
                 continue
             observer = self._observer(resource, login, target, detail_queries)
             reconcile_input = await self._apply_annotations(
@@ -568,9 +568,7 @@ class SnowflakePlanner:
                 reconcile_input = replace(reconcile_input, withdrawn=True, abandoned=False)
             reconcile_input = await with_deletion_denials(reconcile_input, resource, self.get, ANY_INSTALLATION)
             if claim.spec.grant and isinstance(decide_deletion(reconcile_input, None), Observe):
-                cluster = self._cluster(resource, claim.spec.identity.account.key)
-                if entry := await self.grants.plan_removal(cluster, observer, claim.spec, force=force):
-                    yield entry
+                rules.append(claim.spec)
             elif entry := await _plan_deletion(
                 resource.key,
                 observer,
@@ -582,9 +580,27 @@ class SnowflakePlanner:
             ):
                 if entry.action is PlanAction.DROP and not force:
                     entry = await self._with_undeclared(entry, resource, claim.spec.identity.identity, observer, login)
-                if entry.action is PlanAction.DROP and target.binding is None and (proof := claim.spec.ownership):
-                    self.dropped.setdefault(target.parts, set()).add(proof.created_on)
+                self._record_drop(entry, target, claim.spec.ownership)
                 yield await self._apply_drop_limit(kind, entry, resolved.provider)
+        if rules:
+            identity = rules[0].identity.identity
+            observer = self._observer(resource, login, kind.target_for(identity.name))
+            cluster = self._cluster(resource, identity.account)
+            if entry := await self.grants.plan_removal(cluster, observer, rules, force=force):
+                yield entry
+
+    def _check_removable(self, key: Key, claim: Claim, target: Target, registry: RegistryView) -> PlanEntry | None:
+        """Return the entry of an object that stays because of the registry or a successor, or None."""
+        if claim.spec.may_own_object and (refusal := registry.refusal([claim.spec.identity.identity])):
+            action = PlanAction.NONE if refusal.reason is Reason.FENCED else PlanAction.DENY
+            return PlanEntry(key, str(target), action, reason=refusal.message)
+        if (successor := self.claimants.get(claim.name, key)) != key:
+            return PlanEntry(key, str(target), PlanAction.NONE, reason=f"kept, and moves to {successor}")
+        return None
+
+    def _record_drop(self, entry: PlanEntry, target: Target, proof: OwnershipProof | None) -> None:
+        if entry.action is PlanAction.DROP and target.binding is None and proof:
+            self.dropped.setdefault(target.parts, set()).add(proof.created_on)
 
     def _is_dropped(self, target: Target, blocker: DropBlocker, row: Row) -> bool:
         """Return True if the plan has already dropped the object of a row that blocks the DROP of `target`."""
@@ -788,18 +804,12 @@ async def _plan_reconcile(
     """
     if blocked := check_paused(subject.spec):
         return PlanEntry(resource, str(subject), PlanAction.NONE, reason=blocked.message)
-    # A read-only role cannot see some objects. Do not predict a failure for an owned object because of that.
     proof = subject.claim.ownership if subject.claim else None
-    uses_other_role = proof is not None and observer.settings.role not in (None, login.role)
-    try:
+    if proof and observer.settings.role not in (None, login.role):
+        observed = await _observe_if_readable(observer, proof, not_before)
+    else:
         observed = await _observe(observer, proof, not_before)
-    except SnowflakeError as error:
-        if not uses_other_role or error.error_class is not ErrorClass.PERMISSION:
-            raise
-        observed = Absence.UNPROVED
-    if uses_other_role and (
-        observed is Absence.UNPROVED or (isinstance(observed, Observation) and observed.unreadable)
-    ):
+    if observed is None:
         return _plan_from_last_applied(resource, observer, subject)
 
     async def check_recreate(simulated: ReconcileInput) -> Blocked | None:
@@ -859,29 +869,25 @@ async def _plan_deletion(
 ) -> PlanEntry | None:
     """Predict a deletion or the removal of a binding. Return None if there is nothing to remove or keep."""
     decision = decide_deletion(subject, None)
+    observed = None
     if isinstance(decision, Observe):
         observed = await observer.observe_ignoring_parent(subject.claim.ownership if subject.claim else None)
         decision = decide_deletion(subject, observed)
-        if isinstance(decision, Drop) and isinstance(observed, Observation):
-            blocked = await _check_droppable(observer, subject, login, store, force=force, ignore=ignore)
-            if blocked is None:
-                statements = await preflight.plan_drop(observer, subject.spec, observed, subject.tracked, force=force)
-                texts, notes = tuple(each.for_review for each in statements), await _in_use_notes(observer, subject)
-                return PlanEntry(resource, str(subject), PlanAction.DROP, statements=texts, notes=notes)
-            decision = blocked
-            account = subject.claim.identity.account.key if subject.claim else ""
-            if has_default_policy(subject) and await retained.retained_blockers(observer, account, store.read):
-                return PlanEntry(
-                    resource, str(subject), PlanAction.NONE, reason="kept, because retained objects depend on it"
-                )
-        disable = subject.kind.drop.disable
-        if (
-            isinstance(decision, Disable)
-            and disable
-            and not check_drop_lockout(subject.kind, subject.target, login.users)
-        ):
-            texts = (disable.statement(subject.target).for_review,)
-            return PlanEntry(resource, str(subject), PlanAction.ALTER, statements=texts, reason="kept and disabled")
+    if isinstance(decision, Drop) and isinstance(observed, Observation):
+        blocked = await _check_droppable(observer, subject, login, store, force=force, ignore=ignore)
+        if blocked is None:
+            statements = await preflight.plan_drop(observer, subject.spec, observed, subject.tracked, force=force)
+            texts, notes = tuple(each.for_review for each in statements), await _in_use_notes(observer, subject)
+            return PlanEntry(resource, str(subject), PlanAction.DROP, statements=texts, notes=notes)
+        decision = blocked
+        account = subject.claim.identity.account.key if subject.claim else ""
+        if has_default_policy(subject) and await retained.retained_blockers(observer, account, store.read):
+            reason = "kept, because retained objects depend on it"
+            return PlanEntry(resource, str(subject), PlanAction.NONE, reason=reason)
+    disable = subject.kind.drop.disable
+    if isinstance(decision, Disable) and disable and not check_drop_lockout(subject.kind, subject.target, login.users):
+        texts = (disable.statement(subject.target).for_review,)
+        return PlanEntry(resource, str(subject), PlanAction.ALTER, statements=texts, reason="kept and disabled")
     if isinstance(decision, Blocked):
         return PlanEntry(resource, str(subject), PlanAction.DENY, reason=f"the drop is blocked: {decision.message}")
     if isinstance(decision, Release) and decision.retained:
@@ -917,6 +923,21 @@ async def _observe(observer: Observer, proof: OwnershipProof | None, not_before:
         if error.error_class is not ErrorClass.MISSING and not await observer.lacks_column():
             raise
     return await observer.observe_ignoring_parent(proof)
+
+
+async def _observe_if_readable(
+    observer: Observer, proof: OwnershipProof, not_before: float
+) -> Observation | Absence | None:
+    """Return None if a read-only role cannot read an owned object. That is no reason to predict a failure."""
+    try:
+        observed = await _observe(observer, proof, not_before)
+    except SnowflakeError as error:
+        if error.error_class is not ErrorClass.PERMISSION:
+            raise
+        return None
+    if observed is Absence.UNPROVED or (isinstance(observed, Observation) and observed.unreadable):
+        return None
+    return observed
 
 
 async def _check_droppable(

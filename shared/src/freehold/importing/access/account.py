@@ -15,7 +15,7 @@ from freehold.importing.selection import Selection
 from freehold.snowflake.kinds.grants import access_entries
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.bulk_grants import BulkGrant
+from freehold.snowflake.model.object_scope import ObjectScope
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql.securables import SECURABLES
@@ -124,12 +124,12 @@ class AccountGrants:
 
     async def objects(self, grants: Iterable[HeldGrant], *, by_database: bool) -> Objects:
         """Return the objects that future grants apply to. `by_database` lists only the databases of those grants."""
-        futures = {(each.grantee, each.grant) for each in grants if each.grant.future and not each.inherited}
+        futures = {(each.grantee, each.grant) for each in grants if each.grant.future and not each.grant.is_inherited}
         databases = sorted({grant.parts[:1] for _, grant in futures})
         types = sorted({grant.type for _, grant in futures if SECURABLES[grant.type].supports_all} | {"SCHEMA"})
         objects, skipped, external = {}, {}, set[Name]()
         for keyword in types if futures else ():
-            listed, scope = _listed_type(keyword), BulkGrant("", SECURABLES[keyword], (), ())
+            listed, scope = _listed_type(keyword), ObjectScope(SECURABLES[keyword], ())
             rows = await self._list(listed, databases if by_database else [()])
             if listed.keywords not in self.inventory.failures:
                 objects[keyword] = {each.name for each in rows if scope.applies_to(each.row)}

@@ -45,9 +45,9 @@ class Reach:
         """The databases and schemas with any privilege. An inherited grant on all schemas is its container and ""."""
         held = (each for listing in self.grants.values() for each in listing if each.grant.type in _CONTAINER_TYPES)
         return {
-            (*each.grant.parts, "") if each.inherited else each.grant.parts
+            (*each.grant.parts, "") if each.grant.is_inherited else each.grant.parts
             for each in held
-            if each.inherited or not each.grant.future
+            if each.grant.is_inherited or not each.grant.future
         }
 
     def missing_containers(self, held: HeldGrant) -> list[str]:
@@ -149,7 +149,7 @@ async def read_reach(account: AccountGrants, subject: Principal) -> Reach:
 async def read_readers(account: AccountGrants, table: tuple[str, ...]) -> Readers:
     """Read the grants on a table and on its containers, and the hierarchy above them. Raises as `GrantReader` does."""
     grants = await account.reader.grants_on(Grant("", "TABLE", table))
-    direct = [each for each in grants if each.grant.privilege in ("SELECT", OWNERSHIP)]
+    direct = [each for each in grants if each.plain_privilege in ("SELECT", OWNERSHIP)]
     containers = [Grant("", each, table[:depth]) for depth, each in enumerate(_CONTAINER_TYPES, start=1)]
     on_containers = {each.parts: await account.reader.grants_on(each) for each in containers}
     if table[0] in await account.shared_databases():

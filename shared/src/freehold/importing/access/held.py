@@ -10,31 +10,27 @@ from freehold.base.identity import Name
 from freehold.snowflake.kinds.common.grant_rows import is_inherited, is_system_grant, normalize_type
 from freehold.snowflake.kinds.grants.access_grants import (
     ROLE_TYPES,
+    TYPE_BY_SHOWN,
     Grant,
+    Grantee,
     parse_future_row,
     parse_grant_row,
+    parse_inherited_row,
     parse_member_row,
 )
 from freehold.snowflake.model.observation import Row, has_grant_option
-from freehold.snowflake.sql.securables import SECURABLES
+from freehold.snowflake.sql.bindings import INHERITED
 
 OWNERSHIP = "OWNERSHIP"
 IMPORTED_PRIVILEGES = "IMPORTED PRIVILEGES"
 
 _SYSTEM_DATABASE = "SNOWFLAKE"
-_TYPE_BY_SHOWN = {each.show_name or each.keyword: each.keyword for each in SECURABLES.values()}
 
 
-class Principal(NamedTuple):
-    """A grantee. `type` is SQL keywords, such as `DATABASE ROLE` or `USER`, and `parts` are exact names."""
+class Principal(Grantee):
+    """A grantee as the CLI prints it."""
 
-    type: str
-    parts: tuple[str, ...]
-
-    @classmethod
-    def role(cls, *parts: str) -> Principal:
-        """Return an account role for one name part, and a database role for two."""
-        return cls(ROLE_TYPES[len(parts) - 1], parts)
+    __slots__ = ()
 
     @property
     def is_role(self) -> bool:
@@ -53,14 +49,13 @@ class Principal(NamedTuple):
         return f"{self.type} {self.name}"
 
 
-PUBLIC = Principal.role("PUBLIC")
+PUBLIC = Principal.role(("PUBLIC",))
 
 
 class HeldGrant(NamedTuple):
     """One grant to one grantee. A role is always granted as USAGE on that role.
 
     Attributes:
-        inherited: It is an inherited grant. `grant` then has the form of a future grant, without parts for the account.
         built_in: Snowflake made the grant, and it cannot be revoked.
         recognized: If False, the type and the only name part of `grant` are the text of the row.
     """
@@ -68,7 +63,6 @@ class HeldGrant(NamedTuple):
     grantee: Principal
     grant: Grant
     grant_option: bool = False
-    inherited: bool = False
     built_in: bool = False
     recognized: bool = True
     grantor: str = ""
@@ -85,8 +79,7 @@ class HeldGrant(NamedTuple):
         grant = self.grant
         if not (grant.future and self.recognized):
             return grant.type
-        container = ("ACCOUNT", "DATABASE", "SCHEMA")[len(grant.parts)]
-        return f"{'ALL' if self.inherited else 'FUTURE'} {SECURABLES[grant.type].plural} IN {container}"
+        return str(grant.securable[0])
 
     @property
     def object_name(self) -> str:
@@ -96,19 +89,25 @@ class HeldGrant(NamedTuple):
         return with_arguments(qualified_as_needed(self.grant.parts), self.grant.arguments)
 
     @property
-    def privilege(self) -> str:
-        """The privilege as in GRANT."""
-        return f"INHERITED {self.grant.privilege}" if self.inherited else self.grant.privilege
+    def plain_privilege(self) -> str:
+        """The privilege as in a spec, without the INHERITED of an inherited grant."""
+        return self.grant.privilege.removeprefix(f"{INHERITED} ")
+
+    @property
+    def without_privilege(self) -> HeldGrant:
+        """The part that all privileges of the grantee on the same securable share, if their grant option is equal."""
+        grant = self.grant._replace(privilege=f"{INHERITED} " if self.grant.is_inherited else "")
+        return self._replace(grant=grant, grantor="", created_on=None)
 
     @property
     def sort_key(self) -> tuple[object, ...]:
         grant = self.grant
-        return self.grantee, grant.parts, grant.future, grant.type, grant.arguments or (), self.privilege
+        return self.grantee, grant.parts, grant.future, grant.type, grant.arguments or (), self.grant.privilege
 
     def to_json(self) -> dict[str, object]:
         """Return the fields for the output of the CLI."""
         return {
-            "privilege": self.privilege,
+            "privilege": self.grant.privilege,
             "on": {"type": self.object_type, "name": self.object_name},
             "to": self.grantee.to_json(),
             "grantOption": self.grant_option,
@@ -116,7 +115,7 @@ class HeldGrant(NamedTuple):
 
     def __str__(self) -> str:
         securable = f"{self.object_type} {self.object_name}".rstrip()
-        granted = securable if self.granted_role else f"{self.privilege} ON {securable}"
+        granted = securable if self.granted_role else f"{self.grant.privilege} ON {securable}"
         return f"{granted} TO {self.grantee}"
 
 
@@ -124,8 +123,8 @@ def parse_held(grantee: Principal, row: Row) -> HeldGrant:
     """Parse a row of SHOW GRANTS TO or of SHOW FUTURE GRANTS."""
     shown_type = normalize_type(row.get("grant_on") or row.get("granted_on"))
     privilege, name = str(row.get("privilege") or ""), str(row.get("name") or "")
-    if inherited := is_inherited(row):
-        grant = _parse_inherited(privilege, shown_type, row)
+    if is_inherited(row):
+        grant = parse_inherited_row(row)
     elif grantee.type == "USER" and row.get("role"):
         grant = Grant("USAGE", "ROLE", (unquote(str(row["role"])),))
     else:
@@ -136,16 +135,16 @@ def parse_held(grantee: Principal, row: Row) -> HeldGrant:
     if grant is None and shown_type == "DATABASE ROLE" and name and row.get("granted_by") == "":
         # The roles that Snowflake grants to PUBLIC are listed without their database.
         grant = Grant(privilege, shown_type, (_SYSTEM_DATABASE, name))
-    return _held(grantee, grant or Grant(privilege, shown_type, (name,)), row, inherited, recognized=bool(grant))
+    return _held(grantee, grant or Grant(privilege, shown_type, (name,)), row, recognized=bool(grant))
 
 
 def parse_holder(securable: Grant, row: Row) -> HeldGrant:
     """Parse a row of SHOW GRANTS ON. `securable` is any grant on the object."""
     grantee, privilege = _parse_grantee(securable.parts, row), str(row.get("privilege") or "")
+    if is_inherited(row) and (grant := parse_inherited_row(row)):
+        return _held(grantee, grant, row)
     # ON TABLE also accepts a view, and the row then has the actual type.
-    object_type = _TYPE_BY_SHOWN.get(normalize_type(row.get("granted_on")), securable.type)
-    if is_inherited(row) and (grant := _parse_inherited(privilege, object_type, row)):
-        return _held(grantee, grant, row, inherited=True)
+    object_type = TYPE_BY_SHOWN.get(normalize_type(row.get("granted_on")), securable.type)
     return _held(grantee, securable._replace(privilege=privilege, type=object_type), row)
 
 
@@ -165,15 +164,7 @@ def _parse_grantee(near: tuple[str, ...], row: Row) -> Principal:
     return Principal(grantee_type, (unquote(shown.partition(".")[2] or shown if grantee_type == "SHARE" else shown),))
 
 
-def _parse_inherited(privilege: str, shown_type: str, row: Row) -> Grant | None:
-    depth = {"ACCOUNT": 0, "DATABASE": 1, "SCHEMA": 2}.get(str(row.get("inherited_from")))
-    parts = tuple(unquote(str(row.get(f"inherited_from_{each}") or "")) for each in ("database", "schema"))[:depth]
-    object_type = _TYPE_BY_SHOWN.get(shown_type, shown_type)
-    is_known = privilege and depth is not None and all(parts) and object_type in SECURABLES
-    return Grant(privilege, object_type, parts, future=True) if is_known else None
-
-
-def _held(grantee: Principal, grant: Grant, row: Row, inherited: bool = False, *, recognized: bool = True) -> HeldGrant:
+def _held(grantee: Principal, grant: Grant, row: Row, *, recognized: bool = True) -> HeldGrant:
     grantor, created_on = row.get("granted_by"), row.get("created_on")
     is_own_database = grantee.type == "DATABASE ROLE" and grant == Grant("USAGE", "DATABASE", grantee.parts[:1])
     built_in = is_own_database or is_system_grant(grantee.type, Name(grantee.parts), row)
@@ -181,7 +172,6 @@ def _held(grantee: Principal, grant: Grant, row: Row, inherited: bool = False, *
         grantee,
         grant,
         has_grant_option(row) and grant.privilege != OWNERSHIP,
-        inherited,
         built_in,
         recognized,
         unquote(str(grantor)) if grantor else "",

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed
-from freehold.base.identity import Name
+from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.importing.access.held import HeldGrant, Principal, parse_held, parse_holder, parse_member
 from freehold.importing.inventory import is_rejection
@@ -54,13 +54,13 @@ class GrantReader:
         if len(rows or ()) == SHOW_ROW_LIMIT:
             self.cut.add(grantee)
         if rows is not None and grantee.is_role:
-            query = sql.sql("SHOW FUTURE GRANTS TO {role}", role=_to_sql(grantee))
+            query = sql.sql("SHOW FUTURE GRANTS TO {role}", role=sql.name_sql(Binding(grantee.part)))
             rows = (*rows, *(await self._read(query, f"future grants to {grantee}", grantee) or ()))
         return merge(parse_held(grantee, row) for row in rows or ())
 
     async def members_of(self, role: Principal) -> list[HeldGrant]:
         """Return the grants of a role to users, roles and shares."""
-        query = sql.sql("SHOW GRANTS OF {role}", role=_to_sql(role))
+        query = sql.sql("SHOW GRANTS OF {role}", role=sql.name_sql(Binding(role.part)))
         rows = await self._read(query, f"members of {role}", role)
         return merge(parse_member(role, row) for row in await with_exact_users(rows or (), self._reader.query))
 
@@ -98,15 +98,11 @@ class GrantReader:
 
 def merge(grants: Iterable[HeldGrant]) -> list[HeldGrant]:
     """Return each grant once. Snowflake lists it once for each grantor, and any of them may give the grant option."""
-    merged: dict[tuple[Principal, Grant, bool], HeldGrant] = {}
+    merged: dict[tuple[Principal, Grant], HeldGrant] = {}
     for each in grants:
-        key = each.grantee, each.grant.canonical, each.inherited
+        key = each.grantee, each.grant.canonical
         first = merged.setdefault(key, each)
         if first is not each:
             grant_option, built_in = first.grant_option or each.grant_option, first.built_in or each.built_in
             merged[key] = first._replace(grant_option=grant_option, built_in=built_in)
     return list(merged.values())
-
-
-def _to_sql(principal: Principal) -> Sql:
-    return sql.join((sql.keywords(principal.type), sql.identifier(*principal.parts)))

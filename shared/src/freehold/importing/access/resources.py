@@ -44,7 +44,7 @@ def why_not_importable(held: HeldGrant) -> str:
         return f"no kind grants {granted} to a {grantee.type.lower()}"
     if grant.is_membership or grant.privilege == OWNERSHIP:
         return ""
-    return _privilege_problem(grant.privilege, grant.type)
+    return _privilege_problem(held.plain_privilege, grant.type)
 
 
 @cache
@@ -56,7 +56,7 @@ def _privilege_problem(privilege: str, object_type: str) -> str:
 
 def fits_role_access(held: HeldGrant) -> bool:
     """Return True if RoleAccess has a field for an importable grant."""
-    is_special = held.grant_option or held.inherited or held.grant.privilege == OWNERSHIP
+    is_special = held.grant_option or held.grant.is_inherited or held.grant.privilege == OWNERSHIP
     return not (is_special or held.grant.type == "ACCOUNT" or held.grantee.type == "SHARE")
 
 
@@ -105,12 +105,11 @@ def other_resources(grants: Iterable[HeldGrant]) -> Iterator[ImportedResource]:
     """Yield one resource for each kind, grantee, securable and grant option. The grants must be importable."""
     groups: defaultdict[tuple[str, HeldGrant], list[HeldGrant]] = defaultdict(list)
     for each in sorted(grants, key=lambda each: each.sort_key):
-        key = HeldGrant(each.grantee, each.grant._replace(privilege=""), each.grant_option, each.inherited)
-        groups[_kind_for(each.grantee.type, each.grant.privilege, each.grant.type), key].append(each)
+        groups[_kind_for(each.grantee.type, each.grant.privilege, each.grant.type), each.without_privilege].append(each)
     for (kind, held), members in groups.items():
         declared, grantee, grant = _DECLARED[kind], held.grantee, held.grant
-        privileges = [each.grant.privilege for each in members]
-        found = FoundGrant(privileges, grant.type, grant.parts, grant.arguments, grant.future, held.inherited)
+        privileges = [each.plain_privilege for each in members]
+        found = FoundGrant(privileges, grant.type, grant.parts, grant.arguments, grant.future, grant.is_inherited)
         spec: dict[str, object] = {declared.grantees[grantee.type]: spec_name(grantee.parts), **declared.fields(found)}
         if held.grant_option:
             spec["withGrantOption"] = True
@@ -127,5 +126,5 @@ def _resource_name(first: HeldGrant) -> tuple[str, ...]:
         words = ["OWNS FUTURE", SECURABLES[grant.type].plural]
     else:
         # A later import of another privilege on the same object must not reuse the name.
-        words = [grant.privilege, *(first.object_type.split()[:2] if grant.future or not grant.parts else ())]
+        words = [first.plain_privilege, *(first.object_type.split()[:2] if grant.future or not grant.parts else ())]
     return *grantee.parts, "_".join(words).replace(" ", "_"), *grant.parts

@@ -30,7 +30,7 @@ async def find_missing_roles(
 
     The hierarchy below the user is read only until all roles are found. Raises as `GrantReader` does.
     """
-    used = {Principal.role(role) for each in result.resources if (role := each.spec.get("useRole"))}
+    used = {Principal.role((role,)) for each in result.resources if (role := each.spec.get("useRole"))}
     subject, grants = Principal("USER", (user,)), GrantReader(reader)
     found, latest = {subject, PUBLIC}, {subject, PUBLIC}
     while latest and not used <= found:

@@ -48,7 +48,7 @@ class ImportScope:
         )
         return {
             **{Principal(type_, (name,)): LOGIN_REASON for type_, name in login if name},
-            **{Principal.role(each): "part of the registry" for each in self.claimed.registry_roles},
+            **{Principal.role((each,)): "part of the registry" for each in self.claimed.registry_roles},
         }
 
     @property

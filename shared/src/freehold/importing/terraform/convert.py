@@ -253,7 +253,7 @@ def _merge_grants(resources: Iterable[_Resource]) -> list[_Resource]:
     merged: list[_Resource] = []
     grants: dict[tuple[str, bool], _Resource] = {}
     for each in resources:
-        if not each.kind.is_grant or each.kind.transfer:
+        if not each.kind.is_grant_rule:
             merged.append(each)
             continue
         rest = {key: value for key, value in each.spec.items() if key not in ("privileges", "allPrivileges")}

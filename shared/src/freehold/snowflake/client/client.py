@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections import Counter
 from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import aclosing, contextmanager, suppress
 from dataclasses import replace
@@ -41,7 +40,6 @@ from freehold.snowflake.client.login_guard import LoginGuard
 from freehold.snowflake.client.reads import show_cache
 from freehold.snowflake.client.reads.live_reads import LiveReads
 from freehold.snowflake.client.reads.show_cache import ShowCache
-from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.client.session import (
     SESSION_INFO_QUERY,
     Session,
@@ -253,7 +251,7 @@ class SnowflakeClient:
         """
         if max_age:
             not_before = self._clock() - max_age
-        cached = None if not_before is None else await self._cached_row(settings, kind, target, tag, not_before)
+        cached = None if not_before is None else await self._cached_row(settings, kind, target, not_before)
         # A cache miss does not prove absence, so query the object directly.
         row = cached or await self._show_row(settings, kind, target, tag)
         if row is None:
@@ -316,10 +314,7 @@ class SnowflakeClient:
                 await finish(target, await self._show_row(settings, kind, target, tag))
 
         async def read_group(group: Sequence[tuple[Target, ListQuery]]) -> None:
-            first, listing = group[0]
-            is_usual = listing.query == kind.list_query(first).query
-            wider = show_cache.ShowScope(listing.query, listing.column, paginated=False)
-            scope, result = show_cache.enclosing_scope(kind, first) if is_usual else wider, None
+            scope, result = show_cache.enclosing_scope(kind, group[0][0]), None
             with _unless_rejected():
                 if len(group) > 1 or not scope.filterable:
                     result = await self._show_cache.get(settings, scope, started)
@@ -327,85 +322,52 @@ class SnowflakeClient:
                 await run_concurrently([partial(read_one, target) for target, _ in group])
                 return
             for count, (target, each) in enumerate(group, 1):
-                rows = [row for name in each.names for row in result.rows_named(name) if each.row_filter(row)]
+                rows = [row for name in each.names for row in result.rows_named(name)]
                 with suppress(UnrecognizedRow), _unless_rejected():
-                    await finish(target, await self._find_row(settings, kind, target, tag, rows))
+                    await finish(target, await self._find_row(settings, kind, target, rows))
                 if count % _ROWS_PER_YIELD == 0:
                     await asyncio.sleep(0)
 
-        await run_concurrently([partial(read_group, each) for each in _group_by_listing(kind, targets)])
+        groups: dict[str, list[tuple[Target, ListQuery]]] = {}
+        for target in targets:
+            listing = kind.list_query(target)
+            groups.setdefault(listing.query.text, []).append((target, listing))
+        await run_concurrently([partial(read_group, each) for each in groups.values()])
 
     async def _cached_row(
-        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, not_before: float
+        self, settings: ConnectionSettings, kind: Kind, target: Target, not_before: float
     ) -> Row | None:
         listing, scope, cached = kind.list_query(target), show_cache.enclosing_scope(kind, target), None
-        if listing.complete and (other := listing.alternative):
-            wider = show_cache.ShowScope(other.query, other.column, paginated=False)
-            # If the role may not list the grantee, the object's own listing is used.
-            try:
-                cached = await self._show_cache.get_either(
-                    settings, not_before, (scope, listing.names[0]), (wider, other.names[0])
-                )
-            except SnowflakeError as error:
-                if not is_unlisted(error):
-                    raise
-            listing = other if cached else listing
         with suppress(ListingTimedOut):
-            cached = cached or await self._show_cache.get_if_cheaper(settings, scope, not_before, listing.names[0])
-        if cached is None or (listing.alternative and cached.size == show_cache.SHOW_ROW_LIMIT):
+            cached = await self._show_cache.get_if_cheaper(settings, scope, not_before, listing.names[0])
+        if cached is None:
             return None
-        rows = [row for name in listing.names for row in cached.rows_named(name) if listing.row_filter(row)]
+        rows = [row for name in listing.names for row in cached.rows_named(name)]
         with suppress(UnrecognizedRow):
-            return await self._find_row(settings, kind, target, tag, rows)
+            return await self._find_row(settings, kind, target, rows)
         return None
 
     async def _show_row(self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag) -> Row | None:
         listing, query, scope = kind.list_query(target), kind.build_show(target), None
-        if by_grantee := listing.alternative if listing.complete else None:
-            listing, scope = by_grantee, show_cache.ShowScope(by_grantee.query, by_grantee.column, paginated=False)
-        elif listing.query != query:
+        if listing.query != query:
             scope = show_cache.enclosing_scope(kind, target)
-        try:
-            live = await self._live_reads.read(settings, query, tag, scope)
-        except ListingTimedOut:
-            if (other := kind.list_query(target).alternative) is None:
-                raise
-            return await self._row_by_alternative(settings, kind, target, tag, other)
+        live = await self._live_reads.read(settings, query, tag, scope)
         rows = live.rows
         if live.listed:
-            named = (row for row in rows if row.get(listing.column) in listing.names and listing.row_filter(row))
+            named = (row for row in rows if row.get(listing.column) in listing.names)
             with suppress(UnrecognizedRow):
                 # Other rows of the same object may follow a result that is cut.
                 whole = len(rows) != show_cache.SHOW_ROW_LIMIT
-                if whole and (found := await self._find_row(settings, kind, target, tag, list(named))):
+                if whole and (found := await self._find_row(settings, kind, target, list(named))):
                     return found
             # A listing does not prove absence.
             rows = (await self._live_reads.read(settings, query, tag)).rows
-        # SHOW GRANTS has no documented limit, so only a result of exactly this size may be cut.
-        cut = len(rows) == show_cache.SHOW_ROW_LIMIT
-        if cut and (other := kind.list_query(target).alternative):
-            return await self._row_by_alternative(settings, kind, target, tag, other)
-        return await self._conclusive_row(settings, kind, target, tag, rows, cut=cut)
-
-    async def _row_by_alternative(
-        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, alternative: ListQuery
-    ) -> Row | None:
-        """Return the row of a grant from its other listing, because the usual one is cut or has timed out."""
-        rows = await self._executor.read(settings, alternative.query, tag)
-        cut = len(rows) == show_cache.SHOW_ROW_LIMIT
-        return await self._conclusive_row(
-            settings, kind, target, tag, tuple(filter(alternative.row_filter, rows)), cut=cut
-        )
-
-    async def _conclusive_row(
-        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, rows: Sequence[Row], *, cut: bool
-    ) -> Row | None:
-        """Return the row of the target, or None if the rows show its absence. Raise if they do neither."""
         try:
-            row = await self._find_row(settings, kind, target, tag, rows)
+            row = await self._find_row(settings, kind, target, rows)
         except UnrecognizedRow as error:
-            raise unrecognized_row_error(kind.build_show(target), error) from error
-        if row is None and cut:
+            raise unrecognized_row_error(query, error) from error
+        # SHOW GRANTS has no documented limit, so only a result of exactly this size may be cut.
+        if row is None and len(rows) == show_cache.SHOW_ROW_LIMIT:
             raise TruncatedResult(
                 f"SHOW reached its limit of {show_cache.SHOW_ROW_LIMIT} rows without listing {target.name}",
                 error_class=ErrorClass.TERMINAL,
@@ -413,14 +375,9 @@ class SnowflakeClient:
         return row
 
     async def _find_row(
-        self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag, rows: Sequence[Row]
+        self, settings: ConnectionSettings, kind: Kind, target: Target, rows: Sequence[Row]
     ) -> Row | None:
-        row = kind.find_row(target, rows, await self.account_key(settings) if kind.show.row_filter else "")
-        if row is None or row.get("granted_to") != "USER":
-            return row
-        # A grantee such as USER$NAME matches two users.
-        matching = [each for each in rows if kind.find_row(target, (each,))]
-        return kind.find_row(target, await with_exact_users(matching, lambda query: self.query(settings, query, tag)))
+        return kind.find_row(target, rows, await self.account_key(settings) if kind.show.row_filter else "")
 
     async def account_key(self, settings: ConnectionSettings) -> str:
         """Return the key of the account. This logs in unless the settings already have the verified key."""
@@ -611,15 +568,3 @@ class SnowflakeClient:
         # A replica that takes over from a failed process waits only as long as that process's statements may run.
         longest = max(timeout, self._statement_timeout)
         return min((longest, *filter(None, (settings.statement_timeout, settings.context.statement_timeout))))
-
-
-def _group_by_listing(kind: Kind, targets: Sequence[Target]) -> Iterable[list[tuple[Target, ListQuery]]]:
-    """Group the targets by their listing. A target that has two uses the one that serves more targets."""
-    queries = [kind.list_query(each) for each in targets]
-    sides = [(each, each.alternative) if each.complete and each.alternative else (each,) for each in queries]
-    served = Counter(each.query.text for side in sides for each in side)
-    groups: dict[str, list[tuple[Target, ListQuery]]] = {}
-    for target, side in zip(targets, sides, strict=True):
-        listing = max(side, key=lambda each: served[each.query.text])
-        groups.setdefault(listing.query.text, []).append((target, listing))
-    return groups.values()

@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection, Generator, Iterable, Iterator,
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from operator import itemgetter
 from typing import Any, Generic, TypeVar
 
 from freehold.api.reasons import Reason
@@ -25,7 +26,6 @@ from freehold.snowflake.model.observation import (
     Observation,
     RequiredCells,
     Row,
-    has_grant_option,
 )
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import Scope
@@ -761,30 +761,13 @@ class ListQuery:
         query: The SHOW or SELECT statement.
         column: Column by which rows are indexed.
         names: Values that the column may have for the requested binding.
-        complete: A missing row proves that the binding is absent, whichever role runs the query. SHOW GRANTS ON and OF
-            fail if the role cannot see the object or role, but SHOW GRANTS TO silently omits such rows (SHOW GRANTS,
-            "Usage notes", in the Snowflake documentation).
-        row_filter: Selects the rows that the binding's `matches` may be applied to.
-        alternative: Lists the same grant from its other side, by grantee or by object. It replaces a result that is
-            cut. If this query is complete, the alternative is also cached where that takes fewer statements.
+        complete: A missing row proves that the binding is absent, whichever role runs the query.
     """
 
     query: Sql
     column: str
     names: tuple[str, ...]
     complete: bool = True
-    row_filter: Callable[[Row], bool] = lambda _row: True
-    alternative: ListQuery | None = None
-
-
-def merge_into_oldest(rows: Sequence[Row]) -> Row:
-    """Merge duplicate rows into the oldest one, with all grantors in `granted_by` and the grant option of any."""
-    oldest_row = min(rows, key=lambda row: row["created_on"])  # type: ignore[arg-type,return-value]
-    if len(rows) == 1:
-        return oldest_row
-    grantors = sorted({str(row["granted_by"]) for row in rows if row.get("granted_by")})
-    option = next(({"grant_option": row["grant_option"]} for row in rows if has_grant_option(row)), {})
-    return {**oldest_row, **option, "granted_by": ", ".join(grantors)}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -803,13 +786,10 @@ class BindingStatements(Part, Generic[S_contra]):
             as it has the value that we set.
         names_columns: The value consists of column names. A change unbinds and binds again. Snowflake also changes the
             value when a column is renamed, so the binding stays ours if its value becomes the declared one.
-        merge_rows: Combines several rows of one binding.
+        merge_rows: Combines several rows of one binding. By default, the first one counts.
         unbind_target: Returns the binding as `unbind` must name it, given its row. `rebind` receives it too, unless
             the binding transfers ownership.
         permission_hint: Returns the remedy for a permission error of `bind`. Empty means the general remedy.
-        is_built_in: Returns True for the row of a binding that Snowflake itself makes and that cannot be removed.
-        skips_unsupported: Returns True for a spec whose bindings are skipped if the account does not support them.
-        is_grant: `bind` is a GRANT. Snowflake may accept it without executing it, and its created_on proves nothing.
         system_role: The only role that can bind, if no privilege allows that to other roles.
     """
 
@@ -821,12 +801,9 @@ class BindingStatements(Part, Generic[S_contra]):
     rename: Callable[[Binding, str], Sql] | None = None
     value_fields: tuple[str, ...] = ()
     names_columns: bool = False
-    merge_rows: Callable[[Sequence[Row]], Row] = merge_into_oldest
+    merge_rows: Callable[[Sequence[Row]], Row] = itemgetter(0)
     unbind_target: Callable[[Binding, Row], Binding] = lambda binding, _row: binding
     permission_hint: Callable[[Binding], str] = lambda _binding: ""
-    is_built_in: Callable[[Binding, Row], bool] = lambda _binding, _row: False
-    skips_unsupported: Callable[[Any], bool] = lambda _spec: False
-    is_grant: bool = False
     system_role: str = ""
 
     def errors(self, declared: Declared) -> Iterator[str]:

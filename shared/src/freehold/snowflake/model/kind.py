@@ -1,7 +1,8 @@
 """Declaration of a Snowflake kind, from which its CRD, documentation, RBAC, SQL and drift detection are derived.
 
-Declare an `ObjectKind` for an object that has CREATE, SHOW and DROP, and a `BindingKind` for a grant or an attachment.
-All other code uses only `Kind`. The optional parts are in `capabilities` and `suspension`.
+Declare an `ObjectKind` for an object that has CREATE, SHOW and DROP, a `BindingKind` for an attachment or ownership,
+and a `GrantKind` for privileges and roles. All other code uses only `Kind`. The optional parts are in `capabilities`
+and `suspension`.
 """
 
 from __future__ import annotations
@@ -11,7 +12,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass, field, fields, replace
 from datetime import timedelta
 from functools import cached_property, lru_cache, partial
-from typing import Any, ClassVar, Generic, Literal, TypeVar
+from typing import Any, ClassVar, Generic, Literal, NoReturn, TypeVar
 
 from freehold.api.access import Operation
 from freehold.api.reasons import Reason
@@ -157,6 +158,8 @@ class Kind(ABC):
 
     has_bindings: ClassVar[bool] = False
     """True if a resource manages bindings instead of one object."""
+    is_grant_rule: ClassVar[bool] = False
+    """True if each binding is a grant rule. The grant engine then builds the statements and reads the rows."""
 
     # Only one of the subclasses accepts each of these. The other keeps the default, so callers need no type test.
     holds_data: bool = field(default=False, init=False)
@@ -402,8 +405,8 @@ class Kind(ABC):
 
     @property
     def is_grant(self) -> bool:
-        """True if the bindings are grants. Their created_on proves nothing, because a copy gets a new one."""
-        return False
+        """True if the bindings are made with GRANT: grant rules and ownership transfers."""
+        return self.is_grant_rule or self.transfer is not None
 
     @property
     def is_protective(self) -> bool:
@@ -481,14 +484,6 @@ class Kind(ABC):
     def needed_privileges(self, spec: SnowflakeSpec | None) -> frozenset[str]:
         """Return the `privileges` that a spec needs. For None, return those that every spec needs."""
         return frozenset(name for name, fields in self.privileges.items() if not fields or _needs(spec, fields))
-
-    def is_built_in(self, target: Target, row: Row) -> bool:  # noqa: ARG002
-        """Return True if the row is a grant that Snowflake itself makes and that cannot be revoked."""
-        return False
-
-    def skips_unsupported(self, spec: SnowflakeSpec) -> bool:  # noqa: ARG002
-        """Return True if bindings that the account does not support are reported and skipped, instead of failing."""
-        return False
 
     @property
     def ineffective_create_reason(self) -> Reason | None:
@@ -682,20 +677,57 @@ class ObjectKind(_TypedKind[S]):
 
 
 @dataclass(frozen=True, kw_only=True, eq=False)
-class BindingKind(_TypedKind[S]):
-    """A kind whose resources manage bindings between existing objects, such as grants, attachments and tag values.
+class _KindWithBindings(_TypedKind[S]):
+    """A kind whose resources manage bindings between existing objects.
 
     Attributes:
         namespace: The namespace class of the bindings. Kinds that can declare the same binding must share it.
         bindings: Resolves the bindings of a spec. It also receives the resource's namespace and all kinds by name.
-        statements: Lists, sets and removes a binding.
-        transfer: Set if the binding transfers ownership.
     """
 
     has_bindings: ClassVar[bool] = True
 
     namespace: str
     bindings: Callable[[S, str, Mapping[str, Kind]], BindingsResolver]
+
+    @property
+    def object_type(self) -> str:
+        return self.namespace
+
+    def resolve_names(self, spec: Any, namespace: str, kinds: Mapping[str, Kind]) -> NamesResolver:
+        return self.bindings(spec, namespace, kinds)
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
+class GrantKind(_KindWithBindings[S]):
+    """A kind whose bindings are grant rules. It has no statements of its own; see `planner/grants`.
+
+    Attributes:
+        grant_hint: Returns the remedy for a permission error of a GRANT. Empty means the general remedy.
+    """
+
+    is_grant_rule: ClassVar[bool] = True
+
+    grant_hint: Callable[[Binding], str] = lambda _binding: ""
+
+    def permission_hint(self, target: Target, role: str, message: str) -> str:  # noqa: ARG002
+        return self.grant_hint(_binding(target))
+
+    def _refuse(self, *_args: Any, **_kwargs: Any) -> NoReturn:
+        raise TypeError(f"the grant engine builds the statements and reads the rows of kind {self.name}")
+
+    build_show = list_query = matches_row = find_row = build_create = build_drop = _refuse
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
+class BindingKind(_KindWithBindings[S]):
+    """A kind whose bindings each have one value, such as attachments, tag values and ownership.
+
+    Attributes:
+        statements: Lists, sets and removes a binding.
+        transfer: Set if the binding transfers ownership.
+    """
+
     statements: BindingStatements[S]
     transfer: Transfer[S] | None = None
 
@@ -707,15 +739,8 @@ class BindingKind(_TypedKind[S]):
             yield "statements.rename: it is required if, and only if, the spec is a RenamableSpec"
 
     @property
-    def object_type(self) -> str:
-        return self.namespace
-
-    @property
     def system_role(self) -> str:
         return self.statements.system_role
-
-    def resolve_names(self, spec: Any, namespace: str, kinds: Mapping[str, Kind]) -> NamesResolver:
-        return self.bindings(spec, namespace, kinds)
 
     def build_show(self, target: Target, *, history: bool = False) -> Sql:  # noqa: ARG002
         return self.list_query(target).query
@@ -741,10 +766,6 @@ class BindingKind(_TypedKind[S]):
             if each.property.read(Observation(merged)) is UNKNOWN:
                 raise UnrecognizedRow(f"the value of {each.name} cannot be read")
         return merged
-
-    @property
-    def is_grant(self) -> bool:
-        return self.statements.is_grant
 
     @property
     def is_protective(self) -> bool:
@@ -784,15 +805,9 @@ class BindingKind(_TypedKind[S]):
     def permission_hint(self, target: Target, role: str, message: str) -> str:  # noqa: ARG002
         return self.statements.permission_hint(_binding(target))
 
-    def is_built_in(self, target: Target, row: Row) -> bool:
-        return self.statements.is_built_in(_binding(target), row)
-
-    def skips_unsupported(self, spec: SnowflakeSpec) -> bool:
-        return self.statements.skips_unsupported(spec)
-
     @property
     def ineffective_create_reason(self) -> Reason:
-        return Reason.GRANT_NOT_EXECUTED if self.statements.is_grant else Reason.RECONCILE_ERROR
+        return Reason.GRANT_NOT_EXECUTED if self.transfer else Reason.RECONCILE_ERROR
 
 
 def _needs(spec: SnowflakeSpec | None, fields: str | NeededIf) -> bool:

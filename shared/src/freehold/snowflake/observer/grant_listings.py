@@ -32,6 +32,7 @@ from freehold.snowflake.kinds.common.grant_rows import (
 from freehold.snowflake.kinds.grants.access_entries import Inventory, Selector
 from freehold.snowflake.kinds.grants.access_grants import (
     ROLE_TYPES,
+    TYPE_BY_SHOWN,
     Grant,
     Grantee,
     parse_future_row,
@@ -151,9 +152,7 @@ class GrantReader:
             # The objects may still show whether a grantee that is not visible has the grants.
             listed = listed if needs_listing else GranteeGrants(complete=False)
             return await self._add_objects(listed, grantee, exact, options=options)
-        if listed.problem and any(map(_is_inherited, selectors)):
-            message = f"{listed.problem}, and no other query shows an inherited grant"
-            raise SnowflakeError(message, error_class=ErrorClass.TERMINAL)
+        _check_inherited(listed, filter(_is_inherited, selectors))
         grants = (grant for each in selectors if not _is_inherited(each) for grant in each.expand(inventory))
         targets = set(map(target_of, grants))
         if listed.complete:
@@ -306,7 +305,7 @@ class GrantReader:
         for row in rows:
             name, grantee_type = str(row.get("grantee_name") or ""), row.get("granted_to") or row.get("grant_to")
             # Snowflake prefixes a share with its account.
-            for each in {name, name.partition(".")[2] or name} if grantee_type == "SHARE" else (name,):
+            for each in {name, name.partition(".")[2] or name} if grantee_type in ("SHARE", "", None) else (name,):
                 by_grantee[each].append({**row, "granted_to": grantee_type})
         return by_grantee
 
@@ -320,6 +319,21 @@ def _parse_member(role: Grantee, row: Row) -> Grantee | None:
         return Grantee("SHARE", (unquote(name.partition(".")[2] or name),))
     member = parse_member_row(role.parts, row)
     return Grantee(member.type, member.parts) if member else None
+
+
+def _check_inherited(listed: GranteeGrants, selectors: Iterable[Selector]) -> None:
+    """Raise `SnowflakeError` if the grantee's listing, the only one that has inherited grants, may lack one."""
+    for each in selectors:
+        problem = listed.problem
+        if not listed.find(Grant(each.privileges[0], each.type, each.parts, future=True)):
+            nameless = (row for row in listed.unknown if not row.get("name"))
+            if any(
+                TYPE_BY_SHOWN.get(normalize_type(row.get("granted_on") or each.type)) == each.type for row in nameless
+            ):
+                problem = problem or "SHOW GRANTS returned a row that Freehold does not recognize"
+        if problem:
+            message = f"{problem}, and no other query shows an inherited grant"
+            raise SnowflakeError(message, error_class=ErrorClass.TERMINAL)
 
 
 def _parse_row(row: Row) -> Grant | None:

@@ -19,9 +19,9 @@ from freehold.claims.store import ClaimStore
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
 from freehold.snowflake.kinds.common.grant_rows import matches_securable, show_grants_on
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model import bulk_grants
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -56,13 +56,13 @@ class GrantExpansion:
 
 async def _list_transfers(name: Name | Binding, observer_for: ObserverFactory) -> dict[Binding, Row] | None:
     """Return the transfer of each visible object with the object's row, or None unless `name` transfers all."""
-    if (grant := bulk_grants.parse_bulk_grant(name)) is None or grant.grantee:
+    if (scope := parse_bulk_transfer(name)) is None:
         return None
-    objects = await list_objects(observer_for(name), grant)
-    return {grant.binding_for(each): row for each, row in objects.items() if grant.applies_to(row)}
+    objects = await list_objects(observer_for(name), scope)
+    return {scope.transfer_of(each): row for each, row in objects.items() if scope.applies_to(row)}
 
 
-async def expand_bulk_grants(names: Sequence[Name | Binding], observer_for: ObserverFactory) -> list[Name | Binding]:
+async def expand_bulk_transfers(names: Sequence[Name | Binding], observer_for: ObserverFactory) -> list[Name | Binding]:
     """Replace the ownership of all objects with that of each. Other names are kept. Raises as `list_objects` does."""
     expanded: list[Name | Binding] = []
     for name in names:

@@ -23,7 +23,7 @@ from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.kinds.grants.access_grants import container_part, depth_of
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.bulk_grants import BulkGrant
+from freehold.snowflake.model.object_scope import ObjectScope
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants.instances import Recorded
@@ -187,7 +187,7 @@ def is_unusable(error: SnowflakeError | InvalidName) -> bool:
     return not isinstance(error, LoginFailed) and (is_answer or error.number == TIMED_OUT)
 
 
-async def list_objects(observer: Observer, scope: BulkGrant, not_before: float = math.inf) -> dict[Name, Row]:
+async def list_objects(observer: Observer, scope: ObjectScope, not_before: float = math.inf) -> dict[Name, Row]:
     """Return the visible objects of the scope's type in its container. Rows read after `not_before` are acceptable.
 
     Raises:
@@ -227,7 +227,7 @@ async def list_objects(observer: Observer, scope: BulkGrant, not_before: float =
 async def _read(observer: Observer, object_type: str, container: Parts) -> Listing:
     securable = SECURABLES[object_type]
     if container:
-        scope = BulkGrant("", securable, container, ())
+        scope = ObjectScope(securable, container)
         try:
             return _parse_listing(scope, await list_objects(observer, scope))
         except SnowflakeError as error:
@@ -235,7 +235,7 @@ async def _read(observer: Observer, object_type: str, container: Parts) -> Listi
                 raise
             return Listing()
     if depth_of(object_type) > 1:
-        return _parse_listing(BulkGrant("", securable, (), ()), await _list_account(observer, object_type))
+        return _parse_listing(ObjectScope(securable, ()), await _list_account(observer, object_type))
     rows = await read_complete(observer, sql.keywords(f"SHOW {securable.plural}"))
     named = {Name((str(row["name"]),)): row for row in rows}
     return _listing(named, (name for name, row in named.items() if object_type != "DATABASE" or _is_own_database(row)))
@@ -245,7 +245,7 @@ async def _read_split(
     observer: Observer, object_type: str, source: Parts, depth: int
 ) -> Mapping[Parts, Listing] | None:
     """Return the listing of each container with `depth` name parts in `source`, or None if that is unusable."""
-    scope, by_container = BulkGrant("", SECURABLES[object_type], source, ()), defaultdict[Parts, dict[Name, Row]](dict)
+    scope, by_container = ObjectScope(SECURABLES[object_type], source), defaultdict[Parts, dict[Name, Row]](dict)
     try:
         rows = await (list_objects(observer, scope) if source else _list_account(observer, object_type))
     except (SnowflakeError, InvalidName) as error:
@@ -262,7 +262,7 @@ async def _list_account(observer: Observer, object_type: str) -> dict[Name, Row]
     securable, limit = SECURABLES[object_type], sql.number(SHOW_ROW_LIMIT)
     query = sql.sql("SHOW {types} IN ACCOUNT LIMIT {rows}", types=sql.keywords(securable.plural), rows=limit)
     rows = await read_complete(observer, query)
-    return {BulkGrant("", securable, (str(row.get("database_name") or ""),), ()).parse_name(row): row for row in rows}
+    return {ObjectScope(securable, (str(row.get("database_name") or ""),)).parse_name(row): row for row in rows}
 
 
 async def _read_dropped(observer: Observer, object_type: str, container: Parts) -> Mapping[int, int]:
@@ -280,7 +280,7 @@ async def _read_dropped(observer: Observer, object_type: str, container: Parts) 
     return {milliseconds(a): milliseconds(b) for a, b in times if isinstance(a, datetime) and isinstance(b, datetime)}
 
 
-def _parse_listing(scope: BulkGrant, rows: Mapping[Name, Row]) -> Listing:
+def _parse_listing(scope: ObjectScope, rows: Mapping[Name, Row]) -> Listing:
     return _listing(rows, (name for name, row in rows.items() if scope.applies_to(row)))
 
 

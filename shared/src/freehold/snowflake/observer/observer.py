@@ -216,7 +216,7 @@ class Observer:
 
     def _redact(self, message: str) -> str:
         """Remove quoted parts of the spec's confidential values from a Snowflake message."""
-        if self.spec is None:
+        if self.spec is None or self.kind.is_grant_rule:
             return message
         # A spec that cannot be rendered was never sent, so there is nothing to redact.
         with suppress(InvalidName):

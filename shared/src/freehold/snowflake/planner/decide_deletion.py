@@ -16,10 +16,9 @@ from datetime import datetime, timedelta
 
 from freehold.api.annotations import CONFIRMED_UNTIL, FORCE_DESTROY, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
-from freehold.base.identifiers import unquote
 from freehold.base.text import format_names, pluralize
 from freehold.claims.model import ClaimSpec
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import Object
 from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
@@ -268,14 +267,6 @@ def blocked_revoke_ineffective(target: Target, role: str, observed: Observation)
     )
 
 
-def also_revoked(role: str, observed: Observation, *, manages_grants: bool) -> str:
-    """Return a message suffix if a REVOKE also removes grants made by other roles, as it does with MANAGE GRANTS."""
-    grantors = observed.row.get("granted_by")
-    if not grantors or unquote(str(grantors)) == role or not manages_grants:
-        return ""
-    return f". Role {role} has MANAGE GRANTS, so REVOKE also removes the grants made by {grantors}"
-
-
 def format_grantors(observed: Observation) -> str:
     """Return a message suffix that lists the grantors, or an empty string."""
     grantors = observed.row.get("granted_by")
@@ -384,16 +375,6 @@ def check_grace_period(subject: ReconcileInput, end: datetime, now: datetime) ->
     message = (
         f"Waiting until {end:%Y-%m-%dT%H:%M:%SZ} in case another resource takes over {subject}. See the "
         "ProviderConfig's deletion.gracePeriod."
-    )
-    return Blocked(Reason.GRACE_PERIOD, message, retry_after=end - now, suppress_event=True)
-
-
-def check_overlapping_resource(subject: ReconcileInput, other: Key, end: datetime, now: datetime) -> Blocked | None:
-    """Wait until `end` for a resource that may give the same access. Both times are on the API server's clock."""
-    if now >= end:
-        return None
-    message = (
-        f"Waiting until {other} is applied, at most until {end:%Y-%m-%dT%H:%M:%SZ}, because it may also give {subject}."
     )
     return Blocked(Reason.GRACE_PERIOD, message, retry_after=end - now, suppress_event=True)
 

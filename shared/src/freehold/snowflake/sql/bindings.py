@@ -65,11 +65,6 @@ def inherited_in(plural: str, container: BindingPart) -> BindingPart:
     return _join(INHERITED, all_in(plural, container))
 
 
-def is_inherited(name: Name | Binding) -> bool:
-    """Return True if the name is a grant on a part built by `inherited_in`."""
-    return isinstance(name, Binding) and str(name.elements[0]).startswith(f"{INHERITED} ")
-
-
 def grant(privilege: str, securable: BindingPart, grantee: BindingPart) -> Binding:
     """Build `SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`. INHERITED moves in front of the privilege."""
     first, _, rest = str(securable[0]).partition(" ")
@@ -90,14 +85,6 @@ def canonical_privilege(text: str) -> str:
         return normalize_privilege(text)
     except InvalidName:
         return ""
-
-
-def is_grant_in_database(binding: Binding) -> bool:
-    """Return True if the binding grants a privilege on one schema or on one object in a schema."""
-    match binding.elements:
-        case (str(first), Name((_, _, *_)), str(to), Name()):
-            return " ON " in first and " IN " not in first and to.startswith("TO ")
-    return False
 
 
 def ownership(securable: BindingPart) -> Binding:
@@ -129,14 +116,6 @@ class ParsedGrant:
     def parts(self) -> tuple[str, ...]:
         """Name parts of the securable object or container. Empty for the account."""
         return next((each.parts for each in self.securable if isinstance(each, Name)), ())
-
-    @property
-    def type_and_name(self) -> tuple[str, Name]:
-        """Type and name of the securable. Raises ValueError if it has no name."""
-        match self.securable:
-            case (str(keywords), Name() as name):
-                return keywords, name
-        raise ValueError(f"not a grant on an object: {self}")
 
 
 def parse_grant(binding: Binding) -> ParsedGrant:

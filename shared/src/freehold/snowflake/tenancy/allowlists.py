@@ -230,7 +230,7 @@ class Permissions:
         self, request: AccessRequest, roles: Sequence[TouchedObject]
     ) -> Iterator[RequiredOperation]:
         kind = request.kind
-        adds_privileges = isinstance(kind, Kind) and kind.is_grant and kind.transfer is None
+        adds_privileges = isinstance(kind, Kind) and kind.is_grant_rule
         for each in roles:
             (role,), path = each.name, field_path(each)
             if role == self.role:

@@ -136,8 +136,7 @@ def test_plan_prints_each_grant_and_resolves_references(tmp_path: Path) -> None:
     result = RUNNER.invoke(
         app, ["plan", "--offline", "-f", _write_manifests(tmp_path, f"{MANIFESTS}---{REFERRING_MANIFESTS}")]
     )
-    assert 'GRANT USAGE ON SCHEMA "sales"."RAW" TO ROLE "READER";' in result.stdout
-    assert 'GRANT MONITOR ON SCHEMA "sales"."RAW" TO ROLE "READER";' in result.stdout
+    assert 'GRANT MONITOR, USAGE ON SCHEMA "sales"."RAW" TO ROLE "READER";' in result.stdout
     assert 'WAREHOUSE = "LOADING"' in result.stdout
 
 

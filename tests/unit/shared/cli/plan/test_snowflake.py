@@ -21,8 +21,6 @@ from freehold.cli.plan.snowflake import DependencyCycleError, topological_levels
 from freehold.kube.objects import SECRETS, Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold.snowflake.sql import bindings
-from tests.harness.fakes.grants.stage_grants import StageGrantsAccount
 from tests.harness.fakes.reconciler import CrashPoint, MemorySnowflake
 from tests.unit.shared.cli.cluster import ACCOUNT, CliCluster
 
@@ -176,29 +174,6 @@ def test_prune_drops_objects_without_manifest(cluster: CliCluster, account: Memo
     assert [(each["name"], each["action"]) for each in entries] == [("x", "create"), ("w", "drop")]
     assert (entries[1]["statements"], code) == (['DROP WAREHOUSE "W"'], 2)
     assert not [verb for verb, _ in account.sent]
-
-
-def test_removed_privilege_is_revoked(
-    cluster: CliCluster, monkeypatch: pytest.MonkeyPatch, account: MemorySnowflake, tmp_path: Path
-) -> None:
-    stage = StageGrantsAccount(account.crash_point)
-    monkeypatch.setattr(session, "SnowflakeClient", lambda _: stage)
-    kind = KINDS["GrantPrivilegesToAccountRole"]
-    for privilege in ("READ", "WRITE"):
-        stage.grant(privilege, "R")
-        binding = bindings.grant(
-            privilege, bindings.object_part("STAGE", "D", "S", "X"), bindings.object_part("ROLE", "READER")
-        )
-        created_on = stage.granted[privilege]["created_on"]
-        record_ownership(cluster, Identity(ACCOUNT, kind.object_class, binding), created_on, "g", kind.name)
-    spec = {"accountRole": "READER", "onSchemaObject": {"objectType": "STAGE", "objectName": "D.S.X"}}
-    status = {"trackedParameters": {}, "account": "ACME.PROD"}
-    cluster.kube.put(kind.resource.path, "g", "a", spec={**spec, "privileges": ["READ", "WRITE"]}, status=status)
-    desired = {"kind": kind.name, "metadata": {"name": "g", "namespace": "a"}, "spec": {**spec, "privileges": ["READ"]}}
-    entries, code = plan(cluster, tmp_path, desired)
-    assert [each["action"] for each in entries] == ["none", "drop"]
-    assert entries[1]["statements"] == ['REVOKE WRITE ON STAGE "D"."S"."X" FROM ROLE "READER"']
-    assert (code, stage.sent) == (2, [])
 
 
 @pytest.mark.usefixtures("account")

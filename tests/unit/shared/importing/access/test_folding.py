@@ -13,13 +13,18 @@ from freehold.base.identity import Name
 from freehold.importing.access.folding import Objects, fold
 from freehold.importing.access.held import HeldGrant, Principal
 from freehold.importing.access.resources import role_resources
-from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, expand, shut_out
+from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, expand
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.grants.role_access import MAX_ENTRIES, RoleAccessSpec, entries_of
+from freehold.snowflake.planner.grants.reports import shut_out
 
 ROLE = ("R",)
 SCHEMAS = [("D", "A"), ("D", "B"), ("D", "C"), ("D", "a.b"), ("D", "EMPTY"), ("E", "A"), ("E", "A*")]
 CONTENTS = {"TABLE": ("T1", "T2", "T3", 'T"4'), "VIEW": ("V",), "STAGE": ("INTERNAL", "EXTERNAL")}
+
+
+def grants_of(entries: Iterable[Entry], inventory: Inventory) -> set[Grant]:
+    return {grant for each in entries for grant in expand(each.selectors, inventory)}
 
 
 def inventory(schemas: Iterable[Parts] = SCHEMAS, later: tuple[str, ...] = ()) -> Inventory:
@@ -48,7 +53,7 @@ ENTRIES = [
     Entry(ROLE, "DATABASE", ("D",), "Write"),
     Entry(ROLE, "WAREHOUSE", ("W",), "Operate"),
 ]
-ALL_GRANTS = sorted(expand(ENTRIES, INVENTORY))
+ALL_GRANTS = sorted(grants_of(ENTRIES, INVENTORY))
 FUTURE_IN_SCHEMAS = sorted({(each.type, each.parts) for each in ALL_GRANTS if each.future and each.parts[1:]})
 
 
@@ -64,11 +69,11 @@ def futures(grants: Iterable[Grant]) -> set[tuple[str, Parts]]:
 @settings(max_examples=150)
 @given(st.lists(st.sampled_from(ENTRIES), max_size=4), st.randoms(use_true_random=True), st.booleans())
 def test_folded_spec_means_exactly_the_grants(entries: list[Entry], chance: random.Random, on_schemas: bool) -> None:
-    grants = {each for each in expand(entries, INVENTORY) if on_schemas or not (each.future and each.parts[1:])}
+    grants = {each for each in grants_of(entries, INVENTORY) if on_schemas or not (each.future and each.parts[1:])}
     grants -= set(chance.sample(sorted(grants), min(len(grants), chance.choice((0, 1, 2, 6)))))
     grants |= set(chance.sample(ALL_GRANTS, chance.choice((0, 1, 5))))
     existing = futures(grants) | set(chance.sample(FUTURE_IN_SCHEMAS, chance.choice((0, 2))))
-    objects, role = objects_for(existing), Principal.role(*ROLE)
+    objects, role = objects_for(existing), Principal.role(ROLE)
 
     folded = fold(ROLE, grants, objects)
     resources = role_resources(role, (HeldGrant(role, each) for each in sorted(grants)), objects)
@@ -76,10 +81,10 @@ def test_folded_spec_means_exactly_the_grants(entries: list[Entry], chance: rand
     written = {entry for each in specs for entry in entries_of(each, ROLE)}
     assert written == set(folded.entries)
 
-    meant = expand(written, INVENTORY)
+    meant = grants_of(written, INVENTORY)
     assert (meant - shut_out(meant - grants, existing)) | set(folded.remaining) == grants
     assert meant.isdisjoint(folded.remaining)
-    for later in (each for each in expand(written, LATER) if "LATER" in each.parts and not each.future):
+    for later in (each for each in grants_of(written, LATER) if "LATER" in each.parts and not each.future):
         schema = later.parts[:2]
         container = schema if later.type != "SCHEMA" and (later.type, schema) in existing else schema[:1]
         assert Grant(later.privilege, later.type, container, future=True) in grants
@@ -101,32 +106,32 @@ def level(name: str, which: str = "Read", *excluded: str) -> Entry:
     ],
 )
 def test_regular_role_is_written_as_a_person_would(entries: list[Entry]) -> None:
-    grants = expand(entries, INVENTORY)
+    grants = grants_of(entries, INVENTORY)
     folded = fold(ROLE, grants, objects_for(futures(grants)))
     assert (set(folded.entries), folded.remaining) == (set(entries), ())
 
 
 def test_all_schemas_without_future_grants_on_the_database_are_named() -> None:
     entries = [Entry(ROLE, "SCHEMA", each, "Read") for each in SCHEMAS[:5]]
-    grants = expand(entries, INVENTORY)
+    grants = grants_of(entries, INVENTORY)
     assert set(fold(ROLE, grants, objects_for(futures(grants))).entries) == set(entries)
 
 
 def test_one_missing_grant_does_not_unfold_the_database() -> None:
-    grants = expand([level("D.*")], INVENTORY) - {Grant("SELECT", "TABLE", ("D", "B", "T1"))}
+    grants = grants_of([level("D.*")], INVENTORY) - {Grant("SELECT", "TABLE", ("D", "B", "T1"))}
     folded = fold(ROLE, grants, objects_for(futures(grants)))
     assert folded.entries[0] == level("D.*", "Read", "D.B")
     assert len(folded.entries) + len(folded.remaining) <= 6
 
 
 def test_type_that_was_not_listed_gets_no_pattern() -> None:
-    grants = expand([level("D.A")], INVENTORY)
+    grants = grants_of([level("D.A")], INVENTORY)
     without_views = Inventory({name: each for name, each in INVENTORY.objects.items() if name != "VIEW"})
     assert fold(ROLE, grants, Objects(without_views)).remaining == (Grant("SELECT", "VIEW", ("D", "A"), future=True),)
 
 
 def test_long_list_is_split_into_resources_with_unused_names() -> None:
-    role = Principal.role(*ROLE)
+    role = Principal.role(ROLE)
     grants = [HeldGrant(role, Grant("SELECT", "TABLE", ("D", "A", f"T{each}"))) for each in range(MAX_ENTRIES + 1)]
     resources = role_resources(role, grants, Objects(), existing=1)
     assert [(each.name, len(each.spec["objects"])) for each in resources] == [(("R", "2"), 1000), (("R", "3"), 1)]

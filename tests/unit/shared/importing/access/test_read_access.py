@@ -99,11 +99,11 @@ async def test_applying_the_output_writes_nothing_and_leaves_nothing_to_import(s
     selection = {"roles": ("READER", "TEAM", "odd.role"), "databases": ("D",)}
     folder = render_folder(await read(estate, **selection), RenderOptions())
     assert not folder.result.failures
+    assert not [each for each in estate.queries if each.startswith("SHOW GRANTS ON WAREHOUSE")], "read by object"
     for text in (text for path, text in folder.files.items() if path != KUSTOMIZATION):
         for manifest in yaml.safe_load_all(text):
             estate.apply(manifest["kind"], manifest["metadata"]["name"], manifest["spec"])
     assert (await estate.settle(), estate.errors) == ([], {})
-    assert not [each for each in estate.queries if each.startswith("SHOW GRANTS ON WAREHOUSE")], "read by object"
     assert (await read(estate, **selection)).resources == ()
 
     estate.sql("GRANT MONITOR ON WAREHOUSE W TO ROLE READER")
@@ -191,7 +191,7 @@ async def test_each_role_takes_three_statements() -> None:
 async def test_access_that_freehold_depends_on_is_skipped() -> None:
     estate = granted_account("GRANT ROLE R TO USER JOE")
     async with account_reader(estate) as reader:
-        inventory, excluded = Inventory(reader, Progress()), {Principal.role("R"): "needed"}
+        inventory, excluded = Inventory(reader, Progress()), {Principal.role(("R",)): "needed"}
         result = await read_access(reader, Selection(roles=("R",)), inventory, Progress(), (), excluded)
     assert (result.resources, [each.reason for each in result.skipped]) == ((), ["needed"] * 2)
 

@@ -14,13 +14,15 @@ check:
 - `claim`: one of `CLAIM_STATES`. The case runs the reconciler's decision. `rows` is the result of `query`,
   `last_applied` holds the fields that differed in the last applied spec, and `deleted` marks the resource as deleted.
   `statements` lists the expected statements, and `blocked_reason` is the reason if the reconcile is blocked.
-- `objects`: for a bulk grant, the result of `query`. `create` and `drop` have one statement per object.
+- `objects`: for ON ALL, the result of `query`. `create` and `drop` have one statement per object.
 
-For a RoleAccess, `create` has the statements for an account of which nothing is known.
+The grant engine runs the cases of the kinds whose bindings are grant rules. There, `create` without `objects` has the
+statements for an account of which nothing is known.
 """
 
 from __future__ import annotations
 
+import math
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import cache
@@ -29,28 +31,35 @@ from typing import Any
 
 import pytest
 import yaml
-from freehold.snowflake.planner.role_access import offline_statements
 
+from freehold.admission.grant_rules import declared_rule
 from freehold.api.reasons import Blocked
-from freehold.base.identity import Identity, Name
+from freehold.base.identity import Binding, Identity, Name
 from freehold.base.sql import Sql
-from freehold.claims.model import ClaimSpec, CreateAttempt, Holder, OwnershipProof, new_claim
+from freehold.claims.model import ClaimSpec, CreateAttempt, GrantRecord, Holder, OwnershipProof, Proof, new_claim
+from freehold.kube.objects import Object
 from freehold.snowflake.client.reads.show_cache import enclosing_scope
-from freehold.snowflake.kinds.grants.access_entries import parse_entry
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.bulk_grants import parse_bulk_grant
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation, Parameter
 from freehold.snowflake.model.property import Change, Target
+from freehold.snowflake.observer.grant_listings import merge_rows
+from freehold.snowflake.observer.object_listings import ObjectListings
 from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.diff import with_spec_changes
+from freehold.snowflake.planner.grants.decision import Action, Step, decide
+from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, Objects
+from freehold.snowflake.planner.grants.reports import find_problems
+from freehold.snowflake.planner.grants.rule import GrantRule
+from freehold.snowflake.planner.grants.statements import build_statements, exact_steps, offline_statements
 from freehold.snowflake.planner.simulate import plan_statements, simulate
 from freehold.snowflake.planner.state import Absence, Drop, ReconcileInput
 from freehold.snowflake.planner.statements import build_alter, build_create_or_alter
 from freehold_devstack.snowflake.engine.dispatch import parse
 from freehold_devstack.snowflake.objects import load
-from tests.harness.kind_cases import case_spec, case_targets
+from tests.harness.kind_cases import RecordedRows, case_spec, case_targets
 
 TYPES = load()
 """Object types of the emulator, which must be able to parse every statement."""
@@ -63,6 +72,8 @@ MIN_CASES = 13
 CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
 """Creation time of every object in a case."""
 
+PROOF = Proof(origin="created", role="FREEHOLD", time=CREATED_ON)
+
 CLAIM_STATES = ("no ownership proof", "owned", "owned previous instance", "create outcome unknown")
 
 
@@ -71,10 +82,11 @@ def _load_cases(kind: str) -> Any:
     return yaml.load((CASES / f"{kind.lower()}.yaml").read_text(), yaml.CSafeLoader)
 
 
-def _cases() -> list[Any]:
+def _cases(*, grant_rules: bool) -> list[Any]:
     return [
         pytest.param(kind, case, id=f"{kind.name}: {case['case']}")
         for kind in KINDS.values()
+        if kind.is_grant_rule is grant_rules
         for case in _load_cases(kind.name)
     ]
 
@@ -85,7 +97,7 @@ def _check_statements(expected: str | list[str], statements: list[Sql]) -> None:
         parse(statement.text, TYPES)
 
 
-@pytest.mark.parametrize(("kind", "case"), _cases())
+@pytest.mark.parametrize(("kind", "case"), _cases(grant_rules=False))
 def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None:
     spec = case_spec(kind, case)
     targets = case_targets(kind, spec)
@@ -93,18 +105,12 @@ def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None
     if "claim" in case:
         _check_decision(kind, target, spec, case)
         return
-    if entries := list(filter(None, (parse_entry(each.binding) for each in targets))):
-        _check_statements(case["create"], list(offline_statements(entries)))
-        return
     if "objects" in case:
-        bulk_grants = [diffs for each in targets if each.binding and (diffs := parse_bulk_grant(each.binding))]
-        _check_statements(case["query"], [bulk_grants[0].query()])
-        targets = [
-            kind.target_for(each.binding_for(each.parse_name(row)))
-            for each in bulk_grants
-            for row in case["objects"]
-            if each.applies_to(row)
-        ]
+        scope = parse_bulk_transfer(target.binding)
+        assert scope
+        _check_statements(case["query"], [scope.query()])
+        rows = filter(scope.applies_to, case["objects"])
+        targets = [kind.target_for(scope.transfer_of(scope.parse_name(row))) for row in rows]
     if "create" in case:
         _check_statements(case["create"], [kind.build_create(each, spec) for each in targets])
         if "drop" in case:
@@ -121,6 +127,62 @@ def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None
         _check_drop_blockers(kind, target, case)
         return
     _check_update(kind, target, spec, case)
+
+
+@pytest.mark.parametrize(("kind", "case"), _cases(grant_rules=True))
+async def test_grant_engine_matches_golden_cases(kind: Kind, case: dict[str, Any]) -> None:
+    names = [each.binding for each in case_targets(kind, case_spec(kind, case)) if each.binding]
+    if "create" in case and "objects" not in case:
+        option = case["spec"].get("withGrantOption", False)
+        _check_statements(case["create"], offline_statements(names, grant_option=option))
+        if "drop" in case:
+            _check_steps(case["drop"], exact_steps(names, Action.REVOKE))
+        return
+    rules = [_grant_rule(kind, each, case) for each in names]
+    decisions = decide(rules, (), await _read_account(rules[0], case), PROOF)
+    steps = {step for each in decisions for step in each.steps}
+    assert [each.reason for each in find_problems(decisions, "FREEHOLD")] == case.get("blocked_reason", "").split()
+    _check_steps(next(case[each] for each in ("statements", "update", "create") if each in case), steps)
+    if "drop" in case:
+        _check_steps(case["drop"], {each._replace(action=Action.REVOKE) for each in steps})
+
+
+def _check_steps(expected: str | list[str], steps: set[Step]) -> None:
+    _check_statements(expected, [each.sql for each in build_statements(steps, Account())])
+
+
+def _grant_rule(kind: Kind, binding: Binding, case: dict[str, Any]) -> GrantRule:
+    owned = GrantRecord(proof=PROOF, applied=True, grant_option="withGrantOption" in case.get("tracked", ()) or None)
+    earlier = PROOF.model_copy(update={"time": CREATED_ON - timedelta(seconds=1)})
+    records = (
+        GrantRecord(),
+        owned,
+        GrantRecord(proof=earlier, applied=True),
+        GrantRecord(proof=PROOF, pending=("GRANT",)),
+    )
+    state = case.get("claim", "owned" if "show" in case else "no ownership proof")
+    resource = Object({"kind": kind.name, "metadata": {"namespace": "n", "name": "x"}, "spec": case["spec"]})
+    rule = declared_rule(resource, binding, None, takeover=False)
+    return replace(rule, record=records[CLAIM_STATES.index(state)], declared=not case.get("deleted"))
+
+
+async def _read_account(rule: GrantRule, case: dict[str, Any]) -> Account:
+    if "show" in case:
+        held = {
+            each.grant: merge_rows(rule.grantee, [case["show"]]) for each in exact_steps([rule.binding], Action.GRANT)
+        }
+        return Account(grants={rule.grantee: GranteeGrants(held)})
+    recorded = RecordedRows([{"created_on": CREATED_ON, **each} for each in case.get("objects") or case["rows"]])
+    if "objects" in case:
+        keys = [(rule.selectors[0].type, rule.prefix)]
+        account = Account(Objects(await ObjectListings().read(recorded.observer, keys, math.inf, keys)))
+    else:
+        account = Account(grants={rule.grantee: await recorded.read_grants(rule.binding)})
+    if "query" in case:
+        assert case["query"] in [each.partition(" LIMIT ")[0] for each in recorded.queries]
+    for each in recorded.queries:
+        parse(each, TYPES)
+    return account
 
 
 def _check_update(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -> None:

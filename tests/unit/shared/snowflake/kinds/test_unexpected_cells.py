@@ -14,6 +14,7 @@ import yaml
 
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import Holder, OwnershipProof, new_claim
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Parameter, Row, UnrecognizedRow
@@ -21,14 +22,16 @@ from freehold.snowflake.model.property import Change
 from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.simulate import plan_statements, simulate
 from freehold.snowflake.planner.state import Create, ReconcileInput, Recreate, Update
-from tests.harness.kind_cases import case_spec, case_targets
+from tests.harness.kind_cases import RecordedRows, case_spec, case_targets
 
 CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
 BLANK = (None, "")
 UNEXPECTED = (*BLANK, "null", '{"?( ', "[1]")
 HOLDER = Holder(group="g", kind="k", namespace="n", name="x", uid="u")
 
-each_kind = pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
+each_kind = pytest.mark.parametrize(
+    "kind", [each for each in KINDS.values() if not each.is_grant_rule], ids=lambda kind: kind.name
+)
 
 
 def cases(kind: Kind, key: str) -> list[dict[str, Any]]:
@@ -96,6 +99,20 @@ def test_missing_column_never_requires_recreation(kind: Kind) -> None:
         variants += [replace(intact, details={**details, n: each}) for n in details for each in damaged(details[n], ())]
         for each in () if destroys(case, spec, intact) else variants:
             assert not destroys(case, spec, each), (case["case"], each)
+
+
+@pytest.mark.parametrize("kind", [each for each in KINDS.values() if each.is_grant_rule], ids=lambda kind: kind.name)
+async def test_listed_grant_with_a_blank_cell_is_never_absent(kind: Kind) -> None:
+    for case in cases(kind, "rows"):
+        rule = case_targets(kind, case_spec(kind, case))[0].binding
+        assert rule
+        rows = [{"created_on": CREATED_ON, **each} for each in case["rows"]]
+        for each in damaged(rows):
+            with suppress(SnowflakeError):
+                await RecordedRows(each).has_grant(rule)
+        for each in damaged(rows, BLANK) if await RecordedRows(rows).has_grant(rule) else ():
+            with suppress(SnowflakeError):
+                assert await RecordedRows(each).has_grant(rule), (case["case"], each)
 
 
 @each_kind

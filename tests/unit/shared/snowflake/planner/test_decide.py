@@ -21,7 +21,6 @@ from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.decide_deletion import (
-    also_revoked,
     blockers_to_check,
     check_children,
     decide_deletion,
@@ -618,22 +617,6 @@ def test_shared_database_is_not_ready_without_its_share(origin: str, message: st
         assert isinstance(decision, Blocked)
         assert decision.reason is Reason.DEPENDENCY_NOT_READY
         assert message in decision.message
-
-
-@pytest.mark.parametrize(
-    ("grantors", "manages_grants", "message"),
-    [
-        ("LEAD, R", True, "also removes the grants made by LEAD, R"),
-        ("LEAD", True, "also removes the grants made by LEAD"),
-        ("R", True, ""),
-        ("LEAD, R", False, ""),
-        (None, True, ""),
-    ],
-)
-def test_revoke_lists_other_affected_grantors(grantors: str | None, manages_grants: bool, message: str) -> None:
-    result = also_revoked("R", Observation({"granted_by": grantors}), manages_grants=manages_grants)
-    assert message in result
-    assert bool(result) is bool(message)
 
 
 OWNERSHIP = KINDS["GrantOwnership"]

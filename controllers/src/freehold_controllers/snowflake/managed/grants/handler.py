@@ -165,7 +165,7 @@ class ResourcePlan:
     def _is_skipped(self, rule: GrantRule) -> bool:
         """Return True if the account does not support a rule's privilege, and it is not yet time to try again."""
         record, managed = rule.record.ineffective, self._managed
-        if record is None or rule.record.unlisted or not managed.kind.skips_unsupported(managed.spec):
+        if record is None or rule.record.unlisted or not managed.object.spec.get("allPrivileges"):
             return False
         is_requested = record.request != reconcile_request(managed.object)
         return not is_requested and self.ctx.deps.now < record.time + _UNSUPPORTED_RETRY_INTERVAL
@@ -413,7 +413,7 @@ async def _find_unclaimed(deps: Dependencies, resource: Object, account: str) ->
 
     The webhook claims a rule only if its references exist by then.
     """
-    kinds = [name for name, each in KINDS.items() if each.is_grant and not each.transfer and name not in deps.disabled]
+    kinds = [name for name, each in KINDS.items() if each.is_grant_rule and name not in deps.disabled]
     keys = (key for each in kinds for key in deps.unready.find(each, resource.namespace) if key != resource.key)
     others = filter(None, (deps.reflectors[key.kind].store.get((key.namespace, key.name)) for key in keys))
     rules, get = [], deps.getter_for(resource.key)

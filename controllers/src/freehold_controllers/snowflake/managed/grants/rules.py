@@ -218,7 +218,7 @@ class RuleSet:
         is_unsupported = bool(errors) and not decision.selection.grants.keys() - decision.selection.unlisted
         is_unsupported &= all(each is not None and each.error_class is ErrorClass.UNSUPPORTED for each in errors)
         cause: Literal["unsupported", "unlisted"] = "unlisted"
-        if is_unsupported and managed.kind.skips_unsupported(managed.spec):
+        if is_unsupported and managed.object.spec.get("allPrivileges"):
             cause = "unsupported"
         elif None not in errors and (decision.rule.declared or not decision.selection.unlisted):
             return None

@@ -11,12 +11,11 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer.renamed import with_new_name
-from freehold.snowflake.planner.decide_deletion import also_revoked, decide_deletion
+from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.decide_rename import is_owned
 from freehold.snowflake.planner.state import Absence, Disable, Drop, ReconcileInput, RecordOwnership, Release
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import drop, rename, update
-from freehold_controllers.snowflake.managed.context import ManagedResource
 from freehold_controllers.snowflake.managed.create import record_ownership, with_ownership_details
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
@@ -130,8 +129,7 @@ class RemovedObject:
             case ((RecordOwnership() | Drop()), Observation() as observed):
                 if blocked := await drop.find_drop_blocker(deps, managed, client, inputs, deps.claim_lister(handle)):
                     return await drop.retain_if_needed(deps, managed, client, inputs, attached=False) or blocked
-                statements = await drop.plan_drop(managed, client, observed)
-                recorder.record(statements, await _revoke_side_effects(client, managed, observed))
+                recorder.record(await drop.plan_drop(managed, client, observed))
             case Disable(), _:
                 statement = drop.plan_disable(client, inputs)
                 if isinstance(statement, Release):
@@ -141,10 +139,3 @@ class RemovedObject:
                 await rename.check_not_renaming(deps, managed, handle.spec)
                 return result
         return None
-
-
-async def _revoke_side_effects(client: ExternalClient, managed: ManagedResource, observed: Observation) -> str:
-    """Describe the side effects of a REVOKE that the statement does not show."""
-    revokes = client.target.binding is not None and not client.kind.reverts_on_delete(managed.spec)
-    manages_grants = revokes and await client.has_account_privilege("MANAGE GRANTS")
-    return also_revoked(client.role, observed, manages_grants=manages_grants)

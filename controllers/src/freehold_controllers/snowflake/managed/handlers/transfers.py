@@ -17,8 +17,8 @@ from freehold.base.identity import Identity
 from freehold.base.text import with_article
 from freehold.claims.model import CLAIM
 from freehold.kube.objects import Key
-from freehold.snowflake.model import bulk_grants
-from freehold.snowflake.observer.grants import GrantExpansion, expand_bulk_grants, expand_identities
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
+from freehold.snowflake.observer.grants import GrantExpansion, expand_bulk_transfers, expand_identities
 from freehold.snowflake.observer.retained import object_identity
 from freehold.snowflake.planner.state import ReconcileInput, ReportDrift
 from freehold_controllers.common.errors import ReconcileError
@@ -66,10 +66,10 @@ class TransferHandler(ObjectHandler):
             return await super().plan(held, removed)
         ctx, resource = self.ctx, held.resource
         if resource.observe_only:
-            names = await expand_bulk_grants(resource.resolved.names, resource.client_for)
+            names = await expand_bulk_transfers(resource.resolved.names, resource.client_for)
             return ObjectPlan(ctx, held, observations=[partial(observe_only, ctx, resource, each) for each in names])
         # The claim on all objects only keeps a second resource from declaring the same.
-        handles = [each for each in held.handles if not bulk_grants.is_bulk_transfer(each.spec.identity.identity.name)]
+        handles = [each for each in held.handles if not parse_bulk_transfer(each.spec.identity.identity.name)]
         operations: list[Operation] = [_HeldTransfer(ctx, held, each) for each in handles]
         operations += map(RemovedObject, removed)
         return _TransferPlan(ctx, held, operations, batch=self._batch, of_all=len(handles) < len(held.handles))

@@ -280,26 +280,6 @@ class ShowCache:
         metrics.SHOW_CACHE_REQUESTS.labels("single").inc()
         return None
 
-    async def get_either(
-        self,
-        settings: ConnectionSettings,
-        not_before: float,
-        usual: tuple[ShowScope, str],
-        other: tuple[ShowScope, str],
-    ) -> ShowResult | None:
-        """Return the rows of the `other` scope, or None if the `usual` one serves as many of the recent requests.
-
-        Each scope comes with the name that the requested object has in it. A result that is cut is never returned.
-        """
-        since = min(not_before, self._clock())
-        entry = self._entry(settings, other[0])
-        usual_available, usual_requesters = self._request(self._entry(settings, usual[0]), since, usual[1])
-        available, requesters = self._request(entry, since, other[1])
-        if usual_available or not (available or requesters > usual_requesters):
-            return None
-        result = await self.get_if_cheaper(settings, other[0], not_before, other[1])
-        return None if result is None or result.size == SHOW_ROW_LIMIT else result
-
     def _request(self, entry: _CacheEntry, since: float, object_name: str) -> tuple[bool, int]:
         """Record a request. Return whether rows read after `since` exist, and the number of recent requesters."""
         now = self._clock()

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-from functools import partial
-
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, printed_forms, split_signature
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import ListQuery
 from freehold.snowflake.model.observation import Row, parse_argument_types
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
@@ -34,14 +31,16 @@ def is_inherited(row: Row) -> bool:
 def is_system_grant(grantee_type: str, grantee: Name, row: Row) -> bool:
     """Return True for a row of SHOW GRANTS that Snowflake makes itself, and that cannot be revoked.
 
-    These are the initial grants of the system roles, the USAGE of a database role on its database, and the grant on
-    the hidden materialized view of a table with search optimization.
+    These are the initial grants of the system roles, the USAGE of a database role on its database, the USAGE on
+    INFORMATION_SCHEMA, and the grant on the hidden materialized view of a table with search optimization.
     """
     privilege, object_type, name = row.get("privilege"), normalize_type(row.get("granted_on")), str(row.get("name"))
     if object_type == "MATERIALIZED VIEW" and name.endswith(_SEARCH_OPTIMIZATION_SUFFIX):
         return True
     if row.get("granted_by") != "":
         return False
+    if object_type == "SCHEMA" and name.endswith((".INFORMATION_SCHEMA", '."INFORMATION_SCHEMA"')):
+        return True
     if grantee_type == "DATABASE ROLE":
         return (privilege, object_type) == ("USAGE", "DATABASE")
     if privilege == "USAGE" and object_type == "APPLICATION" and name in printed_forms("SNOWFLAKE"):
@@ -91,28 +90,6 @@ def is_granted_to(grantee: BindingPart, row: Row) -> bool:
             names = {shown, shown.partition(".")[2] if to == "TO SHARE" else shown}
             return not is_inherited(row) and not names.isdisjoint((*printed_forms(*parts), *printed_forms(parts[-1])))
     return False
-
-
-def list_by_object(securable: BindingPart, grantee: BindingPart) -> ListQuery:
-    """Return the query that lists the grants on one object to a grantee, which starts at TO."""
-    return ListQuery(show_grants_on(securable), "grantee_name", (), row_filter=partial(is_granted_to, grantee))
-
-
-def list_by_grantee(securable: BindingPart, grantee: BindingPart) -> ListQuery | None:
-    """Return the query that lists a grant with all others of its grantee, or None if no name identifies its row."""
-    match securable:
-        case (str(keywords), Name(parts, None)) if known := SECURABLES.get(keywords):
-            types = {known.keyword, known.show_name}
-            return ListQuery(
-                show_grants_to(grantee),
-                "name",
-                printed_forms(*parts),
-                complete=False,
-                row_filter=lambda row: (
-                    normalize_type(row["granted_on"]) in types and row["name"] in printed_forms(*parts)
-                ),
-            )
-    return None
 
 
 def matches_securable(securable: BindingPart, row: Row) -> bool:

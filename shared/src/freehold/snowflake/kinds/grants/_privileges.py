@@ -1,36 +1,23 @@
-"""Securable resolution, validation, and the SHOW GRANTS, GRANT and REVOKE statements of privilege grants."""
+"""Securable resolution, validation and import of privilege grants."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
-from freehold.base.identifiers import InvalidName, printed_forms
-from freehold.base.identity import Binding, Name
-from freehold.base.sql import Sql
+from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Binding
 from freehold.snowflake.kinds.common import object_references
-from freehold.snowflake.kinds.common.grant_rows import (
-    is_inherited,
-    is_system_grant,
-    list_by_grantee,
-    matches_securable,
-    normalize_type,
-    show_grants_on,
-)
 from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
-from freehold.snowflake.kinds.grants import _inherited
-from freehold.snowflake.kinds.grants._assignments import grant_statement, revoke_statement
 from freehold.snowflake.kinds.grants._fields import AllObjects, FutureObjects, GrantSpec, OnSchema, OnSchemaObject
 from freehold.snowflake.kinds.grants.access_grants import Grant
-from freehold.snowflake.model.capabilities import BindingStatements, FoundGrant, ListQuery, merge_into_oldest
+from freehold.snowflake.model.capabilities import FoundGrant
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.references import resolve_field
 from freehold.snowflake.sql import bindings, privileges
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
 
 _IMPORTED = "IMPORTED PRIVILEGES"
-_ONE_SIDED_COLUMNS = frozenset({"granted_by_role_type", "is_inherited"})
 _ACCOUNTADMIN = "ACCOUNTADMIN"
 _ALL_PRIVILEGES_WARNING = (
     "spec.allPrivileges: Freehold grants each privilege separately instead of using GRANT ALL, so privileges that "
@@ -178,78 +165,13 @@ def _accountadmin_message(privilege_list: str) -> str:
     )
 
 
-def _grant_query(binding: Binding) -> ListQuery:
-    if bindings.is_inherited(binding):
-        return _inherited.inherited_grant_query(binding)
-    grant = bindings.parse_grant(binding)
-    by_grantee = list_by_grantee(grant.securable, (f"TO {grant.grantee_type}", grant.grantee))
-    names = _grantee_spellings(grant.grantee)
-    return ListQuery(show_grants_on(grant.securable), "grantee_name", names, alternative=by_grantee)
-
-
-def _merge_rows(rows: Sequence[Row]) -> Row:
-    """Merge the rows of a grant, without the columns that only one of its two listings has. The status stays stable."""
-    row = merge_into_oldest(rows)
-    return row if is_inherited(row) else {name: value for name, value in row.items() if name not in _ONE_SIDED_COLUMNS}
-
-
-def _grantee_spellings(grantee: Name) -> tuple[str, ...]:
-    """Return the forms in which SHOW may print a grantee. Only some accounts qualify a database role."""
-    return (*printed_forms(*grantee.parts), *printed_forms(*grantee.parts[-1:]))
-
-
-def _matches_grant(binding: Binding, row: Row) -> bool:
-    """Return whether a row is this grant. An account role and a database role can share a name."""
-    if bindings.is_inherited(binding):
-        return _inherited.matches_inherited_grant(binding, row)
-    grant = bindings.parse_grant(binding)
-    # An inherited privilege can only be revoked on the container, so it does not count here.
-    return (
-        not is_inherited(row)
-        and row["privilege"] in privileges.show_grants_names(grant.privilege)
-        and normalize_type(row["grant_to" if "grant_to" in row else "granted_to"]) == grant.grantee_type
-        and row["grantee_name"] in _grantee_spellings(grant.grantee)
-        and matches_securable(grant.securable, row)
-    )
-
-
-def _is_built_in(binding: Binding, row: Row) -> bool:
-    """Return True for the USAGE of a database role on its database, and for the initial privileges of a system role.
-
-    Source: "CREATE DATABASE ROLE" and "Overview of Access Control" in the Snowflake documentation.
-    """
-    grant = bindings.parse_grant(binding)
-    if (grant.privilege, grant.securable[0], grant.grantee_type) == ("USAGE", "DATABASE", "DATABASE ROLE"):
-        return True
-    return is_system_grant(grant.grantee_type, grant.grantee, row)
-
-
-def _permission_hint(binding: Binding) -> str:
+def permission_hint(binding: Binding) -> str:
     """Return a hint if only ACCOUNTADMIN can grant the privilege, or an empty string if MANAGE GRANTS is enough."""
     grant = bindings.parse_grant(binding)
     if not privileges.requires_accountadmin(grant.privilege, str(grant.securable[0])):
         return ""
     message = _accountadmin_message(grant.privilege)
     return f"{message[0].upper()}{message[1:]}."
-
-
-def _revoke_privilege(binding: Binding, force: bool) -> Sql:
-    """Build the REVOKE statement. Inherited grants have no dependent grants and do not accept CASCADE."""
-    return revoke_statement(binding, force and not bindings.is_inherited(binding))
-
-
-GRANT_STATEMENTS = BindingStatements(
-    list_query=_grant_query,
-    matches=_matches_grant,
-    merge_rows=_merge_rows,
-    bind=grant_statement,
-    unbind=_revoke_privilege,
-    permission_hint=_permission_hint,
-    is_built_in=_is_built_in,
-    skips_unsupported=lambda spec: bool(spec.all_privileges),
-    is_grant=True,
-)
-"""Statements that list, grant and revoke privileges."""
 
 
 def is_regular_privilege(privilege: str, object_type: str) -> bool:

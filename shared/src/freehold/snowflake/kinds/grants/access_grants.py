@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import lru_cache
-from typing import NamedTuple
+from typing import NamedTuple, Self
 
 from freehold.base.identifiers import InvalidName, split, unquote
 from freehold.base.identity import Binding, Name, namespace_class_of
@@ -11,14 +11,14 @@ from freehold.snowflake.kinds.common.grant_rows import is_inherited, normalize_t
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, type_for_plural
+from freehold.snowflake.sql.securables import SECURABLES, SecurableScope
 
 MEMBER = "MEMBER"
 """Takes the place of the privilege if the role itself is granted to a user or another role."""
 ROLE_TYPES = ("ROLE", "DATABASE ROLE")
 """The types of role, by the number of parts in their names."""
 
-_TYPE_BY_SHOWN = {name: each.keyword for each in SECURABLES.values() for name in (each.show_name, each.keyword) if name}
+TYPE_BY_SHOWN = {name: each.keyword for each in SECURABLES.values() for name in (each.show_name, each.keyword) if name}
 _DEPTHS = {SecurableScope.ACCOUNT: 1, SecurableScope.DATABASE: 2, SecurableScope.SCHEMA: 3}
 _ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
 
@@ -49,7 +49,7 @@ class Grantee(NamedTuple):
     parts: tuple[str, ...]
 
     @classmethod
-    def role(cls, parts: tuple[str, ...]) -> Grantee:
+    def role(cls, parts: tuple[str, ...]) -> Self:
         """Return the account role with one name part, or the database role with two."""
         return cls(ROLE_TYPES[len(parts) - 1], parts)
 
@@ -119,25 +119,6 @@ class Grant(NamedTuple):
         return f"MEMBER OF {securable}" if self.is_membership else f"{self.privilege} ON {securable}"
 
 
-def parse_binding(binding: Binding) -> tuple[BindingPart, Grant] | None:
-    """Return the grantee and the grant. Return None unless it is a role, a future grant or one on one securable."""
-    match binding.elements:
-        case (str(first), Name() as name, str(to), Name() as grantee) if to.startswith("TO "):
-            privilege, _, keywords = first.rpartition(" ON ")
-            receiver = (to.removeprefix("TO "), grantee)
-            if first in ROLE_TYPES:
-                return receiver, Grant("USAGE", first, name.parts)
-            if keywords.startswith("FUTURE "):
-                plural = keywords.removeprefix("FUTURE ").rpartition(" IN ")[0]
-                return receiver, Grant(privilege, type_for_plural(plural).keyword, name.parts, future=True)
-            if privilege and keywords in SECURABLES:
-                return receiver, Grant(privilege, keywords, name.parts, arguments=name.arguments)
-        case (str(first), Name() as grantee) if " ON ACCOUNT TO " in first:
-            privilege, _, grantee_type = first.partition(" ON ACCOUNT TO ")
-            return (grantee_type, grantee), Grant(privilege, "ACCOUNT", ())
-    return None
-
-
 def parse_grant_row(row: Row) -> Grant | None:
     """Parse a row of SHOW GRANTS TO ROLE. Return None for an inherited grant, and if the row is not recognized."""
     if is_inherited(row) or not (privilege := row.get("privilege")):
@@ -153,7 +134,7 @@ def _parse_securable(shown_type: str, shown: str) -> tuple[str, tuple[str, ...],
     if (shown_type, shown) == ("APPLICATION", "SNOWFLAKE"):
         # IMPORTED PRIVILEGES is granted on it as on a database.
         return "DATABASE", (shown,), None
-    if (object_type := _TYPE_BY_SHOWN.get(normalize_type(shown_type))) is None:
+    if (object_type := TYPE_BY_SHOWN.get(normalize_type(shown_type))) is None:
         return None
     if object_type in _ROUTINE_TYPES:
         name = parse_shown_routine(shown)
@@ -175,7 +156,7 @@ def _parse_name(shown: str, depth: int) -> tuple[str, ...] | None:
 
 def parse_future_row(row: Row) -> Grant | None:
     """Parse a row of SHOW FUTURE GRANTS, whose name is like `DB.S.<TABLE>`. Return None if it is not recognized."""
-    object_type = _TYPE_BY_SHOWN.get(normalize_type(row.get("grant_on")))
+    object_type = TYPE_BY_SHOWN.get(normalize_type(row.get("grant_on")))
     container, separator, _ = str(row.get("name") or "").rpartition(".<")
     if not (object_type and separator and row.get("privilege")):
         return None
@@ -185,7 +166,7 @@ def parse_future_row(row: Row) -> Grant | None:
 
 def parse_inherited_row(row: Row) -> Grant | None:
     """Parse a row of SHOW GRANTS TO for an inherited grant. Return None if it is not recognized."""
-    object_type, level = _TYPE_BY_SHOWN.get(normalize_type(row.get("granted_on"))), row.get("inherited_from")
+    object_type, level = TYPE_BY_SHOWN.get(normalize_type(row.get("granted_on"))), row.get("inherited_from")
     if not (object_type and row.get("privilege") and level in CONTAINER_TYPES):
         return None
     columns = ("inherited_from_database", "inherited_from_schema")[: CONTAINER_TYPES.index(str(level))]

@@ -9,11 +9,9 @@ from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName
-from freehold.snowflake.kinds.grants import _assignments
-from freehold.snowflake.kinds.grants._assignments import grant_option
 from freehold.snowflake.model.capabilities import GrantImport, ImportOptions
 from freehold.snowflake.model.fields import identifying, ref
-from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.kind import GrantKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
@@ -34,7 +32,7 @@ class AccountRoleAssignmentSpec(SnowflakeSpec):
     """Name of the grantee user in Snowflake. Case-sensitive."""
     to_user_ref: Reference | None = ref("User", resolves_to="to_user", parent=True)
     """Reference to the grantee User resource. Alternative to toUser."""
-    with_grant_option: bool | None = grant_option()
+    with_grant_option: bool | None = None
     """Allows the grantee role to grant the role to others."""
 
 
@@ -47,13 +45,12 @@ def _bindings(spec: AccountRoleAssignmentSpec, namespace: str, kinds: Mapping[st
     return (bindings.assignment(bindings.object_part("ROLE", *role), bindings.object_part(grantee_type, *name)),)
 
 
-ACCOUNT_ROLE_ASSIGNMENT = BindingKind(
+ACCOUNT_ROLE_ASSIGNMENT = GrantKind(
     spec=AccountRoleAssignmentSpec,
     domain=Domain.ACCOUNT,
     namespace="ROLE ASSIGNMENT",
     short_names=("ara",),
     bindings=_bindings,
-    statements=_assignments.ASSIGNMENT_STATEMENTS,
     rules=(
         exactly_one("roleName", "roleRef"),
         exactly_one("toRole", "toRoleRef", "toUser", "toUserRef"),

@@ -9,11 +9,9 @@ from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName, split_exact
-from freehold.snowflake.kinds.grants import _assignments
-from freehold.snowflake.kinds.grants._assignments import grant_option
 from freehold.snowflake.model.capabilities import GrantImport, ImportOptions
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
-from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.kind import GrantKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
@@ -46,7 +44,7 @@ class DatabaseRoleAssignmentSpec(SnowflakeSpec):
     """Name of the grantee share in Snowflake. Case-sensitive."""
     to_share_ref: Reference | None = ref("Share", resolves_to="to_share", parent=True)
     """Reference to the grantee Share resource. Alternative to toShare."""
-    with_grant_option: bool | None = grant_option()
+    with_grant_option: bool | None = None
     """Allows the grantee role to grant the role to others."""
 
 
@@ -80,13 +78,12 @@ _GRANTEE_FIELDS = (
     "toShareRef",
 )
 
-DATABASE_ROLE_ASSIGNMENT = BindingKind(
+DATABASE_ROLE_ASSIGNMENT = GrantKind(
     spec=DatabaseRoleAssignmentSpec,
     domain=Domain.ACCOUNT,
     namespace="DATABASE ROLE ASSIGNMENT",
     short_names=("dra",),
     bindings=_bindings,
-    statements=_assignments.ASSIGNMENT_STATEMENTS,
     rules=(
         exactly_one("databaseRole", "databaseRoleRef"),
         exactly_one(*_GRANTEE_FIELDS),

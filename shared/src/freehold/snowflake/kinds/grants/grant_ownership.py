@@ -311,7 +311,6 @@ GRANT_OWNERSHIP = BindingKind(
         value_fields=("accountRole", "databaseRole"),
         unbind_target=_revoke_target,
         rebind=_grant,
-        is_grant=True,
     ),
     transfer=Transfer(
         target=_transferred_object,

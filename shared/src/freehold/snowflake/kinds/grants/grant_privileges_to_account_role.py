@@ -20,7 +20,7 @@ from freehold.snowflake.kinds.grants._fields import (
 )
 from freehold.snowflake.model.capabilities import FoundGrant, GrantImport, ImportOptions
 from freehold.snowflake.model.fields import identifying, ref
-from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.kind import GrantKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.sql import bindings
 
@@ -81,13 +81,13 @@ def _imported(found: FoundGrant) -> Mapping[str, object]:
     return _privileges.imported_fields(found, {"onAccountObject": on_object} if found.parts else {"onAccount": True})
 
 
-GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = BindingKind(
+GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = GrantKind(
     spec=GrantPrivilegesToAccountRoleSpec,
     domain=Domain.ACCOUNT,
     namespace="GRANT",
     short_names=("gpar",),
     bindings=_bindings,
-    statements=_privileges.GRANT_STATEMENTS,
+    grant_hint=_privileges.permission_hint,
     rules=(
         *PRIVILEGE_RULES,
         exactly_one("accountRole", "accountRoleRef"),

@@ -15,7 +15,7 @@ from freehold.snowflake.kinds.grants import _privileges
 from freehold.snowflake.kinds.grants._fields import PRIVILEGE_RULES, GrantSpec, OnSchema, OnSchemaObject
 from freehold.snowflake.model.capabilities import GrantImport, ImportOptions
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
-from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.kind import GrantKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.sql import bindings
 
@@ -74,13 +74,12 @@ def _validate(spec: GrantPrivilegesToDatabaseRoleSpec) -> Iterator[str]:
             yield f"spec.privileges[{index}]: {privilege} cannot be granted to a database role; use an account role"
 
 
-GRANT_PRIVILEGES_TO_DATABASE_ROLE = BindingKind(
+GRANT_PRIVILEGES_TO_DATABASE_ROLE = GrantKind(
     spec=GrantPrivilegesToDatabaseRoleSpec,
     domain=Domain.ACCOUNT,
     namespace="GRANT",
     short_names=("gpdr",),
     bindings=_bindings,
-    statements=_privileges.GRANT_STATEMENTS,
     rules=(
         *PRIVILEGE_RULES,
         exactly_one("databaseRole", "databaseRoleRef"),

@@ -3,29 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Annotated, Any
+from typing import Annotated
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, exactly_one
 from freehold.api.text import Names
-from freehold.base import sql
 from freehold.base.identifiers import (
-    printed_forms,
     split_exact,
     split_exact_signature,
     split_in_database,
     split_in_schema,
 )
-from freehold.base.identity import Binding, namespace_class_of
-from freehold.snowflake.kinds.common.grant_rows import list_by_object, normalize_type
+from freehold.base.identity import namespace_class_of
 from freehold.snowflake.kinds.common.object_references import SecurableResolver, errors_at, parse_object_name
 from freehold.snowflake.kinds.grants import _privileges
-from freehold.snowflake.kinds.grants._assignments import revoke_statement
 from freehold.snowflake.kinds.grants._fields import PrivilegesSpec
-from freehold.snowflake.model.capabilities import BindingStatements, FoundGrant, GrantImport, ImportOptions, ListQuery
+from freehold.snowflake.model.capabilities import FoundGrant, GrantImport, ImportOptions
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
-from freehold.snowflake.model.kind import BindingKind, Kind
-from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.kind import GrantKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.sql import bindings
 
@@ -135,58 +130,16 @@ def _validate(spec: GrantPrivilegesToShareSpec) -> Iterator[str]:
             )
 
 
-def _list_query(binding: Binding) -> ListQuery:
-    """Return the query that lists a grant.
-
-    SHOW GRANTS TO SHARE covers the whole share, but it prints functions with argument names and return types. Functions
-    are therefore queried individually.
-    """
-    grant = bindings.parse_grant(binding)
-    object_type, name = grant.type_and_name
-    if object_type == "FUNCTION":
-        query = sql.sql("SHOW GRANTS ON FUNCTION {name}", name=sql.name_sql(name))
-        return ListQuery(query, "grantee_name", printed_forms(*grant.grantee.parts))
-    query = sql.sql("SHOW GRANTS TO SHARE {share}", share=sql.name_sql(grant.grantee))
-    by_object = list_by_object(grant.securable, ("TO SHARE", grant.grantee))
-    return ListQuery(query, "name", printed_forms(*name.parts), complete=False, alternative=by_object)
-
-
-def _matches(binding: Binding, row: Row) -> bool:
-    grant = bindings.parse_grant(binding)
-    object_type, name = grant.type_and_name
-    # Snowflake prefixes a share with its account.
-    grantee_names = {str(row["grantee_name"]), str(row["grantee_name"]).partition(".")[2]}
-    return (
-        row["privilege"] == grant.privilege
-        and row["granted_to"] == "SHARE"
-        and not grantee_names.isdisjoint(printed_forms(*grant.grantee.parts))
-        # All table types are granted as TABLE. Tables and views use the same namespace.
-        and normalize_type(row["granted_on"]).endswith(object_type)
-        and (object_type == "FUNCTION" or row["name"] in printed_forms(*name.parts))
-    )
-
-
-def _grant(binding: Binding, _spec: Any) -> sql.Sql:
-    return sql.sql("GRANT {it}", it=sql.name_sql(binding))
-
-
 def _imported(found: FoundGrant) -> Mapping[str, object]:
     return {"privileges": found.privileges, f"on{found.type.rpartition(' ')[2].capitalize()}": found.name}
 
 
-GRANT_PRIVILEGES_TO_SHARE = BindingKind(
+GRANT_PRIVILEGES_TO_SHARE = GrantKind(
     spec=GrantPrivilegesToShareSpec,
     domain=Domain.ACCOUNT,
     namespace="GRANT",
     short_names=("gps",),
     bindings=_bindings,
-    statements=BindingStatements(
-        list_query=_list_query,
-        matches=_matches,
-        bind=_grant,
-        unbind=lambda binding, _force: revoke_statement(binding, force=False),
-        is_grant=True,
-    ),
     rules=(
         exactly_one("share", "shareRef"),
         exactly_one(

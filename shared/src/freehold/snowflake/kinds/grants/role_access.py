@@ -22,7 +22,6 @@ from freehold.api.common import Name, Reference
 from freehold.api.model import Model
 from freehold.api.resource import Domain, PrinterColumn, exactly_one, with_cel_rules
 from freehold.api.text import Names, OneOf, Text
-from freehold.base import sql
 from freehold.base.identifiers import (
     InvalidName,
     join_exact,
@@ -31,12 +30,9 @@ from freehold.base.identifiers import (
     split_exact_signature,
     with_arguments,
 )
-from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.snowflake.kinds.common.object_references import errors_at, parse_object_name
-from freehold.snowflake.kinds.grants._assignments import ASSIGNMENT_STATEMENTS
 from freehold.snowflake.kinds.grants._fields import Privilege
-from freehold.snowflake.kinds.grants._privileges import GRANT_STATEMENTS
 from freehold.snowflake.kinds.grants.access_entries import (
     PRIVILEGE_SEPARATOR,
     Entry,
@@ -44,13 +40,12 @@ from freehold.snowflake.kinds.grants.access_entries import (
     exact_prefix,
     is_pattern,
     is_plain,
-    parse_entry,
 )
-from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, depth_of, role_part
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, depth_of
 from freehold.snowflake.kinds.grants.access_levels import LEVELS
-from freehold.snowflake.model.capabilities import BindingStatements, spec_name
+from freehold.snowflake.model.capabilities import spec_name
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
-from freehold.snowflake.model.kind import BindingKind, Kind
+from freehold.snowflake.model.kind import GrantKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import name_warning
@@ -343,22 +338,6 @@ def _exception_warnings(field: str, items: Sequence[_Access]) -> Iterator[str]:
                     yield warning
 
 
-def _first_grant(binding: Binding) -> tuple[BindingStatements[Any], Binding]:
-    """Return the first grant of an entry, and the statements of the kind that makes such a grant on its own."""
-    if (entry := parse_entry(binding)) is None:
-        raise TypeError(f"{binding} is not an entry")
-    grant = next(entry.written_grants, Grant("USAGE", "DATABASE", entry.role[:1]))
-    return ASSIGNMENT_STATEMENTS if grant.is_membership else GRANT_STATEMENTS, grant.binding(role_part(entry.role))
-
-
-def _for_first_grant(name: str) -> Any:
-    def call(binding: Binding, *arguments: object) -> object:
-        statements, grant = _first_grant(binding)
-        return getattr(statements, name)(grant, *arguments)
-
-    return call
-
-
 def imported_spec(role: Parts, entries: Sequence[Entry]) -> dict[str, Any]:
     """Return the spec that has these entries."""
     lists: defaultdict[str, list[Any]] = defaultdict(list)
@@ -385,21 +364,12 @@ def _imported_item(entry: Entry) -> dict[str, Any]:
     return {field: value for field, value in item.items() if value}
 
 
-ROLE_ACCESS = BindingKind(
+ROLE_ACCESS = GrantKind(
     spec=RoleAccessSpec,
     domain=Domain.ACCOUNT,
     namespace="ROLE ACCESS",
     short_names=("ra",),
     bindings=_bindings,
-    # The grant engine builds the statements of whole entries. General code uses those of the first grant.
-    statements=BindingStatements(
-        list_query=_for_first_grant("list_query"),
-        matches=_for_first_grant("matches"),
-        bind=lambda binding, _spec: sql.sql("GRANT {it}", it=sql.name_sql(_first_grant(binding)[1])),
-        unbind=_for_first_grant("unbind"),
-        is_built_in=_for_first_grant("is_built_in"),
-        is_grant=True,
-    ),
     columns=(
         PrinterColumn("ROLE", ".status.fullyQualifiedName"),
         PrinterColumn("GRANTS", ".status.showOutput.grants"),

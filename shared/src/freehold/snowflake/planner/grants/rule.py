@@ -116,18 +116,19 @@ def parse_rule(binding: Binding) -> tuple[Grantee, tuple[Selector, ...]]:
         selector = Selector(("USAGE",), assignment.role_type, assignment.role.parts)
         return Grantee(assignment.grantee_type, assignment.grantee.parts), (selector,)
     grant = bindings.parse_grant(binding)
-    return Grantee(grant.grantee_type, grant.grantee.parts), _selectors_of(grant)
+    return Grantee(grant.grantee_type, grant.grantee.parts), selectors_on(grant.privilege, grant.securable)
 
 
-def _selectors_of(grant: bindings.ParsedGrant) -> tuple[Selector, ...]:
-    keywords, parts = str(grant.securable[0]), grant.parts
+def selectors_on(privilege: str, securable: bindings.BindingPart) -> tuple[Selector, ...]:
+    """Return the selectors of a privilege on the part of a binding that follows ON."""
+    keywords, name = str(securable[0]), securable[-1]
+    parts, arguments = (name.parts, name.arguments) if isinstance(name, Name) else ((), None)
     scope, _, plural = keywords.rpartition(" IN ")[0].partition(" ")
     if not scope:
-        arguments = grant.type_and_name[1].arguments if parts else None
-        return (Selector((grant.privilege,), keywords, parts, arguments=arguments, literal=len(parts)),)
+        return (Selector((privilege,), keywords, parts, arguments=arguments, literal=len(parts)),)
     object_type = type_for_plural(plural).keyword
-    on_container = Selector((grant.privilege,), object_type, parts, literal=len(parts), on_container=True)
-    if grant.privilege.startswith(f"{bindings.INHERITED} "):
+    on_container = Selector((privilege,), object_type, parts, literal=len(parts), on_container=True)
+    if privilege.startswith(f"{bindings.INHERITED} "):
         return (on_container,)
     pattern = (*parts, WILDCARD, WILDCARD)[: depth_of(object_type)]
     contents = replace(on_container, parts=pattern, on_container=False, with_future=False)

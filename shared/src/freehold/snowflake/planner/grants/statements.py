@@ -163,13 +163,21 @@ def _build(steps: Sequence[Step], container: Parts | None, *, cascade: bool) -> 
     return Statement(tuple(steps), text, container)
 
 
-def offline_statements(rules: Iterable[Binding], *, grant_option: bool = False) -> list[Sql]:
+def exact_steps(rules: Iterable[Binding], action: Action) -> set[Step]:
+    """Return the steps for the grants that rules select without a listing of objects."""
+    parsed = map(parse_rule, rules)
+    return {Step(action, grantee, each) for grantee, selectors in parsed for each in expand(selectors, Inventory())}
+
+
+def offline_statements(rules: Sequence[Binding], *, grant_option: bool = False) -> list[Sql]:
     """Return the statements for rules in an account of which nothing is known. Other patterns than ON ALL give none."""
-    action, exact, on_all = Action.GRANT_WITH_OPTION if grant_option else Action.GRANT, set[Step](), list[Sql]()
+    action = Action.GRANT_WITH_OPTION if grant_option else Action.GRANT
+    on_all = defaultdict[tuple[Grantee, str, Parts], list[Step]](list)
     for grantee, selectors in map(parse_rule, rules):
-        exact.update(Step(action, grantee, each) for each in expand(selectors, Inventory()))
         for each in selectors:
             if each.prefix and each.selects_all(each.type, each.prefix):
-                steps = [Step(action, grantee, Grant(name, each.type, each.prefix)) for name in each.privileges]
-                on_all.append(_build(steps, each.prefix, cascade=False).sql)
-    return [*(each.sql for each in build_statements(exact, Account())), *dict.fromkeys(on_all)]
+                grants = (Grant(name, each.type, each.prefix) for name in each.privileges)
+                on_all[grantee, each.type, each.prefix] += (Step(action, grantee, grant) for grant in grants)
+    statements = build_statements(exact_steps(rules, action), Account())
+    statements += (_build(steps, container, cascade=False) for (_, _, container), steps in on_all.items())
+    return [each.sql for each in statements]

@@ -48,6 +48,17 @@ async def test_grant_that_moves_to_another_resource_is_not_revoked(target: str, 
     assert f"kept, and moves to {GRANT} n/{target}" in [each.reason for each in planned]
 
 
+async def test_removed_privileges_are_revoked_with_one_statement() -> None:
+    estate = Estate(["CREATE ROLE R", "CREATE ROLE READER", "GRANT CREATE DATABASE ON ACCOUNT TO ROLE R"])
+    estate.sql("CREATE DATABASE D", "R")
+    key = estate.apply(GRANT, "g", {**ON_DATABASE, "privileges": ["MONITOR", "MODIFY", "USAGE"]})
+    await estate.settle()
+    spec, revoke = {**ON_DATABASE, "privileges": ["USAGE"]}, 'REVOKE MODIFY, MONITOR ON DATABASE "D" FROM ROLE "READER"'
+    planned = await estate.plan({key: spec})
+    assert [(each.action, each.statements) for each in planned] == [(PlanAction.NONE, ()), (PlanAction.DROP, (revoke,))]
+    assert await estate.reconcile(estate.apply(GRANT, "g", spec)) == [revoke]
+
+
 async def test_planned_rename_is_listed_once_and_its_dependents_have_no_warning() -> None:
     estate = Estate(["CREATE ROLE R", "GRANT CREATE DATABASE ON ACCOUNT TO ROLE R"])
     database = estate.apply("Database", "d", {"name": "A1"})

@@ -7,16 +7,10 @@
   spec: {privileges: [USAGE], onAccountObject: {objectType: WAREHOUSE, objectName: wh}, accountRole: R}
   create: GRANT USAGE ON WAREHOUSE "wh" TO ROLE "R"
   drop: REVOKE USAGE ON WAREHOUSE "wh" FROM ROLE "R"
-- case: each privilege is granted separately
+- case: privileges on one object share a statement
   spec: {privileges: [USAGE, MONITOR, CREATE TABLE], onSchema: {schemaName: DB.S}, accountRole: R}
-  create:
-    - GRANT USAGE ON SCHEMA "DB"."S" TO ROLE "R"
-    - GRANT MONITOR ON SCHEMA "DB"."S" TO ROLE "R"
-    - GRANT CREATE TABLE ON SCHEMA "DB"."S" TO ROLE "R"
-  drop:
-    - REVOKE USAGE ON SCHEMA "DB"."S" FROM ROLE "R"
-    - REVOKE MONITOR ON SCHEMA "DB"."S" FROM ROLE "R"
-    - REVOKE CREATE TABLE ON SCHEMA "DB"."S" FROM ROLE "R"
+  create: GRANT CREATE TABLE, MONITOR, USAGE ON SCHEMA "DB"."S" TO ROLE "R"
+  drop: REVOKE CREATE TABLE, MONITOR, USAGE ON SCHEMA "DB"."S" FROM ROLE "R"
 - case: on future schemas
   spec: {privileges: [USAGE], onSchema: {futureSchemasInDatabase: DB}, accountRole: R}
   create: GRANT USAGE ON FUTURE SCHEMAS IN DATABASE "DB" TO ROLE "R"
@@ -55,16 +49,10 @@
   tracked: [withGrantOption]
   show: {grant_option: 'true'}
   update: [REVOKE GRANT OPTION FOR USAGE ON WAREHOUSE "W" FROM ROLE "R"]
-- case: allPrivileges grants each privilege separately
+- case: allPrivileges names each privilege
   spec: {allPrivileges: true, onSchemaObject: {objectType: TASK, objectName: DB.S.T}, accountRole: R, withGrantOption: true}
-  create:
-    - GRANT APPLYBUDGET ON TASK "DB"."S"."T" TO ROLE "R" WITH GRANT OPTION
-    - GRANT MONITOR ON TASK "DB"."S"."T" TO ROLE "R" WITH GRANT OPTION
-    - GRANT OPERATE ON TASK "DB"."S"."T" TO ROLE "R" WITH GRANT OPTION
-  drop:
-    - REVOKE APPLYBUDGET ON TASK "DB"."S"."T" FROM ROLE "R"
-    - REVOKE MONITOR ON TASK "DB"."S"."T" FROM ROLE "R"
-    - REVOKE OPERATE ON TASK "DB"."S"."T" FROM ROLE "R"
+  create: GRANT APPLYBUDGET, MONITOR, OPERATE ON TASK "DB"."S"."T" TO ROLE "R" WITH GRANT OPTION
+  drop: REVOKE APPLYBUDGET, MONITOR, OPERATE ON TASK "DB"."S"."T" FROM ROLE "R"
 - case: allPrivileges on future sequences
   spec: {allPrivileges: true, onSchemaObject: {future: {objectTypePlural: SEQUENCES, inSchema: DB.S}}, accountRole: R}
   create: GRANT USAGE ON FUTURE SEQUENCES IN SCHEMA "DB"."S" TO ROLE "R"
@@ -138,19 +126,7 @@
     - {name: TABLES, schema_name: INFORMATION_SCHEMA}
     - {name: M, schema_name: S, is_materialized: 'true'}
     - {name: V, schema_name: S, is_materialized: 'false'}
-  create:
-    - GRANT APPLYBUDGET ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT DELETE ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT DELETE ERROR TABLE ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT EVOLVE SCHEMA ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT INSERT ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT REBUILD ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT REFERENCES ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT SELECT ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT SELECT ERROR TABLE ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT TRUNCATE ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT UPDATE ON VIEW "DB"."S"."V" TO ROLE "R"
-    - GRANT VIEW EXPANDED QUERY PROFILE ON VIEW "DB"."S"."V" TO ROLE "R"
+  create: GRANT APPLYBUDGET, DELETE, DELETE ERROR TABLE, EVOLVE SCHEMA, INSERT, REBUILD, REFERENCES, SELECT, SELECT ERROR TABLE, TRUNCATE, UPDATE, VIEW EXPANDED QUERY PROFILE ON VIEW "DB"."S"."V" TO ROLE "R"
 - case: grant on all tables skips dynamic, event and external tables and escapes names
   spec: {accountRole: R, privileges: [SELECT], onSchemaObject: {all: {objectTypePlural: TABLES, inSchema: DB.S}}}
   query: SHOW TABLES IN SCHEMA "DB"."S"
@@ -168,8 +144,8 @@
     - {name: E, type: EXTERNAL}
     - {name: I, type: INTERNAL NO CSE}
   create:
-    - GRANT READ ON STAGE "DB"."S"."I" TO ROLE "R"
     - GRANT USAGE ON STAGE "DB"."S"."E" TO ROLE "R"
+    - GRANT READ ON STAGE "DB"."S"."I" TO ROLE "R"
 - case: grant on all procedures skips built-in procedures
   spec: {accountRole: R, privileges: [USAGE], onSchemaObject: {all: {objectTypePlural: PROCEDURES, inDatabase: DB}}}
   query: SHOW PROCEDURES IN DATABASE "DB"

@@ -1,12 +1,8 @@
 # Expected statements for GrantPrivilegesToDatabaseRole.
 - case: on the role's database
   spec: {privileges: [CREATE SCHEMA, USAGE], onDatabase: DB, databaseRole: DB.R, withGrantOption: true}
-  create:
-    - GRANT CREATE SCHEMA ON DATABASE "DB" TO DATABASE ROLE "DB"."R" WITH GRANT OPTION
-    - GRANT USAGE ON DATABASE "DB" TO DATABASE ROLE "DB"."R" WITH GRANT OPTION
-  drop:
-    - REVOKE CREATE SCHEMA ON DATABASE "DB" FROM DATABASE ROLE "DB"."R"
-    - REVOKE USAGE ON DATABASE "DB" FROM DATABASE ROLE "DB"."R"
+  create: GRANT CREATE SCHEMA, USAGE ON DATABASE "DB" TO DATABASE ROLE "DB"."R" WITH GRANT OPTION
+  drop: REVOKE CREATE SCHEMA, USAGE ON DATABASE "DB" FROM DATABASE ROLE "DB"."R"
 - case: on a schema
   spec: {privileges: [USAGE], onSchema: {schemaName: DB.S}, databaseRole: DB.R}
   create: GRANT USAGE ON SCHEMA "DB"."S" TO DATABASE ROLE "DB"."R"
@@ -24,16 +20,10 @@
   tracked: []
   show: {grant_option: 'false'}
   update: [GRANT USAGE ON DATABASE "DB" TO DATABASE ROLE "DB"."R" WITH GRANT OPTION]
-- case: allPrivileges grants each privilege separately
+- case: allPrivileges names each privilege
   spec: {allPrivileges: true, onSchemaObject: {objectType: TASK, objectName: DB.S.T}, databaseRole: DB.R, withGrantOption: true}
-  create:
-    - GRANT APPLYBUDGET ON TASK "DB"."S"."T" TO DATABASE ROLE "DB"."R" WITH GRANT OPTION
-    - GRANT MONITOR ON TASK "DB"."S"."T" TO DATABASE ROLE "DB"."R" WITH GRANT OPTION
-    - GRANT OPERATE ON TASK "DB"."S"."T" TO DATABASE ROLE "DB"."R" WITH GRANT OPTION
-  drop:
-    - REVOKE APPLYBUDGET ON TASK "DB"."S"."T" FROM DATABASE ROLE "DB"."R"
-    - REVOKE MONITOR ON TASK "DB"."S"."T" FROM DATABASE ROLE "DB"."R"
-    - REVOKE OPERATE ON TASK "DB"."S"."T" FROM DATABASE ROLE "DB"."R"
+  create: GRANT APPLYBUDGET, MONITOR, OPERATE ON TASK "DB"."S"."T" TO DATABASE ROLE "DB"."R" WITH GRANT OPTION
+  drop: REVOKE APPLYBUDGET, MONITOR, OPERATE ON TASK "DB"."S"."T" FROM DATABASE ROLE "DB"."R"
 - case: allPrivileges on future sequences
   spec: {allPrivileges: true, onSchemaObject: {future: {objectTypePlural: SEQUENCES, inSchema: DB.S}}, databaseRole: DB.R}
   create: GRANT USAGE ON FUTURE SEQUENCES IN SCHEMA "DB"."S" TO DATABASE ROLE "DB"."R"

@@ -10,11 +10,11 @@
 - case: each privilege on a table is granted separately
   spec: {privileges: [SELECT, EVOLVE SCHEMA], onTable: 'DB.S."my table"', share: S}
   create:
-    - GRANT SELECT ON TABLE "DB"."S"."my table" TO SHARE "S"
     - GRANT EVOLVE SCHEMA ON TABLE "DB"."S"."my table" TO SHARE "S"
+    - GRANT SELECT ON TABLE "DB"."S"."my table" TO SHARE "S"
   drop:
-    - REVOKE SELECT ON TABLE "DB"."S"."my table" FROM SHARE "S"
     - REVOKE EVOLVE SCHEMA ON TABLE "DB"."S"."my table" FROM SHARE "S"
+    - REVOKE SELECT ON TABLE "DB"."S"."my table" FROM SHARE "S"
 - case: on a view
   spec: {privileges: [SELECT], onView: DB.S.V, share: S}
   create: GRANT SELECT ON VIEW "DB"."S"."V" TO SHARE "S"

@@ -67,7 +67,8 @@
 
 - case: a type without future grants
   spec: {roleName: R, objects: [{type: TAG, name: D.S.*, privileges: [APPLY]}]}
-  create: []
+  create:
+    - GRANT APPLY ON ALL TAGS IN SCHEMA "D"."S" TO ROLE "R"
 
 - case: a function
   spec: {roleName: R, objects: [{type: FUNCTION, name: D.S.F(INT), privileges: [USAGE]}]}

@@ -13,8 +13,11 @@ from freehold.snowflake.kinds.common.object_references import parse_object_name
 from freehold.snowflake.kinds.grants.grant_privileges_to_account_role import GRANT_PRIVILEGES_TO_ACCOUNT_ROLE as KIND
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import validation
+from freehold.snowflake.planner.grants.listings import GrantRow
+from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.privileges import expand_all_privileges
+from tests.harness.kind_cases import RecordedRows
 
 ROLE = bindings.object_part("ROLE", "R")
 TABLE = bindings.object_part("TABLE", "DB", "S", "T")
@@ -77,9 +80,8 @@ FUTURE_ROW = {
         ),
     ],
 )
-def test_row_matches_grant_only_if_all_parts_match(binding: Binding, row: dict[str, Any], matches: bool) -> None:
-    warnings = KIND.find_row(KIND.target_for(binding), [row])
-    assert (warnings is not None) is matches
+async def test_row_matches_grant_only_if_all_parts_match(binding: Binding, row: dict[str, Any], matches: bool) -> None:
+    assert await RecordedRows([row]).has_grant(binding) is matches
 
 
 @pytest.mark.parametrize(
@@ -89,25 +91,27 @@ def test_row_matches_grant_only_if_all_parts_match(binding: Binding, row: dict[s
         (bindings.object_part("USER", "BOB"), "USER$BOB", True),
         (bindings.object_part("USER", "BOB"), "bob", False),
         (bindings.object_part("USER", "USER$BOB"), "USER$BOB", True),
+        (bindings.object_part("USER", "USER$BOB"), "USER$USER$BOB", True),
         (bindings.object_part("USER", "a.b"), '"a.b"', True),
         (bindings.object_part("SHARE", "S"), "ACCOUNT.S", True),
         (bindings.object_part("SHARE", "S"), "S", True),
         (bindings.object_part("SHARE", "S"), "ACCOUNT.OTHER", False),
     ],
 )
-def test_grantee_matches_in_every_printed_form(grantee: bindings.BindingPart, grantee_name: str, matches: bool) -> None:
-    kind = KINDS["AccountRoleAssignment"]
+async def test_grantee_matches_in_every_printed_form(
+    grantee: bindings.BindingPart, grantee_name: str, matches: bool
+) -> None:
     row = {"created_on": CREATED_ON, "granted_to": grantee[0], "grantee_name": grantee_name}
     binding = bindings.assignment(ROLE, grantee)
-    assert (kind.find_row(kind.target_for(binding), [row]) is not None) is matches
+    assert await RecordedRows([row], users=parse_rule(binding)[0].parts).has_grant(binding) is matches
 
 
-def test_earliest_grant_is_used_when_there_are_several_grantors() -> None:
+async def test_earliest_grant_is_used_when_there_are_several_grantors() -> None:
     """A later grant by another role must not make our grant appear recreated."""
     first = {**ROW, "granted_by": "OWNER"}
     later = {**ROW, "created_on": datetime(2026, 2, 1, tzinfo=UTC), "granted_by": "LEAD"}
-    target = KIND.target_for(bindings.grant("SELECT", TABLE, ROLE))
-    assert KIND.find_row(target, [later, first]) == {**ROW, "granted_by": "LEAD, OWNER"}
+    listed = await RecordedRows([later, first]).read_grants(bindings.grant("SELECT", TABLE, ROLE))
+    assert list(listed.rows.values()) == [GrantRow(CREATED_ON, granted_by="LEAD, OWNER")]
 
 
 def binding_names(kind: str, spec: dict[str, Any]) -> list[str]:
@@ -252,7 +256,7 @@ def test_imported_privileges_are_rejected_for_database_role() -> None:
         ("SNAPSHOT POLICIES", "SNAPSHOT_POLICY", True),
     ],
 )
-def test_future_grants_match_by_type_name_in_show_grants(plural: str, grantee_name: str, matches: bool) -> None:
+async def test_future_grants_match_by_type_name_in_show_grants(plural: str, grantee_name: str, matches: bool) -> None:
     binding = bindings.grant("USAGE", bindings.future_in(plural, IN_SCHEMA), ROLE)
     row = {
         "created_on": CREATED_ON,
@@ -261,7 +265,8 @@ def test_future_grants_match_by_type_name_in_show_grants(plural: str, grantee_na
         "grant_to": "ROLE",
         "grantee_name": "R",
     }
-    assert (KIND.find_row(KIND.target_for(binding), [row]) is not None) is matches
+    assert await RecordedRows([row]).has_grant(binding) is matches
+    assert await RecordedRows([{**row, "name": f"DB.S.<{grantee_name}>"}]).has_grant(binding) is matches
 
 
 def test_data_metric_function_name_includes_table_argument() -> None:
@@ -297,10 +302,8 @@ SHARED_ROW = {
             True,
         ),
         (bindings.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "granted_to": "ROLE"}, False),
-        (bindings.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "name": "DB.S.OTHER"}, False),
         (bindings.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "privilege": "EVOLVE SCHEMA"}, False),
         (bindings.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "granted_on": "EXTERNAL_TABLE"}, True),
-        (bindings.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "granted_on": "VIEW"}, False),
         (
             bindings.grant("USAGE", bindings.object_part("FUNCTION", "DB", "S", "F", arguments=("NUMBER",)), SHARE),
             {**SHARED_ROW, "privilege": "USAGE", "granted_on": "FUNCTION", "name": 'DB.S."F(A NUMBER):VARCHAR"'},
@@ -308,9 +311,26 @@ SHARED_ROW = {
         ),
     ],
 )
-def test_row_matches_share_grant_only_if_all_parts_match(binding: Binding, row: dict[str, Any], matches: bool) -> None:
-    kind = KINDS["GrantPrivilegesToShare"]
-    assert (kind.find_row(kind.target_for(binding), [row]) is not None) is matches
+async def test_row_matches_share_grant_only_if_all_parts_match(
+    binding: Binding, row: dict[str, Any], matches: bool
+) -> None:
+    assert await RecordedRows([row]).has_grant(binding, by_grantee=False) is matches
+    assert not matches or await RecordedRows([row]).has_grant(binding, by_grantee=True)
+
+
+@pytest.mark.parametrize(
+    ("row", "matches"),
+    [
+        ({"name": "DB.S.OTHER"}, False),
+        ({"privilege": "EVOLVE SCHEMA"}, False),
+        ({"granted_on": "TAG"}, False),
+        # Tables and views share their names, and ON TABLE accepts a view.
+        ({"granted_on": "VIEW"}, True),
+    ],
+)
+async def test_row_in_the_listing_of_a_share_matches_only_its_object(row: dict[str, Any], matches: bool) -> None:
+    binding = bindings.grant("SELECT", TABLE, SHARE)
+    assert await RecordedRows([SHARED_ROW | row]).has_grant(binding, by_grantee=True) is matches
 
 
 @pytest.mark.parametrize(

@@ -87,10 +87,10 @@ INVENTORY = Inventory(
     ],
 )
 def test_expansion(fields: dict[str, Any], expected: str) -> None:
-    (entry,) = entries = entries_of(spec_of(**fields), ("R",))
-    grants = expand(entries, INVENTORY)
+    (entry,) = entries_of(spec_of(**fields), ("R",))
+    grants = expand(entry.selectors, INVENTORY)
     assert {".".join(each.parts) + f".<{each.type}>" * each.future for each in grants} == set(expected.split())
-    assert all(entry.includes(each, INVENTORY) for each in grants)
+    assert all(any(selector.selects(each, INVENTORY) for selector in entry.selectors) for each in grants)
     assert parse_entry(Identity.parse("A", "", str(entry.binding)).name) == entry
 
 

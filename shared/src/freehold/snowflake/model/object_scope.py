@@ -1,4 +1,4 @@
-"""Grants on all or future objects of a type in a container, and the objects that they apply to.
+"""The objects of a type in a database or schema, to which ON ALL applies.
 
 Snowflake does not store an ON ALL grant. It loops over the objects that exist at that moment ("GRANT <privileges> ...
 TO ROLE" in the SQL reference), so such a grant is observed by listing the objects.
@@ -17,10 +17,9 @@ from freehold.base.sql import Sql
 from freehold.snowflake.model import observation
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql import bindings
-from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import SecurableScope, SecurableType, type_for_plural
 
-_IN_CONTAINER = re.compile(rf"(?!{bindings.INHERITED} )(.+) ON (ALL|FUTURE) (.{{1,255}}) IN (?:DATABASE|SCHEMA)")
+_OWNERSHIP_OF_ALL = re.compile(r"OWNERSHIP ON ALL (.{1,255}) IN (?:DATABASE|SCHEMA)")
 _ROUTINE_TYPES = frozenset({"FUNCTION", "PROCEDURE"})
 _SUBTYPE_COLUMNS: Mapping[str, str] = {
     "is_data_metric": "DATA METRIC FUNCTION",
@@ -31,17 +30,14 @@ _SUBTYPE_COLUMNS: Mapping[str, str] = {
     "is_materialized": "MATERIALIZED VIEW",
 }
 """SHOW columns that flag an object which ON ALL treats as a different type."""
-_STAGE_TYPE_BY_PRIVILEGE: Mapping[str, str] = {"READ": "INTERNAL", "WRITE": "INTERNAL", "USAGE": "EXTERNAL"}
 
 
 @dataclass(frozen=True, slots=True)
-class BulkGrant:
-    """A grant on the objects of a type in a container. `grantee` starts at TO and is empty for ownership."""
+class ObjectScope:
+    """The objects of a type in a container, which is () for the account."""
 
-    privilege: str
     type: SecurableType
     container: tuple[str, ...]
-    grantee: BindingPart
 
     @property
     def is_on_routines(self) -> bool:
@@ -63,34 +59,22 @@ class BulkGrant:
             name=sql.identifier(*self.container),
         )
 
-    def contains(self, parts: tuple[str, ...]) -> bool:
-        """Return True if the name parts are those of the container or of something inside it."""
-        return parts[: len(self.container)] == self.container
-
-    def covers(self, name: Name | Binding) -> bool:
-        """Return True if the binding is the grant on one object in the container, judging by names only."""
+    def has_transfer(self, name: Name | Binding) -> bool:
+        """Return True if the binding is the ownership of one of the objects, judging by names only."""
         match name:
-            case Binding((_, Name() as object_name, *_)) as binding if self.contains(object_name.parts):
-                return binding.canonical == self.binding_for(object_name).canonical
+            case Binding((_, Name() as inner)) as binding if inner.parts[: len(self.container)] == self.container:
+                return binding.canonical == self.transfer_of(inner).canonical
         return False
 
-    def overlaps(self, other: BulkGrant) -> bool:
-        """Return True if both give the same privilege to the same grantee, and one container includes the other."""
-        same = (self.privilege, self.type, self.grantee) == (other.privilege, other.type, other.grantee)
-        return same and (self.contains(other.container) or other.contains(self.container))
-
-    def binding_for(self, name: Name) -> Binding:
-        """Return the grant on one object."""
-        object_type, _ = bindings.object_part(self.type.keyword, *name.parts)
-        return Binding((f"{self.privilege} ON {object_type}", name, *self.grantee))
+    def transfer_of(self, name: Name) -> Binding:
+        """Return the binding for the ownership of one object."""
+        return bindings.ownership(bindings.object_part(self.type.keyword, *name.parts, arguments=name.arguments))
 
     def applies_to(self, row: Row) -> bool:
-        """Return True if the grant applies to the object in a row of `query`."""
+        """Return True if ON ALL applies to the object in a row of `query`."""
         schema = row["name"] if self.type.scope is SecurableScope.DATABASE else row.get("schema_name")
         if schema == "INFORMATION_SCHEMA" or row.get("is_builtin") == "Y" or str(row.get("kind")).endswith("TEMPORARY"):
             return False
-        if self.type.keyword == "STAGE":
-            return str(row["type"]).startswith(_STAGE_TYPE_BY_PRIVILEGE.get(self.privilege, ""))
         subtypes = {
             object_type for flag, object_type in _SUBTYPE_COLUMNS.items() if str(row.get(flag)).upper() in ("Y", "TRUE")
         }
@@ -114,25 +98,9 @@ class BulkGrant:
         return Name((*self.container, unquote(schema) if self.is_on_routines else schema, name), arguments)
 
 
-def parse_bulk_grant(name: Name | Binding | None, selector: str = "ALL") -> BulkGrant | None:
-    """Parse a binding whose securable was built by `all_in`, or by `future_in` for FUTURE. Otherwise return None."""
+def parse_bulk_transfer(name: Name | Binding | None) -> ObjectScope | None:
+    """Return the scope of a binding for the ownership of all objects, or None for any other name."""
     match name:
-        case Binding((str(keywords), Name() as container, *grantee)) if matched := _IN_CONTAINER.fullmatch(keywords):
-            if matched[2] == selector:
-                return BulkGrant(matched[1], type_for_plural(matched[3]), container.parts, tuple(grantee))
+        case Binding((str(keywords), Name(container))) if matched := _OWNERSHIP_OF_ALL.fullmatch(keywords):
+            return ObjectScope(type_for_plural(matched[1]), container)
     return None
-
-
-def parse_scope(name: Name | Binding | None) -> BulkGrant | None:
-    """Parse the grant of a privilege on all objects, which has one claim. Return None for any other name.
-
-    An object has only one owner, so the ownership of all objects needs a claim for each.
-    """
-    grant = parse_bulk_grant(name)
-    return grant if grant and grant.grantee else None
-
-
-def is_bulk_transfer(name: Name | Binding) -> bool:
-    """Return True for the ownership of all objects."""
-    grant = parse_bulk_grant(name)
-    return grant is not None and not grant.grantee

@@ -22,7 +22,7 @@ import yaml
 from benchmarks.harness.admission_environment import LAST_APPLIED
 from benchmarks.harness.installation import ROLE, Installation, metric_sum, poll_until
 from freehold.api.annotations import HOLDER_LABEL
-from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.claims.model import CLAIM, RECORD_FIELDS, ClaimSpec
 from freehold.kube.client import KubeClient
 from freehold.kube.transport import build_url
 from freehold.snowflake.kinds.databases.schema import SCHEMA
@@ -125,8 +125,9 @@ class ResourceTemplate:
         for text in self.claims:
             claim = orjson.loads(self.substitute_names(text, item))
             claim["spec"]["holder"]["uid"] = resource["metadata"]["uid"]
-            if "ownership" in claim["spec"]:
-                claim["spec"]["ownership"]["createdOn"] = created_on.isoformat()
+            for field in RECORD_FIELDS:
+                if "createdOn" in (proof := claim["spec"].get(field, {}).get("proof", {})):
+                    proof["createdOn"] = created_on.isoformat()
             spec = ClaimSpec.model_validate(claim["spec"])
             name = spec.identity.identity.hash
             claim["metadata"] |= {"name": name, "uid": str(uuid.uuid4())}

@@ -62,16 +62,65 @@ spec:
                   - {rule: has(self.namespaces) || has(self.namespaceSelector)}
                 maxItems: 20
                 type: array
-              applied:
-                additionalProperties: {type: string}
-                type: object
-              baseline:
-                items: {type: string}
-                type: array
-              createAttempt:
+              attachment:
                 properties:
-                  attempt: {format: int64, type: integer}
-                  deadline: {format: date-time, type: string}
+                  applied:
+                    additionalProperties: {type: string}
+                    type: object
+                  createAttempt:
+                    properties:
+                      attempt: {format: int64, type: integer}
+                      deadline: {format: date-time, type: string}
+                      outcome:
+                        enum: [unknown, rejected, succeeded]
+                        type: string
+                      pendingSince: {format: date-time, type: string}
+                      runningUntil: {format: date-time, type: string}
+                      valueHashes:
+                        items: {type: string}
+                        type: array
+                    required: [attempt, outcome]
+                    type: object
+                  createdFields:
+                    properties:
+                      appliedHash: {type: string}
+                      holderUID: {type: string}
+                      names:
+                        items: {type: string}
+                        type: array
+                    required: [names, holderUID, appliedHash]
+                    type: object
+                  intent:
+                    enum: [DROP, RECREATE, DISABLE]
+                    type: string
+                  proof:
+                    properties:
+                      createdOn: {format: date-time, type: string}
+                      forceNew: {type: string}
+                      origin:
+                        enum: [created, adopted]
+                        type: string
+                      provider: {type: string}
+                      role: {type: string}
+                      time: {format: date-time, type: string}
+                      unverified: {type: boolean}
+                      valueHashes:
+                        items: {type: string}
+                        type: array
+                    required: [origin, role, time]
+                    type: object
+                  suspended:
+                    items: {type: string}
+                    type: array
+                type: object
+              grant:
+                properties:
+                  applied: {type: boolean}
+                  createdOn:
+                    additionalProperties: {type: string}
+                    type: object
+                  futureSince: {format: date-time, type: string}
+                  grantOption: {type: boolean}
                   ineffective:
                     properties:
                       cause:
@@ -82,34 +131,6 @@ spec:
                       time: {format: date-time, type: string}
                     required: [cause, count, time]
                     type: object
-                  outcome:
-                    enum: [unknown, rejected, succeeded]
-                    type: string
-                  pendingSince: {format: date-time, type: string}
-                  runningUntil: {format: date-time, type: string}
-                  valueHashes:
-                    items: {type: string}
-                    type: array
-                required: [attempt, outcome]
-                type: object
-              createdFields:
-                properties:
-                  appliedHash: {type: string}
-                  holderUID: {type: string}
-                  names:
-                    items: {type: string}
-                    type: array
-                required: [names, holderUID, appliedHash]
-                type: object
-              disabled: {type: boolean}
-              grant:
-                properties:
-                  applied: {type: boolean}
-                  createdOn:
-                    additionalProperties: {type: string}
-                    type: object
-                  futureSince: {format: date-time, type: string}
-                  grantOption: {type: boolean}
                   movedFrom: {type: string}
                   newest: {format: date-time, type: string}
                   pending:
@@ -128,12 +149,7 @@ spec:
                     required: [origin, role, time]
                     type: object
                   revoked: {type: boolean}
-                  unlisted: {type: boolean}
-                  unsupportedAt: {format: date-time, type: string}
                 type: object
-              grantOptionBaseline:
-                items: {type: string}
-                type: array
               holder:
                 properties:
                   group: {type: string}
@@ -156,41 +172,65 @@ spec:
                   namespaceClass: {type: string}
                 required: [account, namespaceClass, fqn]
                 type: object
-              intent:
+              object:
                 properties:
-                  createdOn: {format: date-time, type: string}
-                  statement:
+                  applied:
+                    additionalProperties: {type: string}
+                    type: object
+                  createAttempt:
+                    properties:
+                      attempt: {format: int64, type: integer}
+                      deadline: {format: date-time, type: string}
+                      outcome:
+                        enum: [unknown, rejected, succeeded]
+                        type: string
+                      pendingSince: {format: date-time, type: string}
+                      runningUntil: {format: date-time, type: string}
+                      valueHashes:
+                        items: {type: string}
+                        type: array
+                    required: [attempt, outcome]
+                    type: object
+                  createdFields:
+                    properties:
+                      appliedHash: {type: string}
+                      holderUID: {type: string}
+                      names:
+                        items: {type: string}
+                        type: array
+                    required: [names, holderUID, appliedHash]
+                    type: object
+                  disabled: {type: boolean}
+                  intent:
                     enum: [DROP, RECREATE, DISABLE]
                     type: string
-                required: [statement, createdOn]
-                type: object
-              matches:
-                additionalProperties: {type: string}
-                type: object
-              movedFrom: {type: string}
-              ownership:
-                properties:
-                  createdOn: {format: date-time, type: string}
-                  forceNew: {type: string}
-                  origin:
-                    enum: [created, adopted]
-                    type: string
-                  provider: {type: string}
-                  redefinition:
+                  proof:
                     properties:
-                      deadline: {format: date-time, type: string}
-                      definitionHash: {type: string}
-                      owner: {type: string}
-                      since: {format: date-time, type: string}
-                    required: [since, deadline, owner, definitionHash]
+                      createdOn: {format: date-time, type: string}
+                      forceNew: {type: string}
+                      origin:
+                        enum: [created, adopted]
+                        type: string
+                      provider: {type: string}
+                      redefinition:
+                        properties:
+                          deadline: {format: date-time, type: string}
+                          definitionHash: {type: string}
+                          owner: {type: string}
+                          since: {format: date-time, type: string}
+                        required: [since, deadline, owner, definitionHash]
+                        type: object
+                      role: {type: string}
+                      time: {format: date-time, type: string}
+                      unverified: {type: boolean}
+                    required: [origin, role, time, createdOn]
                     type: object
-                  role: {type: string}
-                  time: {format: date-time, type: string}
-                  unverified: {type: boolean}
-                  valueHashes:
+                  suspended:
                     items: {type: string}
                     type: array
-                required: [origin, role, time, createdOn]
+                  undeclaredSince:
+                    additionalProperties: {format: date-time, type: string}
+                    type: object
                 type: object
               pointer:
                 properties:
@@ -270,18 +310,12 @@ spec:
                     type: object
                   rerun: {type: boolean}
                 type: object
-              skippedMatches:
-                additionalProperties: {type: string}
-                type: object
-              suspended:
-                items: {type: string}
-                type: array
               withdrawnAt: {format: date-time, type: string}
             required: [identity, holder]
             type: object
             x-kubernetes-validations:
             - {rule: self.identity == oldSelf.identity}
-            - {rule: '(has(self.grant) ? 1 : 0) + (has(self.script) ? 1 : 0) + (has(self.postgres) ? 1 : 0) + (has(self.pointer) ? 1 : 0) + (has(self.reservation) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.object) ? 1 : 0) + (has(self.attachment) ? 1 : 0) + (has(self.grant) ? 1 : 0) + (has(self.script) ? 1 : 0) + (has(self.postgres) ? 1 : 0) + (has(self.pointer) ? 1 : 0) + (has(self.reservation) ? 1 : 0) <= 1'}
         required: [spec]
         type: object
     served: true

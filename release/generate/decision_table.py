@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from freehold.api.reasons import Blocked
-from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof
+from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, ObjectProof
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.planner.decide import decide
@@ -39,22 +39,22 @@ CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
 _EARLIER = CREATED_ON - timedelta(hours=1)
 
 
-def _proof(origin: str = "created", created_on: datetime = CREATED_ON) -> OwnershipProof:
-    return OwnershipProof.model_validate({"origin": origin, "created_on": created_on, "role": "R", "time": created_on})
+def _proof(origin: str = "created", created_on: datetime = CREATED_ON) -> ObjectProof:
+    return ObjectProof.model_validate({"origin": origin, "created_on": created_on, "role": "R", "time": created_on})
 
 
 CLAIM_STATES: Mapping[str, Mapping[str, Any]] = {
     "no create attempt": {},
     "CREATE rejected": {"create_attempt": CreateAttempt(attempt=1, outcome="rejected")},
     "CREATE outcome unknown": {"create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="unknown")},
-    "created": {"ownership": _proof()},
-    "adopted": {"ownership": _proof("adopted")},
-    "created an earlier object": {"ownership": _proof(created_on=_EARLIER)},
+    "created": {"proof": _proof()},
+    "adopted": {"proof": _proof("adopted")},
+    "created an earlier object": {"proof": _proof(created_on=_EARLIER)},
     "created an earlier object, CREATE outcome unknown": {
-        "ownership": _proof(created_on=_EARLIER),
+        "proof": _proof(created_on=_EARLIER),
         "create_attempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="unknown"),
     },
-    "DROP in progress": {"ownership": _proof(), "intent": Intent(statement="DROP", created_on=CREATED_ON)},
+    "DROP in progress": {"proof": _proof(), "intent": "DROP"},
 }
 """Claim states, by row label."""
 
@@ -122,7 +122,7 @@ def build_input(kind: str, claim: Mapping[str, Any], overrides: _Overrides) -> R
         kind=declaration,
         spec=spec,
         target=declaration.target(("X",)),
-        claim=ClaimSpec(identity=identity, holder=_HOLDER, **claim),
+        claim=ClaimSpec(identity=identity, holder=_HOLDER).with_lifecycle(**claim),
         role="R",
         **{key: value for key, value in overrides.items() if key != "spec"},
     )

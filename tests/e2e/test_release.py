@@ -36,6 +36,7 @@ from release import dist, version
 from tests.e2e.helm import UNINSTALL
 from tests.e2e.load import background_requests
 from tests.e2e.prepare import OLD_VERSION
+from tests.harness.claim_records import record_of
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.controllers import BIN
 from tests.harness.processes.signing import PASSWORD, generate_key, verify
@@ -179,7 +180,9 @@ def old_release_creates_objects(lifecycle: ReleaseLifecycle) -> None:
     for kind, spec in SPECS.items():
         demo.cluster.api.create(manifest(kind, "lasting", spec | {"name": "LASTING"}))
     demo.run(f"kubectl wait {RESOURCES} --for=condition=Ready {WAIT}")
-    assert [each["spec"]["ownership"]["origin"] for each in lifecycle.list_items("claims")] == ["created"] * len(SPECS)
+    assert [record_of(each["spec"])["proof"]["origin"] for each in lifecycle.list_items("claims")] == ["created"] * len(
+        SPECS
+    )
     lifecycle.statements, lifecycle.initial_ownership = len(demo.account.statements()), lifecycle.ownership()
 
 

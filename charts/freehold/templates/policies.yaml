@@ -45,18 +45,18 @@ spec:
     # Only controllers write any other field. Of those, retention and suspended outlast a change of holder.
     - name: blank
       expression: >-
-        dyn(variables.claim.spec).all(field, field in ['identity', 'holder', 'reservation', 'suspended']
-          || (field == 'postgres' && dyn(variables.claim.spec)[field].map(part, part) == ['retention']))
+        dyn(variables.claim.spec).all(field, field in ['identity', 'holder', 'reservation']
+          || (field in ['object', 'attachment', 'postgres']
+            && dyn(variables.claim.spec)[field].map(part, part) in [['retention'], ['suspended']]))
     - name: kept
       expression: >-
         dyn(object.spec).all(field, field == 'holder' || dyn(object.spec)[?field] == dyn(oldObject.spec)[?field])
         && dyn(oldObject.spec).all(field, field in dyn(object.spec))
     - name: carriedOver
       expression: >-
-        request.operation == 'CREATE'
-        ? !has(object.spec.postgres) && !has(object.spec.suspended)
-        : object.spec.?postgres.?retention == oldObject.spec.?postgres.?retention
-          && object.spec.?suspended == oldObject.spec.?suspended
+        [['postgres', 'retention'], ['object', 'suspended'], ['attachment', 'suspended']].all(path,
+          request.operation == 'CREATE' ? !(path[0] in dyn(object.spec))
+          : dyn(object.spec)[?path[0]][?path[1]] == dyn(oldObject.spec)[?path[0]][?path[1]])
     - name: released
       expression: request.operation == 'UPDATE' && has(oldObject.spec.released)
     # `freehold claims transfer`. A user who may delete the claim can already let another namespace adopt the object.
@@ -81,10 +81,10 @@ spec:
       expression: request.userInfo.username == '{{ $user }}account'
     - name: mayOwnObject
       expression: >-
-        ['ownership', 'intent', 'script', 'rename', 'pointer'].exists(field, field in dyn(oldObject.spec))
-        || ['grant', 'postgres'].exists(field, field in dyn(oldObject.spec)
-          && ['proof', 'pending', 'creatingSince', 'dropping'].exists(part, part in dyn(oldObject.spec)[field]))
-        || oldObject.spec.?createAttempt.?pendingSince.hasValue()
+        ['script', 'rename', 'pointer'].exists(field, field in dyn(oldObject.spec))
+        || ['object', 'attachment', 'grant', 'postgres'].exists(field, field in dyn(oldObject.spec) && (
+          ['proof', 'intent', 'pending', 'creatingSince', 'dropping'].exists(part, part in dyn(oldObject.spec)[field])
+          || dyn(oldObject.spec)[field].?createAttempt.?pendingSince.hasValue()))
     # The account controller garbage-collects unused claims, and the Released claims of Snowflake objects that are gone.
     - name: collected
       expression: >-

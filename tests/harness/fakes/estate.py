@@ -113,7 +113,7 @@ class Estate(ReconcilerRig):
         return "conditions" in self.stored(key).get("status", {})
 
     def _state(self) -> object:
-        claims = [each.model_copy(update={"create_attempt": None}) for each in self.claim_specs]
+        claims = [each.with_lifecycle(create_attempt=None) for each in self.claim_specs]
         return claims, [(key, self._has_conditions(key) and self.sync_error(key)[:30]) for key in self.keys]
 
 

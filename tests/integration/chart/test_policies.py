@@ -37,15 +37,22 @@ OWNERSHIP_PROOF = {
     "role": "R",
     "time": "2026-01-01T00:00:00Z",
 }
-PROTECTED_FIELDS = {
-    "ownership": OWNERSHIP_PROOF,
-    "createAttempt": {"attempt": 1, "outcome": "unknown", "pendingSince": "2026-01-01T00:00:00Z"},
-    "intent": {"statement": "DROP", "createdOn": "2026-01-01T00:00:00.000Z"},
-    "script": {"progress": {"purpose": "execute"}},
-}
+OWNED = {"proof": OWNERSHIP_PROOF}
+UNKNOWN_ATTEMPT = {"attempt": 1, "outcome": "unknown", "pendingSince": "2026-01-01T00:00:00Z"}
+PROTECTED_RECORDS = [
+    ("object", OWNED),
+    ("object", {"createAttempt": UNKNOWN_ATTEMPT}),
+    ("object", {"intent": "DROP"}),
+    ("attachment", OWNED),
+    ("grant", {"pending": ["GRANT"]}),
+    ("script", {"progress": {"purpose": "execute"}}),
+    ("postgres", {"creatingSince": "2026-01-01T00:00:00Z"}),
+]
+PROTECTED_FIELDS = {"object": OWNED | {"createAttempt": UNKNOWN_ATTEMPT, "intent": "DROP"}}
 CARRIED_OVER_FIELDS = {
     "postgres": {"retention": {"uid": "1", "deletionPolicy": "Delete"}},
-    "suspended": ['"D"."S"."T"'],
+    "object": {"suspended": ['"D"."S"."T"']},
+    "attachment": {"suspended": ['"D"."S"."T"']},
 }
 ACCESS = [{"namespaces": ["b"], "verbs": ["use"]}]
 RELEASED_RECORD = {"namespaceUID": "1", "holderUID": "1", "time": "2026-01-01T00:00:00Z"}
@@ -127,8 +134,7 @@ def test_users_cannot_create_claims(release: Release, user: str, verb: Callable[
 @pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
 @pytest.mark.parametrize(
     "change",
-    [*({part: PROTECTED_FIELDS[part]} for part in PROTECTED_FIELDS), {"holder": OTHER_HOLDER}],
-    ids=[*PROTECTED_FIELDS, "holder"],
+    [*({part: record} for part, record in PROTECTED_RECORDS), {"holder": OTHER_HOLDER}],
 )
 def test_users_cannot_modify_claims(release: Release, user: str, change: dict[str, Any]) -> None:
     assert not try_create(release, ACCOUNT, claim())
@@ -155,7 +161,7 @@ def test_garbage_collector_cannot_change_claim_spec(release: Release) -> None:
     release.bind("collector", "cluster-admin", GARBAGE_COLLECTOR)
     try:
         assert not try_replace(release, GARBAGE_COLLECTOR, {})
-        assert CLAIM_DENIAL in try_replace(release, GARBAGE_COLLECTOR, {"ownership": OWNERSHIP_PROOF})
+        assert CLAIM_DENIAL in try_replace(release, GARBAGE_COLLECTOR, {"object": OWNED})
     finally:
         release.api().delete(f"/apis/{RBAC}/v1/clusterrolebindings/collector")
 
@@ -196,13 +202,13 @@ def test_tenant_cannot_write_release_lease(release: Release, domain: Domain) -> 
 def test_administrator_can_change_only_the_transfer_target_of_a_released_claim(release: Release) -> None:
     released = {"namespaceUID": "1", "holderUID": "1", "time": "2026-01-01T00:00:00Z"}
     transfer = {"released": released | {"transferTo": "other"}}
-    assert not try_create(release, ACCOUNT, claim(ownership=OWNERSHIP_PROOF))
+    assert not try_create(release, ACCOUNT, claim(object=OWNED))
     assert CLAIM_DENIAL in try_patch(release, ADMINISTRATOR, {"spec": transfer})
     assert not try_replace(release, ACCOUNT, {"released": released})
     for change in (
         {"released": None},
         {"released": {"namespaceUID": "2"}},
-        {"ownership": None},
+        {"object": None},
         {"holder": OTHER_HOLDER},
     ):
         assert CLAIM_DENIAL in try_patch(release, ADMINISTRATOR, {"spec": transfer | change})
@@ -227,8 +233,8 @@ def test_releases_listed_in_other_releases_share_claims(release: Release) -> Non
             15.0,
             "a claim of the other",
         )
-        assert not try_replace(release, ACCOUNT, {"intent": None})
-        assert CLAIM_DENIAL in try_replace(release, ADMINISTRATOR, {"ownership": None})
+        assert not try_replace(release, ACCOUNT, {"object": OWNED})
+        assert CLAIM_DENIAL in try_replace(release, ADMINISTRATOR, {"object": None})
     finally:
         other.uninstall()
         release.install()
@@ -246,11 +252,11 @@ def test_controller_can_set_and_clear_protected_fields(release: Release, control
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize(("owner", "other"), list(permutations(HOLDERS, 2)))
 def test_controller_cannot_write_claims_of_other_domain(release: Release, owner: str, other: str) -> None:
-    owned = claim(holder=HOLDERS[owner], ownership=OWNERSHIP_PROOF)
+    owned = claim(holder=HOLDERS[owner], object=OWNED)
     assert DOMAIN_DENIAL in try_create(release, other, owned)
     assert not try_create(release, owner, owned)
     taken = {"holder": HOLDERS[other]}
-    for change in {"ownership": None}, {"access": ACCESS}, taken, taken | {"ownership": None}:
+    for change in {"object": None}, {"access": ACCESS}, taken, taken | {"object": None}:
         assert DOMAIN_DENIAL in try_replace(release, other, change)
     assert DOMAIN_DENIAL in try_replace(release, owner, {"holder": HOLDERS[other]})
     assert DOMAIN_DENIAL in try_delete(release, other)
@@ -279,15 +285,13 @@ def test_only_postgres_controller_claims_postgres_objects_and_no_others(
     ("owner", "parts", "collectable"),
     [
         (SCHEMA, {}, True),
-        (POSTGRES, {"createAttempt": {"attempt": 1, "outcome": "rejected"}}, True),
-        (SCHEMA, {"ownership": OWNERSHIP_PROOF, "released": RELEASED_RECORD}, True),
-        (POSTGRES, {"ownership": OWNERSHIP_PROOF, "released": RELEASED_RECORD}, False),
+        (POSTGRES, {"object": {"createAttempt": {"attempt": 1, "outcome": "rejected"}}}, True),
+        (SCHEMA, {"object": OWNED, "released": RELEASED_RECORD}, True),
+        (POSTGRES, {"object": OWNED, "released": RELEASED_RECORD}, False),
         (POSTGRES, {"postgres": {"retention": {"uid": "1"}}}, True),
-        (POSTGRES, {"postgres": {"creatingSince": "2026-01-01T00:00:00Z"}}, False),
-        (SCHEMA, {"grant": {"pending": ["GRANT"]}}, False),
         (SCHEMA, {"pointer": {"newName": "NEW"}}, False),
         (SCHEMA, {"rename": {"oldName": "OLD", "newName": "NEW"}}, False),
-        *((SCHEMA, {part: value}, False) for part, value in PROTECTED_FIELDS.items()),
+        *((SCHEMA, {part: value}, False) for part, value in PROTECTED_RECORDS),
     ],
 )
 def test_only_account_controller_collects_unused_and_released_claims(
@@ -301,16 +305,14 @@ def test_only_account_controller_collects_unused_and_released_claims(
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("name", ["PUBLIC", "OTHER"])
-@pytest.mark.parametrize(
-    ("owner", "parts", "successor"), [(SCHEMA, {"ownership": OWNERSHIP_PROOF}, ACCOUNT), (ACCOUNT, {}, SCHEMA)]
-)
+@pytest.mark.parametrize(("owner", "parts", "successor"), [(SCHEMA, {"object": OWNED}, ACCOUNT), (ACCOUNT, {}, SCHEMA)])
 def test_only_claim_on_public_schema_can_change_domain(
     release: Release, name: str, owner: str, parts: dict[str, Any], successor: str
 ) -> None:
     identity = claim()["spec"]["identity"] | {"namespaceClass": "SCHEMA", "fqn": f'"RAW"."{name}"'}
     assert not try_create(release, owner, claim(identity=identity, holder=HOLDERS[owner], **parts))
-    assert DOMAIN_DENIAL in try_replace(release, POSTGRES, {"holder": HOLDERS[POSTGRES], "ownership": None})
-    denial = try_replace(release, successor, {"holder": HOLDERS[successor], "ownership": None})
+    assert DOMAIN_DENIAL in try_replace(release, POSTGRES, {"holder": HOLDERS[POSTGRES], "object": None})
+    denial = try_replace(release, successor, {"holder": HOLDERS[successor], "object": None})
     assert not denial if name == "PUBLIC" else DOMAIN_DENIAL in denial
 
 
@@ -323,7 +325,7 @@ def test_only_claim_on_public_schema_can_change_domain(
     ],
 )
 def test_webhook_cannot_cause_or_block_deletion_of_claim(release: Release, metadata: Manifest) -> None:
-    assert not try_create(release, ACCOUNT, claim(ownership=OWNERSHIP_PROOF))
+    assert not try_create(release, ACCOUNT, claim(object=OWNED))
     stored = release.api().request("GET", CLAIM).json()
     stored["metadata"] |= metadata
     denial = denial_message(lambda: release.api(WEBHOOK).request("PUT", CLAIM, stored, dryRun="All"))
@@ -331,34 +333,38 @@ def test_webhook_cannot_cause_or_block_deletion_of_claim(release: Release, metad
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize("part", PROTECTED_FIELDS)
-def test_webhook_cannot_create_claim_with_protected_fields(release: Release, part: str) -> None:
-    assert try_create(release, WEBHOOK, claim(**{part: PROTECTED_FIELDS[part]}))
+@pytest.mark.parametrize(("part", "record"), PROTECTED_RECORDS)
+def test_webhook_cannot_create_claim_with_protected_fields(release: Release, part: str, record: Manifest) -> None:
+    assert try_create(release, WEBHOOK, claim(**{part: record}))
     assert not try_create(release, WEBHOOK, claim())
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize("part", PROTECTED_FIELDS)
-def test_webhook_cannot_change_protected_fields_for_same_holder(release: Release, part: str) -> None:
-    assert not try_create(release, ACCOUNT, claim(**{part: PROTECTED_FIELDS[part]}))
+@pytest.mark.parametrize(("part", "record"), PROTECTED_RECORDS)
+def test_webhook_cannot_change_protected_fields_for_same_holder(release: Release, part: str, record: Manifest) -> None:
+    assert not try_create(release, ACCOUNT, claim(**{part: record}))
     assert try_replace(release, WEBHOOK, {part: None})
     assert try_replace(release, WEBHOOK, {part: None, "holder": HOLDER | {"uid": "2"}})
-    assert try_replace(release, WEBHOOK, PROTECTED_FIELDS)
+    assert try_replace(release, WEBHOOK, {part: None} | PROTECTED_FIELDS)
     assert not try_replace(release, WEBHOOK, {"holder": HOLDER | {"uid": "2", "since": "2026-01-01T00:00:00Z"}})
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize("part", PROTECTED_FIELDS)
-def test_webhook_must_clear_protected_fields_when_changing_holder(release: Release, part: str) -> None:
-    assert not try_create(release, ACCOUNT, claim(**{part: PROTECTED_FIELDS[part]}))
+@pytest.mark.parametrize(("part", "record"), PROTECTED_RECORDS)
+def test_webhook_must_clear_protected_fields_when_changing_holder(
+    release: Release, part: str, record: Manifest
+) -> None:
+    assert not try_create(release, ACCOUNT, claim(**{part: record}))
     assert try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER})
     assert not try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER, part: None})
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize("part", PROTECTED_FIELDS)
-def test_webhook_cannot_delete_claim_that_ever_had_protected_fields(release: Release, part: str) -> None:
-    assert not try_create(release, ACCOUNT, claim(**{part: PROTECTED_FIELDS[part]}))
+@pytest.mark.parametrize(("part", "record"), PROTECTED_RECORDS)
+def test_webhook_cannot_delete_claim_that_ever_had_protected_fields(
+    release: Release, part: str, record: Manifest
+) -> None:
+    assert not try_create(release, ACCOUNT, claim(**{part: record}))
     assert "can delete only an unmodified claim" in try_delete(release, WEBHOOK)
     assert not try_replace(release, WEBHOOK, {"holder": OTHER_HOLDER, part: None})
     assert "can delete only an unmodified claim" in try_delete(release, WEBHOOK)
@@ -377,11 +383,11 @@ def test_webhook_cannot_write_fields_that_outlast_the_holder(release: Release, p
 
 @pytest.mark.usefixtures("clean")
 def test_webhook_cannot_write_any_other_field(release: Release) -> None:
-    values = {"applied": {"comment": "x"}, "withdrawnAt": "2026-01-01T00:00:00Z", "disabled": True}
-    values |= {"baseline": ["T"], "grantOptionBaseline": ["T"], "pointer": {"newName": "NEW"}, "previousName": "OLD"}
-    values |= {"rename": {"oldName": "OLD", "newName": "NEW"}, "released": RELEASED_RECORD, "movedFrom": "OLD"}
-    values |= {"access": ACCESS, "createdFields": {"names": ["comment"], "holderUID": "1", "appliedHash": "x"}}
-    values |= {"matches": {"T": "T"}, "skippedMatches": {"T": "T"}, "grant": {"applied": True}}
+    values: dict[str, Any] = {"withdrawnAt": "2026-01-01T00:00:00Z", "script": {"rerun": True}}
+    values |= {"pointer": {"newName": "NEW"}, "previousName": "OLD"}
+    values |= {"rename": {"oldName": "OLD", "newName": "NEW"}, "released": RELEASED_RECORD}
+    values |= {"access": ACCESS, "object": {"disabled": True}, "attachment": {"applied": {"comment": "x"}}}
+    values |= {"grant": {"applied": True}}
     known = {"identity", "holder", "reservation", *values, *PROTECTED_FIELDS, *CARRIED_OVER_FIELDS}
     assert known == {each.alias for each in ClaimSpec.model_fields.values()}
     assert not try_create(release, WEBHOOK, claim())
@@ -400,8 +406,8 @@ def test_webhook_clears_access_when_and_only_when_changing_holder(release: Relea
 
 @pytest.mark.usefixtures("clean")
 def test_webhook_can_only_reserve_a_released_claim(release: Release) -> None:
-    assert not try_create(release, ACCOUNT, claim(ownership=OWNERSHIP_PROOF, released=RELEASED_RECORD))
-    cleared = {"holder": OTHER_HOLDER, "ownership": None, "released": None}
+    assert not try_create(release, ACCOUNT, claim(object=OWNED, released=RELEASED_RECORD))
+    cleared = {"holder": OTHER_HOLDER, "object": None, "released": None}
     for changes in ({"holder": OTHER_HOLDER}, {"holder": HOLDER | {"kind": "Share"}}, {"released": None}, cleared):
         assert "can only reserve a Released claim" in try_replace(release, WEBHOOK, changes)
     assert not try_replace(release, WEBHOOK, {"holder": HOLDER | {"name": "next", "uid": "2"}})

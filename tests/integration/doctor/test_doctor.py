@@ -16,6 +16,7 @@ from freehold.catalog.registry import CUSTOM_KINDS
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.claim_records import record_of
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.processes.emulator import EmulatorProcess
@@ -113,7 +114,7 @@ def _break_release(tenant: Tenant) -> None:
     (claim,) = [
         each
         for each in json.loads(tenant.kubectl("get", "claims", "-ojson").stdout)["items"]
-        if "ownership" in each["spec"]
+        if "proof" in record_of(each["spec"])
     ]
     claim["spec"]["holder"]["since"] = "2020-01-01T00:00:00Z"
     tenant.kubectl(

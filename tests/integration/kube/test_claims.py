@@ -14,10 +14,12 @@ from freehold.claims.acquire import Acquired, acquire, acquire_all
 from freehold.claims.model import (
     CLAIM,
     RECORD_FIELDS,
+    AttachmentRecord,
     Claim,
     GrantRecord,
     Holder,
-    OwnershipProof,
+    ObjectProof,
+    ObjectRecord,
     PointerRecord,
     PostgresRecord,
     ReservationRecord,
@@ -37,7 +39,15 @@ from freehold_controllers.snowflake import current_claims
 from freehold_devstack.cluster.controlplane import ControlPlane
 
 LONG = "\U0001f9ca" * 255
-RECORDS = (GrantRecord(), ScriptRecord(), PostgresRecord(), PointerRecord(new_name="B"), ReservationRecord())
+RECORDS = (
+    ObjectRecord(),
+    AttachmentRecord(),
+    GrantRecord(),
+    ScriptRecord(),
+    PostgresRecord(),
+    PointerRecord(new_name="B"),
+    ReservationRecord(),
+)
 
 
 def holder(namespace: str) -> Holder:
@@ -50,8 +60,8 @@ async def test_kubectl_shows_object_owner(control_plane: ControlPlane, kube: Kub
     acquired = await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
     assert isinstance(acquired, Acquired)
     now = datetime(2026, 11, 30, tzinfo=UTC)
-    proof = OwnershipProof(origin="adopted", created_on=now, role="R", time=now)
-    await store.replace(acquired.claim, acquired.claim.spec.model_copy(update={"ownership": proof}))
+    proof = ObjectProof(origin="adopted", created_on=now, role="R", time=now)
+    await store.replace(acquired.claim, acquired.claim.spec.with_lifecycle(proof=proof))
     heading, row = control_plane.kubectl("get", "cl", identity.hash).stdout.splitlines()
     assert heading.split() == ["NAME", "KIND", "OWNER", "ACCOUNT", "FQN", "PHASE", "ORIGIN", "AGE"]
     expected = [identity.hash, "Table", f"{namespace}/orders", "ACME.PROD", '"D"."S"."orders"', "Bound", "adopted"]

@@ -13,6 +13,7 @@ import pytest
 
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.claim_records import record_of
 from tests.harness.processes.chart import install_without_pods, select_kinds
 from tests.harness.processes.controllers import ControllerProcess, run_controllers
 from tests.harness.processes.emulator import EmulatorProcess
@@ -145,7 +146,7 @@ def race(clusters: tuple[Cluster, Cluster], prefix: str, count: int, **spec: Any
         (claim["spec"]["holder"]["name"], each)
         for each in clusters
         for claim in each.team.items("Claim")
-        if "ownership" in claim["spec"] and claim["spec"]["holder"]["name"].startswith(prefix)
+        if "proof" in record_of(claim["spec"]) and claim["spec"]["holder"]["name"].startswith(prefix)
     ]
     assert sorted(name for name, _ in owners) == sorted(names)
     return dict(owners)
@@ -181,7 +182,7 @@ def test_lost_create_does_not_give_the_object_two_owners(
     green.team.wait_for_reason(ROLE, "lost", "ReconcileError")
     green.team.patch(ROLE, "lost", spec={"paused": True})
     green.team.wait_for_reason(ROLE, "lost", "ReconcilePaused", "Synced")
-    assert green.team.claims("LOST")[0]["createAttempt"]["outcome"] == "unknown"
+    assert record_of(green.team.claims("LOST")[0])["createAttempt"]["outcome"] == "unknown"
     emulator.clear_faults()
     blue.team.apply(ROLE, "lost", spec={"name": "LOST"})
     blue.team.wait_for_reason(ROLE, "lost", LOSES, containing=green.id)
@@ -221,7 +222,7 @@ def test_cluster_is_rebuilt_from_git_and_the_registry(
     since = emulator.sequence
     with start_cluster(emulator, tmp_path) as rebuilt:
         rebuilt.take_over(lost.id)
-        assert rebuilt.team.claims("SALES")[0]["ownership"] == lost.team.claims("SALES")[0]["ownership"]
+        assert record_of(rebuilt.team.claims("SALES")[0])["proof"] == record_of(lost.team.claims("SALES")[0])["proof"]
         rebuilt.apply_git()
         rebuilt.wait_for_git()
         assert writes(emulator, since) == []

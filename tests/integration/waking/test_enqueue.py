@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable
 
 from freehold_devstack.base.processes import wait_until
+from tests.harness.claim_records import record_of
 from tests.harness.paths import CRDS
 from tests.harness.permissions import ACCESS_FOR_ALL, ALLOW_EVERYTHING
 from tests.harness.processes.controllers import ControllerProcess
@@ -125,7 +126,7 @@ def test_missing_parent_given_by_name_is_reported_without_create_attempt(tenant:
     (message,) = tenant.wait_for_reason("schema", "s", "DependencyNotReady", containing=f'database "{name}" not found')
     assert "spec.databaseRef" in message
     assert not tenant.emulator.statements("^CREATE", since=before)
-    assert [each.get("createAttempt") for each in tenant.claims(f'{name}"."S')] == [None]
+    assert [record_of(each).get("createAttempt") for each in tenant.claims(f'{name}"."S')] == [None]
     tenant.apply("Database", "db", spec={"name": name})
     tenant.wait_ready("schema", "s")
 

@@ -11,7 +11,7 @@ import orjson
 
 from freehold.admission.result import Outcome
 from freehold.catalog.resolve import resolve_holder
-from freehold.claims.model import OwnershipProof
+from freehold.claims.model import ObjectProof
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.claims.store import ClaimStore
 from freehold.kube.client import KubeClient
@@ -82,8 +82,8 @@ async def test_recreated_holder_keeps_proof_of_ownership(account: VerifiedAccoun
     store = ClaimStore(account.controller, resolve_holder)
     claim = await account.claim("AGAIN")
     assert claim is not None
-    proof = OwnershipProof(origin="created", created_on=store.now(), role="FREEHOLD", time=store.now())
-    await store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
+    proof = ObjectProof(origin="created", created_on=store.now(), role="FREEHOLD", time=store.now())
+    await store.replace(claim, claim.spec.with_lifecycle(proof=proof))
     await account.kube.delete(DATABASE, "again", namespace)
     second = await account.create(body)
     claim = await account.claim("AGAIN")

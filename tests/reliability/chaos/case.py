@@ -16,6 +16,7 @@ from freehold.kube.objects import Object
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.registry.declaration import installation_id
+from tests.harness.claim_records import record_of
 from tests.harness.polling import until
 from tests.harness.sample_manifests import PLATFORM_NAMESPACE
 from tests.reliability.chaos import account, proxy
@@ -230,17 +231,18 @@ def _summarize_resource(obj: Object) -> dict[str, object]:
 
 
 def _summarize_claim(spec: Mapping[str, Any]) -> dict[str, object]:
-    ownership, attempt = spec.get("ownership") or {}, spec.get("createAttempt") or {}
+    record = record_of(spec)
+    proof, attempt, fields = record.get("proof", {}), record.get("createAttempt", {}), {**spec, **record}
     return {
         "holder": spec["holder"]["name"].partition("-")[2],
         "released": "released" in spec,
-        "ownership": ownership.get("origin"),
-        "valueHashes": ownership.get("valueHashes"),
+        "ownership": proof.get("origin"),
+        "valueHashes": proof.get("valueHashes"),
         "unknown": "pendingSince" in attempt,
         # Of overlapping grants, only the first may need a statement.
         "outcome": attempt.get("outcome", "succeeded"),
-        "unfinished": [each for each in ("intent", "suspended", "rename", "pointer", "withdrawnAt") if each in spec],
-        **{each: spec.get(each) for each in ("access", "baseline", "disabled", "previousName")},
+        "unfinished": [each for each in ("intent", "suspended", "rename", "pointer", "withdrawnAt") if each in fields],
+        **{each: fields.get(each) for each in ("access", "disabled", "previousName")},
     }
 
 

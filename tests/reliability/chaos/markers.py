@@ -9,6 +9,7 @@ from typing import Any
 
 from freehold.kube.objects import Object
 from freehold_devstack.snowflake.engine.journal import OK, JournalEntry
+from tests.harness.claim_records import record_of
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.tenants.clusters import IN_REGISTRY, REGISTRY
 from tests.reliability.chaos.account import execute_sql
@@ -33,7 +34,7 @@ async def read_views(emulator: EmulatorProcess, token: str) -> Views:
 
 def wrong_markers(views: Views, claims: Iterable[Object], installation_id: str) -> Iterator[str]:
     """Yield a violation unless exactly the owned objects have a marker of the installation, with the claim's proof."""
-    owning = (each.spec for each in claims if "ownership" in each.spec)
+    owning = (each.spec for each in claims if "proof" in record_of(each.spec))
     expected = {each["identity"]["fqn"]: _summarize(installation_id, each) for each in owning}
     markers = (each for each in views.values() if "claim" in each)
     found = {
@@ -45,7 +46,7 @@ def wrong_markers(views: Views, claims: Iterable[Object], installation_id: str) 
 
 
 def _summarize(installation_id: str, claim: Mapping[str, Any]) -> tuple[object, ...]:
-    proof = {key: value for key, value in claim.get("ownership", {}).items() if key != "redefinition"}
+    proof = {key: value for key, value in record_of(claim).get("proof", {}).items() if key != "redefinition"}
     return installation_id, claim["holder"]["name"], proof
 
 

@@ -12,6 +12,7 @@ from freehold.claims.model import ClaimSpec
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from tests.harness.claim_records import without_create_attempt
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.invariants import (
@@ -209,13 +210,9 @@ def _stable_state(env: ModelEnvironment) -> dict[str, dict[Any, Any]]:
         key: body["status"] if key[0] == PROVIDER_CONFIG.path.plural else body["metadata"]["resourceVersion"]
         for key, body in env.kube.objects.items()
     }
-    claims = {("claims", "", each.name): _without_create_attempt(each.spec) for each in env.users.claims}
+    claims = {("claims", "", each.name): without_create_attempt(each.spec) for each in env.users.claims}
     refs = [ref for each in env.users.resources if (ref := env.users.managed_object(each))]
     return {"stored": {**versions, **claims}, "objects": {each: find_object(env.account, each) for each in refs}}
-
-
-def _without_create_attempt(spec: Mapping[str, Any]) -> dict[str, Any]:
-    return {name: part for name, part in spec.items() if name != "createAttempt"}
 
 
 def _verify_resource(env: ModelEnvironment, invariants: Invariants, resource: Object) -> None:

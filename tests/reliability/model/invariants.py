@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from datetime import datetime
 
-from freehold.claims.model import ClaimSpec
+from freehold.claims.model import ClaimSpec, ObjectProof
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -118,7 +118,7 @@ class Invariants(ModelListener):
         pending = [
             each
             for each in claims
-            if holder_of(each) == key and each.create_attempt and each.create_attempt.pending_since
+            if holder_of(each) == key and each.lifecycle.create_attempt and each.lifecycle.create_attempt.pending_since
         ]
         return frozenset(each.identity.fqn for each in pending)
 
@@ -159,7 +159,7 @@ class Invariants(ModelListener):
             assert not others, f"{write} was sent, but the resource owns {others}"
             altering = write.text.startswith("CREATE OR ALTER")
             assert altering or re.match(rf"CREATE (TRANSIENT )?{write.ref.type} \"", write.text), write
-            assert altering or (claim.create_attempt and claim.create_attempt.pending_since), (
+            assert altering or (claim.lifecycle.create_attempt and claim.lifecycle.create_attempt.pending_since), (
                 f"{write} was sent without a recorded create attempt"
             )
             if not altering:
@@ -168,8 +168,7 @@ class Invariants(ModelListener):
         if object_ is not None:
             assert object_.created_on == owned_created_on, f"{write} targets an object without proof of ownership"
         if write.verb == "DROP":
-            intended = claim.intent and claim.intent.created_on
-            assert intended == owned_created_on, f"{write} was sent without a recorded intent"
+            assert claim.lifecycle.dropping, f"{write} was sent without a recorded intent"
             self._check_drop(write, claim)
         for column in re.findall(r'DROP COLUMN "(\w+)"', write.text):
             assert self._current is not None
@@ -218,8 +217,8 @@ class Invariants(ModelListener):
         if write.verb == "CREATE" and creates_object and write not in self._may_stay_unmanaged:
             claim = self._get_claim(write.ref)
             assert claim is not None, f"no claim would record the object of a late {write}"
-            assert claim.create_attempt, f"the object of a late {write} would not be recognized as owned"
-            assert claim.create_attempt.pending_since or claim.ownership, (
+            assert claim.lifecycle.create_attempt, f"the object of a late {write} would not be recognized as owned"
+            assert claim.lifecycle.create_attempt.pending_since or claim.ownership, (
                 f"the object of a late {write} would not be recognized as owned"
             )
 
@@ -273,7 +272,7 @@ class Invariants(ModelListener):
 
     def _check_ownership_proof(self, old: ClaimSpec | None, new: ClaimSpec) -> None:
         ownership, key, ref = new.ownership, holder_of(new), claimed_object(new)
-        assert ownership is not None
+        assert isinstance(ownership, ObjectProof)
         object_ = find_object(self._env.account, ref)
         resource = self._env.users.get(key)
         if ownership.origin == "adopted":
@@ -283,12 +282,14 @@ class Invariants(ModelListener):
             return
         if (
             old
-            and old.ownership
+            and isinstance(old.ownership, ObjectProof)
             and ownership.model_copy(update={"redefinition": old.ownership.redefinition}) == old.ownership
         ):
             # The proof was checked when it was recorded.
             return
-        pending_since = old is not None and old.create_attempt is not None and old.create_attempt.pending_since
+        pending_since = (
+            old is not None and old.lifecycle.create_attempt is not None and old.lifecycle.create_attempt.pending_since
+        )
         owned = object_ is None or object_.created_on != ownership.created_on or object_.owner == OUR_ROLE
         owned = owned or ownership.created_on in self._was_ours
         by_attempt = bool(pending_since and ownership.created_on >= pending_since and owned)
@@ -308,7 +309,7 @@ class Invariants(ModelListener):
         if retained:
             self._may_stay_unmanaged.update(each.write for each in self._env.delayed if each.write.ref == ref)
             return
-        if old.create_attempt and old.create_attempt.pending_since:
+        if old.lifecycle.create_attempt and old.lifecycle.create_attempt.pending_since:
             assert not self._is_in_flight("CREATE", ref), f"{key} released its claim while a CREATE is in flight"
         object_ = find_object(self._env.account, ref)
         # An external UNDROP after our observation is also an unavoidable race.
@@ -318,8 +319,8 @@ class Invariants(ModelListener):
             )
         if (
             object_
-            and old.create_attempt
-            and old.create_attempt.pending_since
+            and old.lifecycle.create_attempt
+            and old.lifecycle.create_attempt.pending_since
             and self.creators.get(object_.created_on) == key
         ):
             assert object_.owner != OUR_ROLE, (

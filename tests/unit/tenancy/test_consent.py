@@ -11,6 +11,7 @@ from freehold.admission.result import Outcome
 from freehold.api.annotations import FORCE_DESTROY
 from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key
+from tests.harness.claim_records import record_of
 from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, sales
 from tests.unit.tenancy.test_attacks import ADOPT, GRANT, OBSERVE, TABLE, grant, on_table
 
@@ -145,7 +146,7 @@ async def test_claim_on_an_object_that_the_role_does_not_own_vetoes_nothing(
         account.sql(each, role="R")
     account.put_provider("sales", "own", role="SALES_WRITER")
     await account.reconcile(account.put(sales("Database"), {**DATABASE, **policies, "providerRef": {"name": "own"}}))
-    assert [("ownership" in each.spec) for each in account.claims] == [bool(policies)]
+    assert [("proof" in record_of(each.spec)) for each in account.claims] == [bool(policies)]
     await account.create(finance("Table"), IN_SCHEMA)
 
 

@@ -13,7 +13,7 @@ from freehold.api.access import Operation
 from freehold.api.text import Verb
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import Resolved, claim_store
-from freehold.claims.model import CLAIM, Holder, OwnershipProof, new_claim
+from freehold.claims.model import CLAIM, Holder, ObjectProof, new_claim
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
@@ -93,8 +93,8 @@ class Trial:
 
     async def _claim(self, identity: Identity, verbs: list[str]) -> None:
         holder = Holder(group="snowflake.freehold.dev", kind="Database", namespace="finance", name="owner", uid="1")
-        proof = OwnershipProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
-        spec = new_claim(identity, ACCOUNT.name, holder).spec.model_copy(update={"ownership": proof})
+        proof = ObjectProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
+        spec = new_claim(identity, ACCOUNT.name, holder).spec.with_lifecycle(proof=proof)
         body = spec.model_dump(mode="json", by_alias=True, exclude_none=True)
         self.account.kube.put(
             CLAIM.path, identity.hash, spec=body | {"access": [{"namespaces": ["sales"], "verbs": verbs}]}

@@ -94,7 +94,9 @@ class AdmissionEnv:
         now = "2026-11-30T12:00:00Z"
         for (plural, _, _), body in self.kube.objects.items():
             if plural == CLAIM.path.plural and body["spec"]["holder"]["name"] == name:
-                body["spec"]["ownership"] = {"origin": "created", "createdOn": now, "role": "LOADER", "time": now}
+                body["spec"]["object"] = {
+                    "proof": {"origin": "created", "createdOn": now, "role": "LOADER", "time": now}
+                }
 
     def store_database(self, namespace: str, database: str = "ANALYTICS", **spec: Any) -> None:
         """Store the Database resource `db`, as the API server does after admission."""

@@ -221,7 +221,7 @@ class MultiProviderEnv(AdmissionEnv):
         """Add proof of ownership to the only claim."""
         (claim,) = [body for (plural, _, _), body in self.kube.objects.items() if plural == CLAIM.path.plural]
         now = "2026-11-30T12:00:00Z"
-        claim["spec"]["ownership"] = {"origin": "created", "createdOn": now, "role": "R", "time": now}
+        claim["spec"]["object"] = {"proof": {"origin": "created", "createdOn": now, "role": "R", "time": now}}
 
     async def switch_provider(self, to: str) -> AdmissionResult:
         spec = {"name": "ANALYTICS", "providerRef": {"name": to, "namespace": "platform"}}

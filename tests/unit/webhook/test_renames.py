@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from freehold.admission.result import Outcome
-from freehold.claims.model import OwnershipProof
+from freehold.claims.model import ObjectProof
 from freehold.claims.renames import pointer_claim, renamed_claim
 from freehold.snowflake.kinds.registry import KINDS
 from tests.unit.webhook.admission_env import AdmissionEnv
@@ -26,8 +26,8 @@ async def env() -> AdmissionEnv:
 @pytest.fixture
 async def owned(env: AdmissionEnv) -> AdmissionEnv:
     (claim,) = [each async for page in env.store.pages() for each in page]
-    proof = OwnershipProof(origin="created", created_on=env.kube.clock, role="R", time=env.kube.clock)
-    await env.store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
+    proof = ObjectProof(origin="created", created_on=env.kube.clock, role="R", time=env.kube.clock)
+    await env.store.replace(claim, claim.spec.with_lifecycle(proof=proof))
     return env
 
 

@@ -9,7 +9,7 @@ import pytest
 from freehold.admission.result import Outcome
 from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
 from freehold.claims import succession
-from freehold.claims.model import OwnershipProof
+from freehold.claims.model import ObjectProof
 from freehold.kube.objects import NAMESPACES
 from tests.unit.webhook.admission_env import DATABASE, AdmissionEnv
 
@@ -30,8 +30,8 @@ async def env() -> AdmissionEnv:
 async def released(env: AdmissionEnv) -> AdmissionEnv:
     (claim,) = [each async for page in env.store.pages() for each in page]
     now = env.kube.clock
-    proof = OwnershipProof(origin="created", created_on=now, role="R", time=now)
-    owned = claim.spec.model_copy(update={"ownership": proof})
+    proof = ObjectProof(origin="created", created_on=now, role="R", time=now)
+    owned = claim.spec.with_lifecycle(proof=proof)
     await env.store.replace(claim, succession.release(owned, await env.kube.get(NAMESPACES, "a"), "old", now))
     env.kube.remove(DATABASE, "db", "a")
     return env

@@ -20,8 +20,7 @@ from freehold.claims.model import (
     CreatedFields,
     GrantRecord,
     Holder,
-    Intent,
-    OwnershipProof,
+    ObjectRecord,
     OwningRecord,
     PostgresProof,
     PostgresRecord,
@@ -33,8 +32,7 @@ from freehold.claims.model import (
 from freehold.claims.store import ClaimStore
 from freehold.kube.objects import NAMESPACES
 
-_Record = GrantRecord | OwnershipProof | CreateAttempt | CreatedFields | Intent | Rename
-_FieldValue = _Record | list[AccessRule] | bool | tuple[str, ...] | datetime | dict[str, datetime] | None
+_FieldValue = GrantRecord | Rename | list[AccessRule] | datetime | None
 
 
 class ClaimHandle:
@@ -76,7 +74,7 @@ class ClaimHandle:
             value_hash: For a binding, the `desired_value_hash` of the value being set.
             fields: The fields that the CREATE sends, unless the status has them.
         """
-        previous = self.spec.create_attempt
+        previous = self.spec.lifecycle.create_attempt
         attempt, since = (previous.attempt, previous.pending_since) if previous else (0, None)
         pending_hashes = previous.value_hashes if previous and since else None
         await self._write(
@@ -88,7 +86,7 @@ class ClaimHandle:
                 value_hashes=_add_hash(pending_hashes, value_hash),
                 running_until=previous.running_until if previous else None,
             ),
-            created_fields=fields or self.spec.created_fields,
+            created_fields=fields or self.spec.lifecycle.created_fields,
         )
 
     async def record_failed_attempt(self, previous: CreateAttempt | None) -> None:
@@ -96,7 +94,7 @@ class ClaimHandle:
 
         `previous` is the create attempt that was recorded before `begin_attempt`.
         """
-        attempt = self.spec.create_attempt.attempt if self.spec.create_attempt else 1
+        attempt = self.spec.lifecycle.create_attempt.attempt if self.spec.lifecycle.create_attempt else 1
         restored = previous or CreateAttempt(attempt=0, outcome="rejected")
         await self._write(create_attempt=restored.model_copy(update={"attempt": attempt, "outcome": "rejected"}))
 
@@ -125,27 +123,24 @@ class ClaimHandle:
             running_for: Time for which a GRANT OWNERSHIP with a lost response may still be running.
             unverified: See `OwnershipProof.unverified`.
         """
-        previous = self.spec.create_attempt or CreateAttempt(attempt=1, outcome="succeeded")
+        previous = self.spec.lifecycle.create_attempt or CreateAttempt(attempt=1, outcome="succeeded")
         running_until = self._store.now() + running_for if running_for else previous.running_until
         previous_force_new = self.spec.ownership.force_new if self.spec.ownership else None
         # Keep the used force-new value on adoption. Otherwise the same annotation would drop the adopted object.
         used_force_new = force_new if origin == "created" else previous_force_new
-        proof = OwnershipProof(
+        proof = self.spec.new_ownership(
+            created_on,
+            value_hash,
             origin=origin,
-            created_on=created_on,
             role=role,
             time=now,
             provider=provider,
             unverified=unverified or None,
             force_new=used_force_new,
-            value_hashes=_add_hash(None, value_hash),
         )
-        await self._write(
-            ownership=proof,
-            create_attempt=CreateAttempt(attempt=previous.attempt, outcome="succeeded", running_until=running_until),
-            intent=None,
-            disabled=None,
-        )
+        attempt = CreateAttempt(attempt=previous.attempt, outcome="succeeded", running_until=running_until)
+        spec = self.spec.with_lifecycle(proof=proof, create_attempt=attempt, intent=None)
+        self._claim = await self._store.replace(self._claim, spec.with_record(ObjectRecord, disabled=None))
 
     async def record_instance(self, origin: Literal["created", "adopted"], uid: str, manager: str) -> None:
         """Record proof of ownership of a Kubernetes or PostgreSQL object, which is identified by a UID."""
@@ -154,21 +149,21 @@ class ClaimHandle:
 
     async def begin_rebind(self, current_hash: str | None, new_hash: str | None) -> None:
         """Record that both the current and the new value of a binding are ours, before the value is replaced."""
-        proof = self.spec.ownership
+        proof = self.spec.attachment.proof if self.spec.attachment else None
         if proof and new_hash and new_hash not in (proof.value_hashes or ()):
             await self._write(
-                ownership=proof.model_copy(update={"value_hashes": _add_hash(_add_hash(None, current_hash), new_hash)})
+                proof=proof.model_copy(update={"value_hashes": _add_hash(_add_hash(None, current_hash), new_hash)})
             )
 
     async def finish_rebind(self, current_hash: str | None) -> None:
         """Record that only the current value of a binding is ours, after a rebind has succeeded or failed."""
-        proof = self.spec.ownership
+        proof = self.spec.attachment.proof if self.spec.attachment else None
         if proof and proof.value_hashes and current_hash in proof.value_hashes and len(proof.value_hashes) > 1:
-            await self._write(ownership=proof.model_copy(update={"value_hashes": [current_hash]}))
+            await self._write(proof=proof.model_copy(update={"value_hashes": [current_hash]}))
 
-    async def record_intent(self, statement: Literal["DROP", "RECREATE"], created_on: datetime) -> None:
-        """Record the intent to drop an object instance before the DROP is sent. RECREATE means a CREATE follows."""
-        await self._write(intent=Intent(statement=statement, created_on=created_on))
+    async def record_intent(self, statement: Literal["DROP", "RECREATE"]) -> None:
+        """Record the intent to drop the owned object before the DROP is sent. RECREATE means a CREATE follows."""
+        await self._write(intent=statement)
 
     async def clear_intent(self) -> None:
         """Clear the intent once the statement is known to have had no effect."""
@@ -188,7 +183,7 @@ class ClaimHandle:
 
     async def record_suspended(self, names: tuple[str, ...]) -> None:
         """Record the quoted names of objects about to be suspended. An empty tuple records that all were resumed."""
-        await self.update(suspended=tuple(dict.fromkeys(names)) or None)
+        await self.update_lifecycle(suspended=tuple(dict.fromkeys(names)) or None)
 
     async def record_progress(self, progress: ScriptProgress | None) -> None:
         """Record the progress of a SQL script."""
@@ -204,9 +199,9 @@ class ClaimHandle:
         """Move the claim to phase Released, because its holder is being deleted. See `succession.release`."""
         namespace = await self._store.get(NAMESPACES, "", self.spec.holder.namespace)
         released = succession.release(self.spec, namespace, holder_uid, self._store.now(), transfer_to)
-        await self.replace(
-            released.model_copy(update={"applied": applied or self.spec.applied or self.spec.created_by(holder_uid)})
-        )
+        record = self.spec.lifecycle
+        tracked = applied or record.applied or record.created_by(holder_uid)
+        await self.replace(released.map_record(lambda each: each.for_successor(tracked)))
 
     async def replace(self, spec: ClaimSpec) -> None:
         """Replace the spec of the claim. Nothing is written if it is unchanged."""
@@ -222,15 +217,19 @@ class ClaimHandle:
         await self._store.delete(self._claim)
 
     async def update(self, **changes: _FieldValue) -> None:
-        """Set fields of the claim. Nothing is written if they already have these values."""
+        """Set fields outside the record. Nothing is written if they already have these values."""
         await self.replace(self.spec.model_copy(update=changes))
 
     async def update_record(self, record_type: type[OwningRecord], **changes: Any) -> None:
         """Set fields of the claim's record. Nothing is written if they already have these values."""
         await self.replace(self.spec.with_record(record_type, **changes))
 
-    async def _write(self, **changes: _FieldValue) -> None:
-        self._claim = await self._store.replace(self._claim, self.spec.model_copy(update=changes))
+    async def update_lifecycle(self, **changes: Any) -> None:
+        """Like `update_record`, for the record of an object or attachment."""
+        await self.replace(self.spec.with_lifecycle(**changes))
+
+    async def _write(self, **changes: Any) -> None:
+        self._claim = await self._store.replace(self._claim, self.spec.with_lifecycle(**changes))
 
 
 def _add_hash(hashes: list[str] | None, new_hash: str | None) -> list[str] | None:

@@ -189,7 +189,7 @@ def _grant_provider(claim: Object) -> str | None:
 
 async def _is_gone(observer: Observer, claim: Claim, not_before: float) -> bool | None:
     """Return True if the claimed instance was dropped or replaced, False if it exists, and None if that is unknown."""
-    proof, attempt = claim.spec.ownership, claim.spec.create_attempt
+    proof, attempt = claim.spec.ownership, claim.spec.lifecycle.create_attempt
     if attempt and attempt.pending_since:
         # Any object with this name may be the result of the attempt.
         over = attempt.deadline is not None and attempt.deadline < await observer.now()

@@ -51,14 +51,14 @@ async def tracked_after_renames(
     Snowflake does not return such a value, so only the claims show that both names mean the same object. The value
     must contain the quoted name. Claims are read only if it has changed.
     """
-    if not tracked or claim is None or claim.ownership is None:
+    if not tracked or claim is None or (created_on := claim.created_on) is None:
         return tracked
     for path, marker in hashes.write_only_markers(kind, spec).items():
         if marker in tracked or not isinstance(value := kind.write_only[path][0](spec), str):
             continue
         objects = objects_by_field(spec, claim.identity.account.key)
         for named in (each for field, each in objects if f"{field}.".startswith(f"{path}.")):
-            for earlier in earlier_identities(named, await _renames_since(store, named, claim.ownership.created_on)):
+            for earlier in earlier_identities(named, await _renames_since(store, named, created_on)):
                 if (old := hashes.write_only_marker(path, value.replace(named.fqn, earlier.fqn, 1))) in tracked:
                     tracked = {marker if name == old else name: each for name, each in tracked.items()}
     return tracked
@@ -68,7 +68,8 @@ async def _renames_since(store: ClaimStore, named: Identity, time: datetime) -> 
     """Return the last renames of an object and its containers, if they may have had the old names at that time."""
 
     def existed(claim: Claim | None) -> bool:
-        return claim is not None and claim.spec.ownership is not None and claim.spec.ownership.created_on <= time
+        created_on = claim.spec.created_on if claim else None
+        return created_on is not None and created_on <= time
 
     changes = []
     for each in with_containers([named]):

@@ -259,7 +259,7 @@ async def _succeed(
     if existing.spec.released or not (requester.takes_over and vacated):
         return TransferPending(existing, after)
     # The holder records its intent to drop by compare-and-set too, so only one of the two writes succeeds.
-    created = existing.spec.created_by(holder.uid) if state.exists else None
+    created = existing.spec.lifecycle.created_by(holder.uid) if state.exists else None
     spec = succession.pass_on(existing, successor, store.now(), state.applied or created)
     return await _inherit(store, existing, spec, dry_run=dry_run)
 

@@ -16,10 +16,12 @@ from pydantic import Field
 from freehold.api.access import AccessRules
 from freehold.api.model import Model
 from freehold.api.resource import AGE, FREEHOLD_GROUP, VERSION, PrinterColumn, Resource, ResourceType, Rule, at_most_one
-from freehold.base.identity import Identity, digest
+from freehold.base.identifiers import qualified, split
+from freehold.base.identity import Binding, Identity, Name, digest, parse_binding
 from freehold.kube.objects import Key, Object
 
 Phase = Literal["Pending", "Bound", "Released", "Renamed", "Reserved"]
+Intent = Literal["DROP", "RECREATE", "DISABLE"]
 
 
 class Account(Model):
@@ -128,12 +130,9 @@ class Proof(Model):
 
 
 class OwnershipProof(Proof):
-    """Proof of ownership. Without it, the object is never altered or dropped."""
+    """Base class of the proofs that are compared with an observation of Snowflake."""
 
-    created_on: datetime
-    """The object's created_on time in Snowflake. Distinguishes it from other objects that had the same name. It
-    proves nothing for a grant. For a grant on all objects, it is that of the newest object that was granted on.
-    """
+    created_on: datetime | None = None
     unverified: bool | None = None
     """True if a namespace adopted the object with its own credentials, whose role does not own it, or if the name
     changed while the object was missing. Such a claim has no effect on other namespaces, except that it reserves the
@@ -143,14 +142,28 @@ class OwnershipProof(Proof):
     """Value of the resource's freehold.dev/force-new annotation when the object was created. Marks that request as
     completed.
     """
-    value_hashes: list[str] | None = None
-    """Hashes of the values that Freehold set for an attachment, such as the value of a tag on an object. They
-    distinguish Freehold's values from external changes if Snowflake does not report when the value was set. The name
-    of an object in the value follows the hash, so that it can follow a rename.
-    """
+
+
+class ObjectProof(OwnershipProof):
+    """Proof of ownership. Without it, the object is never altered or dropped."""
+
+    created_on: datetime
+    """The object's created_on time in Snowflake. Distinguishes it from other objects that had the same name."""
     redefinition: Redefinition | None = None
     """A CREATE OR ALTER whose result was not observed yet. An object with this owner and definition, created in this
     period, is the same object.
+    """
+
+
+class AttachmentProof(OwnershipProof):
+    """Proof of ownership. Without it, the attachment is never changed or removed."""
+
+    created_on: datetime | None = None
+    """The attachment's created_on time in Snowflake. Unset if valueHashes identifies it."""
+    value_hashes: list[str] | None = None
+    """Hashes of the values that Freehold set, such as the value of a tag on an object. They distinguish Freehold's
+    values from external changes if Snowflake does not report when the value was set. The name of an object in the value
+    follows the hash, so that it can follow a rename.
     """
 
 
@@ -201,15 +214,6 @@ class CreatedFields(Model):
     """Hash of their values, as in status.lastAppliedSpecHash."""
 
 
-class Intent(Model):
-    """A destructive statement that is about to be sent."""
-
-    statement: Literal["DROP", "RECREATE", "DISABLE"]
-    """Type of the statement. RECREATE is a DROP followed by a CREATE. DISABLE disables an object that is kept."""
-    created_on: datetime
-    """The created_on time of the object that the statement targets."""
-
-
 class Rename(Model):
     """An ALTER ... RENAME that is about to be sent. It is recorded in the claims on both names."""
 
@@ -240,10 +244,6 @@ class Record(Model):
         """True if the holder has begun to remove what it owns, so that no successor may take the claim yet."""
         return False
 
-    def recorded_objects(self, identity: Identity) -> list[Identity]:  # noqa: ARG002
-        """Return the objects whose rename changes the record, each after its containers. `identity` is the claim's."""
-        return []
-
     def follow(self, identity: Identity, rename: Callable[[Identity], Identity]) -> Self | None:  # noqa: ARG002
         """Return the record after a rename, or None if it ends. `identity` is that of the claim before the rename."""
         return self
@@ -251,6 +251,10 @@ class Record(Model):
     def for_next_holder(self) -> Self | None:
         """Return the part of the record that outlasts its holder without a succession, or None."""
         return None
+
+    def for_successor(self, applied: Mapping[str, str] | None) -> Self:  # noqa: ARG002
+        """Return the record for a successor, given the status.trackedParameters of the holder, if any."""
+        return self
 
     def for_released_claim(self) -> Self:
         """Return the record of a claim whose holder keeps its object after all."""
@@ -265,6 +269,152 @@ class OwningRecord(Record):
     """Base class of the records that can have a proof of ownership."""
 
     proof: Proof | None = None
+
+
+class LifecycleRecord(OwningRecord):
+    """Base class of the records of objects and attachments, which are created, altered and dropped in the same way."""
+
+    proof: OwnershipProof | None = None
+    """Proof of ownership. Unset until the object is created or adopted."""
+    create_attempt: CreateAttempt | None = None
+    """The latest attempt to create the object."""
+    intent: Intent | None = None
+    """A destructive statement on the owned object. Written before it is sent. RECREATE is a DROP followed by a CREATE.
+    DISABLE disables an object that is kept.
+    """
+    suspended: tuple[str, ...] | None = None
+    """Quoted names of the objects that were suspended for a change and must be resumed, whether or not it succeeds.
+    Written before the first one is suspended. Unset if there are none.
+    """
+    applied: dict[str, str] | None = None
+    """The status.trackedParameters of the previous holder, until the next one has copied them. The next holder then
+    sends only changed fields, and resets those that it omits.
+    """
+    created_fields: CreatedFields | None = None
+    """Written with the first create attempt, so that a field that is removed from the spec after a crash is reset.
+    The first edit of the spec clears it.
+    """
+
+    def created_by(self, holder_uid: str, current_hash: str = "") -> Mapping[str, str] | None:
+        """Return the tracked fields of a holder whose status has none, or None if its CREATE recorded none.
+
+        Also return None if the spec still has the `current_hash`, because nothing is then left to apply or reset.
+        """
+        fields = self.created_fields
+        is_valid = fields is not None and fields.holder_uid == holder_uid and fields.applied_hash != current_hash
+        return dict.fromkeys(fields.names, "") if fields and is_valid else None
+
+    def with_applied(self, tracked: Mapping[str, str] | None) -> Mapping[str, str] | None:
+        """Return the holder's status.trackedParameters together with those of the previous holder."""
+        return {**self.applied, **(tracked or {})} if self.applied else tracked
+
+    @property
+    def dropping(self) -> bool:
+        """True if Freehold has decided to drop the object, and may have done so."""
+        return self.intent in ("DROP", "RECREATE")
+
+    @property
+    def in_flight(self) -> bool:
+        unknown = self.create_attempt is not None and self.create_attempt.pending_since is not None
+        return unknown or self.intent is not None
+
+    @property
+    def unfinished(self) -> bool:
+        return bool(self.suspended or self.applied)
+
+    @property
+    def removing(self) -> bool:
+        return self.intent is not None
+
+    def follow(self, identity: Identity, rename: Callable[[Identity], Identity]) -> Self:
+        # Tasks, alerts and pipes cannot be renamed themselves, so their class does not matter.
+        objects = (Identity(identity.account, "", Name(split(each))) for each in self.suspended or ())
+        return self.model_copy(update={"suspended": tuple(qualified(rename(each).parts) for each in objects) or None})
+
+    def for_next_holder(self) -> Self | None:
+        return type(self)(suspended=self.suspended) if self.suspended else None
+
+    def for_successor(self, applied: Mapping[str, str] | None) -> Self:
+        return self.model_copy(update={"applied": applied or self.applied})
+
+    def for_released_claim(self) -> Self:
+        return self.model_copy(update={"intent": None})
+
+
+class ObjectRecord(LifecycleRecord):
+    """Record of a Snowflake object."""
+
+    field = "object"
+
+    proof: ObjectProof | None = None
+    disabled: bool | None = None
+    """True if Freehold disabled the user when its holder was deleted. Written before the statement. The next holder
+    enables the user again, unless its spec disables it.
+    """
+    undeclared_since: dict[str, datetime] | None = None
+    """Time at which each undeclared grant of a role was first seen, on the API server's clock, by the hash of the
+    grant. It is set only for the grants that the role's spec revokes.
+    """
+
+    @property
+    def unfinished(self) -> bool:
+        return super().unfinished or bool(self.disabled)
+
+    @property
+    def removing(self) -> bool:
+        return super().removing or bool(self.disabled)
+
+    def for_marker(self) -> Self | None:
+        if self.proof is None:
+            return None
+        return type(self)(proof=self.proof.model_copy(update={"redefinition": None}), disabled=self.disabled)
+
+
+class AttachmentRecord(LifecycleRecord):
+    """Record of a policy, tag, constraint, parameter or owner that is set on a Snowflake object."""
+
+    field = "attachment"
+
+    proof: AttachmentProof | None = None
+
+    @property
+    def unfinished(self) -> bool:
+        # Both the old and the new value are ours while one replaces the other.
+        return super().unfinished or (self.proof is not None and len(self.proof.value_hashes or ()) > 1)
+
+    def named_objects(self, identity: Identity) -> list[Identity]:
+        """Return the objects that the values name, each after its containers. `identity` is the claim's."""
+        hashes = (each for part in (self.proof, self.create_attempt) if part for each in part.value_hashes or ())
+        values = filter(None, (_value_object(identity, each) for each in hashes))
+        return [each for value in values for each in (*value.named_objects, value)]
+
+    def follow(self, identity: Identity, rename: Callable[[Identity], Identity]) -> Self:
+        changes = {}
+        for name, part in (("proof", self.proof), ("create_attempt", self.create_attempt)):
+            if part and part.value_hashes:
+                hashes = (_renamed_value(identity, each, rename) for each in part.value_hashes)
+                changes[name] = part.model_copy(update={"value_hashes": list(dict.fromkeys(hashes))})
+        return super().follow(identity, rename).model_copy(update=changes)
+
+
+def _value_object(identity: Identity, value_hash: str) -> Identity | None:
+    """Return the object that the value of an attachment names, such as a policy. It follows the digest."""
+    if not (text := value_hash.partition(" ")[2]):
+        return None
+    ((namespace_class, name),) = parse_binding(text).names
+    if namespace_class == "DATABASE ROLE" and len(name.parts) == 1:
+        # A database role can own objects only in its own database.
+        name = Name((identity.named_objects[0].parts[0], *name.parts))
+    return Identity(identity.account, namespace_class, name)
+
+
+def _renamed_value(identity: Identity, value_hash: str, rename: Callable[[Identity], Identity]) -> str:
+    if (named := _value_object(identity, value_hash)) is None:
+        return value_hash
+    value_digest, _, text = value_hash.partition(" ")
+    keywords, name = parse_binding(text).elements
+    length = len(name.parts) if isinstance(name, Name) else 0
+    return f"{value_digest} {keywords} {qualified(rename(named).parts[-length:])}"
 
 
 class GrantRecord(OwningRecord):
@@ -469,7 +619,9 @@ class Released(Model):
         return self.namespace_uid in (namespace_uid, ANY_NAMESPACE_UID)
 
 
-RECORD_FIELDS = ("grant", "script", "postgres", "pointer", "reservation")
+_NO_LIFECYCLE = ObjectRecord.model_construct()
+
+RECORD_FIELDS = ("object", "attachment", "grant", "script", "postgres", "pointer", "reservation")
 
 
 class ClaimSpec(Model):
@@ -479,8 +631,10 @@ class ClaimSpec(Model):
     """The claimed object."""
     holder: Holder
     """The resource that owns the object."""
-    ownership: OwnershipProof | None = None
-    """Proof of ownership. Unset until the object is created or adopted."""
+    object: ObjectRecord | None = None
+    """Record of a Snowflake object."""
+    attachment: AttachmentRecord | None = None
+    """Record of a policy, tag, constraint, parameter or owner that is set on a Snowflake object."""
     grant: GrantRecord | None = None
     """Record of a grant rule."""
     script: ScriptRecord | None = None
@@ -497,64 +651,43 @@ class ClaimSpec(Model):
     """
     access: AccessRules | None = None
     """Copy of the holder's spec.access. It stays in effect while the claim is Released."""
-    create_attempt: CreateAttempt | None = None
-    """The latest attempt to create the object."""
-    intent: Intent | None = None
-    """A destructive statement that is in progress."""
-    suspended: tuple[str, ...] | None = None
-    """Quoted names of the objects that were suspended for a change and must be resumed, whether or not it succeeds.
-    Written before the first one is suspended. Unset if there are none.
-    """
-    disabled: bool | None = None
-    """True if Freehold disabled the user when its holder was deleted. Written before the statement. The next holder
-    enables the user again, unless its spec disables it.
-    """
     released: Released | None = None
     """Set while the claim is in phase Released. A resource of the same kind and namespace can bind to it."""
     withdrawn_at: datetime | None = None
     """Time at which the binding was found to be removed from its holder's spec, on the API server's clock. The grace
     period starts then.
     """
-    applied: dict[str, str] | None = None
-    """The status.trackedParameters of the previous holder, until the next one has copied them. The next holder then
-    sends only changed fields, and resets those that it omits.
-    """
-    created_fields: CreatedFields | None = None
-    """Written with the first create attempt, so that a field that is removed from the spec after a crash is reset.
-    The first edit of the spec clears it.
-    """
-    undeclared_since: dict[str, datetime] | None = None
-    """Time at which each undeclared grant of a role was first seen, on the API server's clock, by the hash of the
-    grant. It is set only for the grants that the role's spec revokes.
-    """
     rename: Rename | None = None
     """A rename that is in progress, from or to the claimed name."""
     previous_name: str | None = None
     """Name of the object before its last rename. If the holder returns to that name, the object is renamed back."""
 
-    def created_by(self, holder_uid: str, current_hash: str = "") -> Mapping[str, str] | None:
-        """Return the tracked fields of a holder whose status has none, or None if its CREATE recorded none.
-
-        Also return None if the spec still has the `current_hash`, because nothing is then left to apply or reset.
-        """
-        fields = self.created_fields
-        is_valid = fields is not None and fields.holder_uid == holder_uid and fields.applied_hash != current_hash
-        return dict.fromkeys(fields.names, "") if fields and is_valid else None
-
-    def with_applied(self, tracked: Mapping[str, str] | None) -> Mapping[str, str] | None:
-        """Return the holder's status.trackedParameters together with those of the previous holder."""
-        return {**self.applied, **(tracked or {})} if self.applied else tracked
-
     @property
     def record(self) -> Record | None:
         """The typed record, or None if the claim records nothing but its holder."""
-        return self.grant or self.script or self.postgres or self.pointer or self.reservation
+        owning = self.object or self.attachment or self.grant or self.script or self.postgres
+        return owning or self.pointer or self.reservation
 
     @property
     def proof(self) -> Proof | None:
         """The proof of ownership in the record, or None if the holder owns nothing yet."""
         record = self.record
-        return record.proof if isinstance(record, OwningRecord) else self.ownership
+        return record.proof if isinstance(record, OwningRecord) else None
+
+    @property
+    def lifecycle(self) -> LifecycleRecord:
+        """The record of an object or attachment. It is empty if the claim has none."""
+        return self.object or self.attachment or _NO_LIFECYCLE
+
+    @property
+    def ownership(self) -> OwnershipProof | None:
+        """The proof of an object or attachment, to be compared with an observation."""
+        return self.lifecycle.proof
+
+    @property
+    def created_on(self) -> datetime | None:
+        """The created_on time of the owned Snowflake object, or None if the claim proves no such object."""
+        return self.object.proof.created_on if self.object and self.object.proof else None
 
     def map_record(self, change: Callable[[Record], Record | None]) -> ClaimSpec:
         """Return the spec with the result of `change` in place of its record, if it has one."""
@@ -567,13 +700,27 @@ class ClaimSpec(Model):
         record = (getattr(self, record_type.field) or empty).model_copy(update=changes)
         return self.model_copy(update={record_type.field: None if record == empty else record})
 
+    @property
+    def lifecycle_type(self) -> type[LifecycleRecord]:
+        """The type of record that `with_lifecycle` writes. An attachment has no name of its own."""
+        return AttachmentRecord if isinstance(self.identity.identity.name, Binding) else ObjectRecord
+
+    def with_lifecycle(self, **changes: Any) -> ClaimSpec:
+        """Return the spec with changed fields in the record of its object or attachment."""
+        return self.with_record(self.lifecycle_type, **changes)
+
+    def new_ownership(self, created_on: datetime, value_hash: str | None, **fields: Any) -> OwnershipProof:
+        """Return a proof for the object or attachment. `value_hash`, if any, identifies it instead of `created_on`."""
+        if value_hash:
+            return AttachmentProof(value_hashes=[value_hash], **fields)
+        proof_type = ObjectProof if self.lifecycle_type is ObjectRecord else AttachmentProof
+        return proof_type(created_on=created_on, **fields)
+
     def as_adopted(self) -> ClaimSpec:
         """Return the spec with the origin `adopted` in its proof of ownership, if it has one."""
         if self.proof is None:
             return self
         proof = self.proof.model_copy(update={"origin": "adopted"})
-        if self.ownership:
-            return self.model_copy(update={"ownership": proof})
         return self.map_record(lambda record: record.model_copy(update={"proof": proof}))
 
     @property
@@ -611,26 +758,14 @@ class ClaimSpec(Model):
     @property
     def in_flight(self) -> bool:
         """True if a statement is in flight or has an unknown outcome."""
-        if self.record and self.record.in_flight:
-            return True
-        unknown = self.create_attempt is not None and self.create_attempt.pending_since is not None
-        return self.intent is not None or self.rename is not None or unknown
-
-    @property
-    def dropping(self) -> bool:
-        """True if Freehold has decided to drop the object, and may have done so."""
-        return self.intent is not None and self.intent.statement != "DISABLE"
+        return self.rename is not None or (self.record is not None and self.record.in_flight)
 
     @property
     def settled(self) -> bool:
         """True if the holder owns the object and no reconcile has left unfinished work."""
-        if self.proof is None or self.in_flight or self.suspended or self.disabled:
+        if self.record is None or self.proof is None or self.record.unfinished:
             return False
-        if self.released or self.withdrawn_at or self.applied:
-            return False
-        if self.record:
-            return not self.record.unfinished
-        return self.ownership is None or len(self.ownership.value_hashes or ()) <= 1
+        return not (self.in_flight or self.released or self.withdrawn_at)
 
     @property
     def may_own_object(self) -> bool:
@@ -652,7 +787,7 @@ CLAIM = Resource(
         PrinterColumn("ACCOUNT", ".spec.identity.account.name"),
         PrinterColumn("FQN", ".spec.identity.fqn"),
         PrinterColumn("PHASE", r".metadata.labels['freehold\.dev/phase']"),
-        PrinterColumn("ORIGIN", ".spec..origin"),
+        PrinterColumn("ORIGIN", ".spec.*.proof.origin"),
         AGE,
     ),
     rules=(

@@ -9,13 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import TypeVar
 
-from freehold.base.identifiers import qualified, split
-from freehold.base.identity import Binding, Identity, Name, containers_of, parse_binding
-from freehold.claims.model import ClaimSpec, CreateAttempt, OwnershipProof, PointerRecord
-
-R = TypeVar("R", OwnershipProof, CreateAttempt)
+from freehold.base.identity import Binding, Identity, Name, containers_of
+from freehold.claims.model import ClaimSpec, PointerRecord
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,13 +49,10 @@ class NameChange:
     def move(self, claim: ClaimSpec) -> ClaimSpec:
         """Return the spec of a claim with the new name in its identity and in all names that it records."""
         identity = claim.identity.identity
-        changes: dict[str, object] = {
-            "identity": claim.identity.model_copy(update={"fqn": self.apply(identity).fqn}),
-            "ownership": claim.ownership and self._values(identity, claim.ownership),
-            "create_attempt": claim.create_attempt and self._values(identity, claim.create_attempt),
-            "suspended": claim.suspended and tuple(map(self._inside, claim.suspended)),
-        }
-        return claim.map_record(lambda record: record.follow(identity, self.apply)).model_copy(update=changes)
+        moved = claim.map_record(lambda record: record.follow(identity, self.apply))
+        return moved.model_copy(
+            update={"identity": claim.identity.model_copy(update={"fqn": self.apply(identity).fqn})}
+        )
 
     def _name(self, namespace_class: str, name: Name) -> Name:
         named = replace(self.old, namespace_class=namespace_class, name=name)
@@ -71,42 +64,12 @@ class NameChange:
         names = (self._name(namespace_class, name) for namespace_class, name in binding.names)
         return Binding(tuple(next(names) if isinstance(each, Name) else each for each in binding.elements))
 
-    def _inside(self, name: str) -> str:
-        # Tasks, alerts and pipes cannot be renamed themselves.
-        return qualified(self._name("", Name(split(name))).parts)
-
-    def _values(self, identity: Identity, record: R) -> R:
-        def moved(value_hash: str) -> str:
-            if (named := _value_object(identity, value_hash)) is None:
-                return value_hash
-            digest, _, text = value_hash.partition(" ")
-            keywords, name = parse_binding(text).elements
-            length = len(name.parts) if isinstance(name, Name) else 0
-            return f"{digest} {keywords} {qualified(self.apply(named).parts[-length:])}"
-
-        hashes = record.value_hashes and list(dict.fromkeys(map(moved, record.value_hashes)))
-        return record.model_copy(update={"value_hashes": hashes})
-
-
-def _value_object(identity: Identity, value_hash: str) -> Identity | None:
-    """Return the object that the value of a binding names, such as an attached policy. It follows the digest."""
-    if not (text := value_hash.partition(" ")[2]):
-        return None
-    ((namespace_class, name),) = parse_binding(text).names
-    if namespace_class == "DATABASE ROLE" and len(name.parts) == 1:
-        # A database role can own objects only in its own database.
-        name = Name((identity.named_objects[0].parts[0], *name.parts))
-    return Identity(identity.account, namespace_class, name)
-
 
 def followed_objects(claim: ClaimSpec) -> tuple[Identity, ...]:
     """Return the other objects whose rename changes a claim, each after its containers."""
     identity = claim.identity.identity
-    hashes = (
-        each for record in (claim.ownership, claim.create_attempt) if record for each in record.value_hashes or ()
-    )
-    values = filter(None, (_value_object(identity, each) for each in hashes))
-    return tuple(dict.fromkeys((*identity.named_objects, *with_containers(values))))
+    values = claim.attachment.named_objects(identity) if claim.attachment else ()
+    return tuple(dict.fromkeys((*identity.named_objects, *values)))
 
 
 def with_containers(objects: Iterable[Identity]) -> Iterator[Identity]:

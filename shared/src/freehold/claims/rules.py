@@ -53,9 +53,7 @@ def take_over(claim: Claim, requested: ClaimSpec, now: datetime) -> ClaimSpec:
     taken = transfer_claim(claim, requested.holder, now)
     if claim.spec.holder.is_same(requested.holder):
         return taken
-    spec = ClaimSpec(
-        identity=taken.identity, holder=taken.holder, suspended=taken.suspended, reservation=requested.reservation
-    )
+    spec = ClaimSpec(identity=taken.identity, holder=taken.holder, reservation=requested.reservation)
     if taken.record and not requested.reservation:
         return spec.model_copy(update={taken.record.field: taken.record.for_next_holder()})
     return spec

@@ -116,15 +116,13 @@ def takes_reservation(holder: Holder, successor: Holder, requester: Requester) -
 def is_vacated(claim: ClaimSpec, state: HolderState, requester: Requester) -> bool:
     """Return True if a successor may take the claim now. A statement of the deletion must finish first."""
     given_up = state.terminating or state.exists is False or (requester.moves_grants and state.resolves is False)
-    if claim.record and claim.record.removing:
-        return False
-    return given_up and claim.intent is None and not claim.disabled
+    return given_up and not (claim.record and claim.record.removing)
 
 
 def pass_on(claim: Claim, successor: Holder, now: datetime, applied: Mapping[str, str] | None) -> ClaimSpec:
     """Return the spec of a claim that a successor takes. `applied` has the fields that the holder had applied."""
-    changes = {"withdrawn_at": None, "applied": None if claim.spec.reservation else applied or claim.spec.applied}
-    return transfer_claim(claim, successor, now).model_copy(update=changes)
+    spec = transfer_claim(claim, successor, now).map_record(lambda record: record.for_successor(applied))
+    return spec.model_copy(update={"withdrawn_at": None})
 
 
 def release(
@@ -142,7 +140,7 @@ def release(
     )
     holder = claim.holder.model_copy(update={"uid": holder_uid})
     kept = claim.map_record(lambda record: record.for_released_claim())
-    return kept.model_copy(update={"released": released, "holder": holder, "intent": None})
+    return kept.model_copy(update={"released": released, "holder": holder})
 
 
 class BindDenial(Enum):

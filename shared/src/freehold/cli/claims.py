@@ -283,7 +283,7 @@ def _request_from_arguments(kind: str, qualified_name: str, default_namespace: s
 
 def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
     spec = entry.claim.spec
-    identity, proof, attempt = spec.identity, spec.proof, spec.create_attempt
+    identity, proof, attempt = spec.identity, spec.proof, spec.lifecycle.create_attempt
     details = [
         ("claim", entry.claim.name),
         ("object", identity.fqn),
@@ -296,8 +296,8 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
         ("liveness", entry.liveness.value if entry.liveness else ""),
         ("ownership", f"{proof.origin} by role {proof.role}, recorded at {proof.time}" if proof else "none"),
     ]
-    if spec.ownership:
-        details.append(("object created", str(spec.ownership.created_on)))
+    if spec.created_on:
+        details.append(("object created", str(spec.created_on)))
     if spec.postgres and spec.postgres.proof:
         details.append(("object UID", spec.postgres.proof.uid))
     if spec.record and spec.record.in_flight:
@@ -315,8 +315,6 @@ def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
     if attempt:
         unknown = f", pending since {attempt.pending_since}" if attempt.pending_since else ""
         details.append(("attempts", f"{attempt.attempt}, last outcome: {attempt.outcome}{unknown}"))
-    if spec.intent:
-        details.append(("intent", f"{spec.intent.statement} of the object created on {spec.intent.created_on}"))
     return details
 
 
@@ -341,7 +339,7 @@ def _release_warnings(entry: ClaimEntry) -> Iterator[str]:
         yield f"{spec.holder} will lose ownership and must adopt the object to manage it again"
     if spec.proof:
         yield "the proof of ownership will be deleted; the object is not dropped, and its next owner must adopt it"
-    if spec.disabled:
+    if spec.object and spec.object.disabled:
         yield "the user stays disabled until a resource sets spec.disabled to false"
     if spec.in_flight:
         yield "a statement on the object is in progress or has an unknown outcome; check the object manually"

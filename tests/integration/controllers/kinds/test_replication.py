@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.harness.claim_records import record_of
 from tests.harness.tenants.seed import FAILOVER_ACCOUNT
 from tests.harness.tenants.tenant import Tenant
 
@@ -19,7 +20,7 @@ def test_promoted_replica_is_not_dropped_until_demoted(tenant: Tenant, name: str
     tenant.delete("secondarydatabase", "replica")
     (message,) = tenant.wait_for_reason("secondarydatabase", "replica", "DeleteBlocked", "DeleteBlocked")
     assert "was promoted to a primary database" in message
-    assert "intent" not in tenant.claims(name)[0]
+    assert "intent" not in record_of(tenant.claims(name)[0])
     assert tenant.emulator.exists("DATABASE", name)
     tenant.emulator.sql(f"ALTER DATABASE {name} PRIMARY", account=FAILOVER_ACCOUNT)
     tenant.wait_deleted("secondarydatabase", "replica")

@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from prometheus_client.parser import text_string_to_metric_families
 
 from freehold_devstack.base.processes import wait_until
+from tests.harness.claim_records import record_of
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 
@@ -71,7 +72,7 @@ def test_read_only_plan_matches_later_statements(
         assert new is not None
         assert "finalizers" not in new["metadata"]
         assert not tenant.claims(f"{name}_new")
-        assert "intent" not in tenant.claims(f"{name}_going")[0]
+        assert "intent" not in record_of(tenant.claims(f"{name}_going")[0])
         assert not sent()
     tenant.wait_ready("warehouse", "drifted", "new")
     tenant.wait_deleted("warehouse", "going")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 
 from freehold_devstack.base.processes import wait_until
+from tests.harness.claim_records import record_of
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.tenants.seed import PASSWORD
 from tests.harness.tenants.tenant import DEADLINE, Tenant
@@ -113,5 +114,5 @@ def test_references_can_be_edited_and_a_schema_implies_its_database(tenant: Tena
 def ownership_proof(tenant: Tenant, name: str) -> dict[str, str]:
     """Return the proof of ownership in an object's claim."""
     (claim,) = tenant.claims(name)
-    proof: dict[str, str] = claim["ownership"]
+    proof: dict[str, str] = record_of(claim)["proof"]
     return proof

@@ -17,6 +17,7 @@ from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.api import ApiError
 from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.pki import LocalCA
+from tests.harness.claim_records import record_of
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import NAMESPACE
 from tests.harness.processes.controllers import START_SECONDS, ControllerProcess
@@ -88,7 +89,7 @@ def test_transfer_to_other_namespace_sends_no_ddl(tenants: TenantPair, name: str
     old.wait_deleted("database", resource)
     new.wait_ready("database", resource)
     (after,) = new.claims(name)
-    assert after["ownership"] == before["ownership"]
+    assert record_of(after)["proof"] == record_of(before)["proof"]
     assert after["holder"]["namespace"] == new.namespace
     sent = {each.text.split()[0] for each in new.emulator.statements(f'"{name}"', since=since)}
     assert not sent & {"CREATE", "ALTER", "DROP"}
@@ -174,7 +175,7 @@ def test_concurrent_creates_of_one_resource_create_one_object(tenants: TenantPai
         assert futures[accepted].result() == ""
         assert f'"{resource}" already exists' in futures[denied].result()
         tenant.wait_ready("warehouse", resource)
-        assert [each["ownership"]["origin"] for each in tenant.claims(object_names[accepted])] == ["created"]
+        assert [record_of(each)["proof"]["origin"] for each in tenant.claims(object_names[accepted])] == ["created"]
         assert not tenant.emulator.statements(f'CREATE .*"{object_names[denied]}"')
 
 
@@ -193,7 +194,7 @@ def test_claim_of_resource_denied_by_quota_is_garbage_collected(tenants: TenantP
         tenant.delete("resourcequota", "none")
     # The webhook created the claim before the quota was checked.
     (claim,) = tenant.claims(name)
-    assert "ownership" not in claim
+    assert "proof" not in record_of(claim)
     assert "is owned by" in try_create(other, resource, name)
     expire_grace_period(tenant, name)
     wait_until(lambda: not tenant.claims(name), DEADLINE, "the claim to be removed")
@@ -243,8 +244,8 @@ def test_restored_resource_owns_object_if_claim_was_restored(
         tenant.apply("Database", resource, spec=spec)
     tenant.wait_ready("database", resource)
     (after,) = tenant.claims(name)
-    assert after["ownership"]["createdOn"] == claim["spec"]["ownership"]["createdOn"]
-    assert after["ownership"]["origin"] == ("created" if with_claims else "adopted")
+    assert record_of(after)["proof"]["createdOn"] == record_of(claim["spec"])["proof"]["createdOn"]
+    assert record_of(after)["proof"]["origin"] == ("created" if with_claims else "adopted")
     assert not tenant.emulator.statements(f'(ALTER|DROP) .*"{name}"', since=since)
     assert bool(tenant.emulator.statements(f'CREATE .*"{name}"', since=since)) is not with_claims
 

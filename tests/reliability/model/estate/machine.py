@@ -17,6 +17,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import initialize, precondition, rule
 
 from freehold.kube.objects import Key
+from tests.harness.claim_records import without_create_attempt
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.account import NEIGHBOR_CHANGES, EstateAccount
 from tests.reliability.model.estate.convergence import assert_final_state
@@ -508,7 +509,7 @@ class EstateMachine(ModelMachine):
     def _state(self) -> object:
         """Return the state that must become stable. It excludes create attempts, which a rejected CREATE repeats."""
         users = self.env.users
-        claims = {each.name: {**each.spec, "createAttempt": None} for each in users.claims}
+        claims = {each.name: without_create_attempt(each.spec) for each in users.claims}
         messages = {each.key: (ready := ready_condition(each)) and ready.message for each in users.resources}
         return claims, messages, self.observer.snapshot
 

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable
 from freehold.api.reasons import Reason
 from freehold.claims.model import ClaimSpec
 from freehold.kube.objects import Key, Object
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.access import AccessInvariant
@@ -93,7 +94,7 @@ class Observer(ModelListener):
         self.data.racing.clear()
         self.data.unobserved.clear()
         claims = self._env.users.claims
-        holders = (each.spec["holder"] for each in claims if ClaimSpec.model_validate(each.spec).dropping)
+        holders = (each.spec["holder"] for each in claims if ClaimSpec.model_validate(each.spec).lifecycle.dropping)
         self._resumed = {Key(each["kind"], each["namespace"], each["name"]) for each in holders}
 
     def end_reconciles(self, finished: Iterable[Key], *, faulty: bool, resync: bool) -> None:
@@ -174,11 +175,11 @@ class Observer(ModelListener):
 
     def on_claim_write(self, before: Object | None, after: Object | None) -> None:
         old, new = before.spec if before else {}, after.spec if after else {}
-        if "ownership" not in new:
+        if "proof" not in record_of(new):
             return
         is_grant, passed = (
             new["holder"]["kind"] in (GRANT, ACCESS),
-            "ownership" in old and old["holder"] != new["holder"],
+            "proof" in record_of(old) and old["holder"] != new["holder"],
         )
         self._reach("grant follows a rename", not old and is_grant)
         self._reach("Released claim follows a rename", not old and "released" in new)

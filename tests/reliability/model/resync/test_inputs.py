@@ -101,7 +101,10 @@ def claim_of(rig: ReconcilerRig, name: str) -> Object:
 def edit_claim(name: str, **fields: object) -> Change:
     def edit(rig: ReconcilerRig) -> None:
         claim = claim_of(rig, name)
-        rig.kube.put(CLAIM.path, claim.name, metadata={"uid": claim.uid}, spec={**claim.spec, **fields})
+        spec = {**claim.spec, **fields}
+        if "object" in fields:
+            spec["object"] = claim.spec["object"] | spec["object"]
+        rig.kube.put(CLAIM.path, claim.name, metadata={"uid": claim.uid}, spec=spec)
 
     return edit
 
@@ -138,8 +141,8 @@ CHANGES: dict[str, tuple[Key, Change]] = {
     "deletion": (TABLE, set_metadata(TABLE, deletionTimestamp=WHEN)),
     "status": (TABLE, lambda rig: rig.stored(TABLE)["status"].update(trackedParameters={"comment": ""})),
     "deleted claim": (TABLE, lambda rig: rig.kube.remove(CLAIM.path, claim_of(rig, "t").name)),
-    "create attempt": (TABLE, edit_claim("t", createAttempt={"attempt": 9})),
-    "intent": (TABLE, edit_claim("t", intent={"statement": "DROP", "createdOn": WHEN})),
+    "create attempt": (TABLE, edit_claim("t", object={"createAttempt": {"attempt": 9}})),
+    "intent": (TABLE, edit_claim("t", object={"intent": "DROP"})),
     "pending revoke": (GRANT, edit_claim("one", withdrawnAt=WHEN)),
     "provider spec": (TABLE, lambda rig: provider(rig)["metadata"].update(generation=2)),
     "provider role": (TABLE, lambda rig: provider(rig)["status"].update(privilegedRoles=["ACCOUNTADMIN"])),

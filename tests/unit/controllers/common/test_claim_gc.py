@@ -20,17 +20,16 @@ from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 WAREHOUSES, DATABASES = KINDS["Warehouse"].resource.path, KINDS["Database"].resource.path
 UNKNOWN = {"attempt": 1, "pendingSince": "2026-11-30T12:00:00Z", "outcome": "unknown"}
 PROOF = {"origin": "created", "createdOn": "2026-11-30T12:00:00Z", "role": "R", "time": "2026-11-30T12:00:00Z"}
-INTENT = {"statement": "DROP", "createdOn": "2026-11-30T12:00:00Z"}
 
 
 async def env_with_claim(**parts: Any) -> ReconcilerEnv:
-    """Return an environment whose resource claims a foreign object. `parts` are added to the claim spec."""
+    """Return an environment whose resource claims a foreign object. `parts` are added to the record of the claim."""
     env = ReconcilerEnv(CrashPoint(0, done=False))
     env.snowflake.add_object("W", "theirs")
     await env.settle()
     (claim,) = env.claims
-    for name, part in parts.items():
-        claim[name] = part
+    if parts:
+        claim["object"] = claim.get("object", {}) | parts
     return env
 
 
@@ -76,7 +75,7 @@ async def test_claim_no_longer_needed_by_holder_is_deleted(change: dict[str, Any
     assert not env.claims
 
 
-@pytest.mark.parametrize("part", [{"ownership": PROOF}, {"createAttempt": UNKNOWN}, {"intent": INTENT}])
+@pytest.mark.parametrize("part", [{"proof": PROOF}, {"createAttempt": UNKNOWN}, {"intent": "DROP"}])
 async def test_claim_that_may_own_object_is_not_read(part: dict[str, Any]) -> None:
     env = await env_with_claim(**part)
     env.kube.remove(env.path, "x", "n")
@@ -91,7 +90,7 @@ async def test_claim_that_gained_ownership_since_listing_is_kept() -> None:
     env.kube.advance(GRACE_PERIOD)
     (claim,) = env.claims
     env.kube.before_request = lambda verb, plural, _name: (
-        claim.update(ownership=PROOF) if (verb, plural) == ("get", "claims") else None
+        claim.update(object={"proof": PROOF}) if (verb, plural) == ("get", "claims") else None
     )
     await collect(env)
     assert env.claims
@@ -161,7 +160,7 @@ def resource(name: str, **spec: Any) -> Object:
 
 
 async def test_unclaimed_resources_and_orphaned_claims_are_counted_by_kind() -> None:
-    env = await env_with_claim(ownership=PROOF)
+    env = await env_with_claim(proof=PROOF)
     collector = env.new_collector()
     observing = resource("watching", managementPolicies={"observeOnly": True})
     deleting = Object({"metadata": {"name": "going", "namespace": "n", "deletionTimestamp": "2026-11-30T13:00:00Z"}})
@@ -183,7 +182,7 @@ async def test_claims_of_another_installation_are_neither_counted_nor_deleted() 
 
 
 async def test_claims_of_unsynced_kind_are_not_counted_as_orphaned() -> None:
-    env = await env_with_claim(ownership=PROOF)
+    env = await env_with_claim(proof=PROOF)
     collector = env.new_collector()
     assert collector.compute_stats({DATABASES: []}) == ClaimStats({"Database": 0}, {"Database": 0}, [])
 
@@ -200,7 +199,7 @@ async def test_claim_of_disabled_kind_is_not_deleted() -> None:
 
 
 async def test_metrics_are_exported_only_while_collector_runs() -> None:
-    env = await env_with_claim(ownership=PROOF)
+    env = await env_with_claim(proof=PROOF)
     collector = env.new_collector()
     task = asyncio.create_task(collector.run())
     await asyncio.sleep(0)

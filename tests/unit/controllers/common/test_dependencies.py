@@ -84,7 +84,7 @@ def test_claim_change_enqueues_only_if_holder_changes() -> None:
     tracker.track(WAREHOUSE, Key("Claim", "", "c"))
     before = claim("c", "D", "S")
     with_attempt = Object(
-        {**before.raw, "spec": {**before.spec, "createAttempt": {"attempt": 1, "outcome": "succeeded"}}}
+        {**before.raw, "spec": {**before.spec, "object": {"createAttempt": {"attempt": 1, "outcome": "succeeded"}}}}
     )
     assert not tracker.keys_to_enqueue(before, with_attempt)
     assert tracker.keys_to_enqueue(before, claim("c", "D", "S", holder="y"))

@@ -11,7 +11,7 @@ import pytest
 from freehold.api.annotations import FINALIZER, RECONCILE_NOW, TRANSFER_ANNOTATION
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import Provider, claim_store
-from freehold.claims.model import Holder, OwnershipProof, new_claim
+from freehold.claims.model import Holder, ObjectProof, new_claim
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.cli.login.provider import LoginResolver
 from freehold.kube.getter import live_getter
@@ -64,8 +64,8 @@ async def put_claim(kube: MemoryKube, key: Key, *parts: str, provider: str | Non
     store = claim_store(kube)
     claim = await store.create(new_claim(Identity(ACCOUNT.key, kind.object_class, Name(parts)), ACCOUNT.name, holder))
     if provider:
-        proof = OwnershipProof(origin="created", created_on=START_TIME, role="R", time=START_TIME, provider=provider)
-        await store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
+        proof = ObjectProof(origin="created", created_on=START_TIME, role="R", time=START_TIME, provider=provider)
+        await store.replace(claim, claim.spec.with_lifecycle(proof=proof))
 
 
 @pytest.mark.parametrize(

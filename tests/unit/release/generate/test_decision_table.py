@@ -93,7 +93,7 @@ def test_missing_data_is_recreated_only_by_policy_or_after_own_drop() -> None:
         proof = inputs.claim.ownership if inputs.claim else None
         if proof and inputs.kind.holds_data and isinstance(decide(inputs, state), Create):
             assert inputs.spec.management_policies.missing_policy == "Recreate" or (
-                inputs.claim and inputs.claim.intent
+                inputs.claim and inputs.claim.lifecycle.intent
             )
 
 
@@ -118,7 +118,7 @@ def test_ownership_is_recorded_only_by_adoption_or_matching_attempt() -> None:
     for inputs, state in STAYING:
         decision = decide(inputs, state)
         if isinstance(decision, RecordOwnership):
-            attempt = inputs.claim.create_attempt if inputs.claim else None
+            attempt = inputs.claim.lifecycle.create_attempt if inputs.claim else None
             assert isinstance(state, Observation)
             assert inputs.spec.management_policies.adoption_policy == "adopt" or decision.origin == "created"
             assert decision.origin == "adopted" or (

@@ -19,7 +19,9 @@ def claim(account: str, namespace_class: str, fqn: str, **fields: object) -> Obj
     identity = {"account": {"key": account, "name": "A"}, "namespaceClass": namespace_class, "fqn": fqn}
     holder = {"group": "g", "kind": "K", "namespace": "owner", "name": "n", "uid": "1"}
     proof = {"origin": "created", "createdOn": TIME, "role": "R", "time": TIME}
-    return Object({"metadata": {}, "spec": {"identity": identity, "holder": holder, "ownership": proof, **fields}})
+    return Object(
+        {"metadata": {}, "spec": {"identity": identity, "holder": holder, "object": {"proof": proof}, **fields}}
+    )
 
 
 @pytest.mark.parametrize(

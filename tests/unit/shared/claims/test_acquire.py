@@ -81,8 +81,8 @@ async def record_ownership(store: ClaimStore, identity: Identity = IDENTITY) -> 
     claim = await store.read(identity.hash)
     assert claim is not None
     now = store.now()
-    proof = OwnershipProof(origin="created", created_on=now, role="R", time=now)
-    await store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
+    proof = claim.spec.new_ownership(now, None, origin="created", role="R", time=now)
+    await store.replace(claim, claim.spec.with_lifecycle(proof=proof))
     return proof
 
 
@@ -443,9 +443,7 @@ async def test_claim_is_kept_while_holder_exists_or_object_may_exist(kube: Memor
     assert claim is not None
     await store.replace(
         claim,
-        claim.spec.model_copy(
-            update={"create_attempt": CreateAttempt(attempt=1, pending_since=kube.clock, outcome="unknown")}
-        ),
+        claim.spec.with_lifecycle(create_attempt=CreateAttempt(attempt=1, pending_since=kube.clock, outcome="unknown")),
     )
     assert not await garbage_collect(store, IDENTITY.hash)
     await record_ownership(store)

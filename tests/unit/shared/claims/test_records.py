@@ -9,10 +9,15 @@ import pytest
 
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import (
+    AttachmentProof,
+    AttachmentRecord,
     Claim,
     ClaimSpec,
+    CreateAttempt,
     GrantRecord,
     Holder,
+    ObjectProof,
+    ObjectRecord,
     PointerRecord,
     PostgresProof,
     PostgresRecord,
@@ -26,10 +31,10 @@ from freehold.claims.model import (
     ScriptRecord,
     new_claim,
 )
-from freehold.claims.renames import NameChange, is_needed
+from freehold.claims.renames import NameChange
 from freehold.claims.rules import take_over
 from freehold.claims.store import HolderState
-from freehold.claims.succession import Requester, bind, is_vacated
+from freehold.claims.succession import Requester, bind, is_vacated, pass_on
 
 NOW = datetime(2026, 11, 30, 12, tzinfo=UTC)
 ACCOUNT = "AWS_EU_CENTRAL_1.AB12345"
@@ -40,6 +45,10 @@ OTHER = HOLDER.model_copy(update={"name": "other"})
 SCRIPT_PROOF = ScriptProof(origin="created", role="FREEHOLD", time=NOW)
 PROGRESS = ScriptProgress(purpose="execute")
 POSTGRES_PROOF = PostgresProof(origin="created", role="freehold-postgres", time=NOW, uid="1/2")
+OBJECT_PROOF = ObjectProof(origin="created", role="FREEHOLD", time=NOW, created_on=NOW)
+ATTEMPT = CreateAttempt(attempt=1, pending_since=NOW, outcome="unknown")
+TWO_VALUES = AttachmentProof(origin="created", role="FREEHOLD", time=NOW, value_hashes=["a", "b"])
+TASK = ('"DB"."S"."T"',)
 RETENTION = Retention(uid="1")
 
 
@@ -60,6 +69,12 @@ def rename(namespace_class: str, *parts: str, to: str) -> NameChange:
 @pytest.mark.parametrize(
     ("record", "phase", "flags"),
     [
+        (ObjectRecord(create_attempt=ATTEMPT), "Pending", "held may_own_object in_flight"),
+        (ObjectRecord(proof=OBJECT_PROOF), "Bound", "held may_own_object settled"),
+        (ObjectRecord(proof=OBJECT_PROOF, intent="DROP"), "Bound", "held may_own_object in_flight"),
+        (ObjectRecord(proof=OBJECT_PROOF, disabled=True), "Bound", "held may_own_object"),
+        (ObjectRecord(proof=OBJECT_PROOF, suspended=TASK), "Bound", "held may_own_object"),
+        (AttachmentRecord(proof=TWO_VALUES), "Bound", "held may_own_object"),
         (GrantRecord(), "Pending", "held"),
         (GrantRecord(proof=PROOF), "Bound", "held may_own_object settled"),
         (GrantRecord(proof=PROOF, pending=("GRANT",)), "Bound", "held may_own_object in_flight"),
@@ -84,6 +99,8 @@ def test_record_decides_the_state_of_its_claim(record: Record, phase: str, flags
 @pytest.mark.parametrize(
     ("record", "left"),
     [
+        (ObjectRecord(proof=OBJECT_PROOF, suspended=TASK), ObjectRecord(suspended=TASK)),
+        (AttachmentRecord(proof=TWO_VALUES), None),
         (GrantRecord(proof=PROOF), None),
         (ScriptRecord(proof=SCRIPT_PROOF, progress=PROGRESS), None),
         (PostgresRecord(proof=POSTGRES_PROOF), None),
@@ -115,6 +132,18 @@ def test_successor_waits_for_a_removal_that_has_begun(record: Record, *, vacated
     assert is_vacated(spec(**{record.field: record}), HolderState(terminating=True), Requester()) is vacated
 
 
+def test_applied_fields_pass_on_only_in_the_record_of_an_object_or_attachment() -> None:
+    applied = {"comment": "x"}
+    assert pass_on(claim(object=ObjectRecord(proof=OBJECT_PROOF)), OTHER, NOW, applied).lifecycle.applied == applied
+    grant = pass_on(claim(grant=GrantRecord(proof=PROOF)), OTHER, NOW, applied)
+    assert (grant.object, grant.attachment, grant.grant) == (None, None, GrantRecord(proof=PROOF))
+
+
+def test_attachment_with_a_value_has_no_creation_time() -> None:
+    proof = spec().new_ownership(NOW, "a", origin="created", role="FREEHOLD", time=NOW)
+    assert proof == AttachmentProof(origin="created", role="FREEHOLD", time=NOW, value_hashes=["a"])
+
+
 def test_record_without_any_field_is_unset() -> None:
     started = spec().with_record(ScriptRecord, progress=PROGRESS)
     assert started.script == ScriptRecord(progress=PROGRESS)
@@ -130,10 +159,8 @@ def test_recreated_namespace_adopts_a_released_grant() -> None:
 def test_creation_times_follow_a_rename_and_are_merged() -> None:
     times = {'TABLE "DB"."OLD"."*"': "1 2", 'TABLE "DB"."NEW"."*"': "2 3", 'ROLE "R"': "4"}
     held, change = spec(grant=GrantRecord(proof=PROOF, created_on=times)), rename("SCHEMA", "DB", "OLD", to="NEW")
-    assert is_needed(change, held)
     moved = change.move(held)
     assert moved.grant == GrantRecord(proof=PROOF, created_on={'TABLE "DB"."NEW"."*"': "1 2 3", 'ROLE "R"': "4"})
-    assert not is_needed(change, moved)
 
 
 def test_grant_record_has_its_first_identity_until_it_is_renamed_back() -> None:

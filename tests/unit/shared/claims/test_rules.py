@@ -8,7 +8,7 @@ import pytest
 
 from freehold.api.annotations import OWNER_ANNOTATION, TRANSFER_ANNOTATION
 from freehold.base.identity import HASH_LENGTH, Identity, Name
-from freehold.claims.model import CLAIM, Claim, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof, new_claim
+from freehold.claims.model import CLAIM, Claim, ClaimSpec, CreateAttempt, Holder, Intent, ObjectProof, new_claim
 from freehold.claims.rules import (
     GRACE_PERIOD,
     Liveness,
@@ -24,10 +24,10 @@ AFTER_GRACE = CREATED + GRACE_PERIOD
 IDENTITY = Identity("AWS_EU_CENTRAL_1.AB12345", "DATABASE", Name(("ANALYTICS",)))
 HOLDER = Holder(group="snowflake.freehold.dev", kind="Database", namespace="a", name="analytics", uid="1")
 OTHER = HOLDER.model_copy(update={"namespace": "b", "uid": "2"})
-PROOF = OwnershipProof(origin="created", created_on=CREATED, role="FREEHOLD", time=CREATED)
+PROOF = ObjectProof(origin="created", created_on=CREATED, role="FREEHOLD", time=CREATED)
 SENT = CreateAttempt(attempt=1, pending_since=CREATED, outcome="unknown")
 DONE = CreateAttempt(attempt=1, outcome="succeeded")
-DROP = Intent(statement="DROP", created_on=CREATED)
+DROP: Intent = "DROP"
 
 
 def request(holder: Holder) -> ClaimSpec:
@@ -36,7 +36,7 @@ def request(holder: Holder) -> ClaimSpec:
 
 def claim(
     *,
-    proof: OwnershipProof | None = None,
+    proof: ObjectProof | None = None,
     create_attempt: CreateAttempt | None = None,
     intent: Intent | None = None,
     since: datetime | None = None,
@@ -46,11 +46,8 @@ def claim(
     spec = requested.spec.model_copy(
         update={
             "holder": HOLDER.model_copy(update={"since": since}),
-            "ownership": proof,
-            "create_attempt": create_attempt,
-            "intent": intent,
         }
-    )
+    ).with_lifecycle(proof=proof, create_attempt=create_attempt, intent=intent)
     return Claim(requested.name, "7", "uid-of-claim", CREATED, spec)
 
 
@@ -90,20 +87,20 @@ def test_same_holder_keeps_ownership_records() -> None:
     """A resource that is deleted and applied again still owns the object that it created."""
     reapplied = HOLDER.model_copy(update={"uid": "3"})
     taken = take_over(claim(proof=PROOF, create_attempt=SENT, intent=DROP), request(reapplied), AFTER_GRACE)
-    assert (taken.ownership, taken.create_attempt, taken.intent) == (PROOF, SENT, DROP)
+    assert (taken.ownership, taken.lifecycle.create_attempt, taken.lifecycle.intent) == (PROOF, SENT, DROP)
     assert (taken.holder.uid, taken.holder.since) == ("3", AFTER_GRACE)
 
 
 def test_new_holder_starts_without_ownership_records() -> None:
     taken = take_over(claim(proof=PROOF, create_attempt=SENT, intent=DROP), request(OTHER), AFTER_GRACE)
-    assert (taken.ownership, taken.create_attempt, taken.intent) == (None, None, None)
+    assert (taken.ownership, taken.lifecycle.create_attempt, taken.lifecycle.intent) == (None, None, None)
     assert taken.holder.is_same(OTHER)
     assert taken.identity.identity == IDENTITY
 
 
 def test_transfer_target_inherits_ownership_records() -> None:
     transferred = transfer_claim(claim(proof=PROOF, create_attempt=DONE), OTHER, AFTER_GRACE)
-    assert (transferred.ownership, transferred.create_attempt) == (PROOF, DONE)
+    assert (transferred.ownership, transferred.lifecycle.create_attempt) == (PROOF, DONE)
     assert (transferred.holder.key, transferred.holder.uid, transferred.holder.since) == (OTHER.key, "2", AFTER_GRACE)
     assert transferred.identity.identity == IDENTITY
 

@@ -13,7 +13,7 @@ from typer.testing import CliRunner, Result
 from freehold.base.identity import Identity
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import acquire
-from freehold.claims.model import CLAIM, Holder, OwnershipProof, new_claim
+from freehold.claims.model import CLAIM, Holder, ObjectProof, new_claim
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.claims.store import ClaimStore
 from freehold.cli.main import app
@@ -69,8 +69,8 @@ class CliCluster:
             store = ClaimStore(self.kube, resolve_holder)
             claim = await store.read(identity.hash)
             assert claim is not None
-            proof = OwnershipProof(origin="created", created_on=store.now(), role="R", time=store.now())
-            await store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
+            proof = ObjectProof(origin="created", created_on=store.now(), role="R", time=store.now())
+            await store.replace(claim, claim.spec.with_lifecycle(proof=proof))
 
         asyncio.run(write())
 

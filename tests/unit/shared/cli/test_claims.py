@@ -108,7 +108,7 @@ def test_show_accepts_claim_name_or_object_name(populated: CliCluster) -> None:
     assert {"claim created", "object created"} <= fields.keys()
     document = populated.json("claims", "show", SALES.hash)
     assert document["identity"]["namespaceClass"] == "DATABASE"
-    assert document["ownership"]["role"] == "R"
+    assert document["object"]["proof"]["role"] == "R"
 
 
 def test_release_rejects_ambiguous_name(populated: CliCluster) -> None:

@@ -36,7 +36,7 @@ spec:
       jsonPath: .metadata.labels['freehold\.dev/phase']
       type: string
     - name: ORIGIN
-      jsonPath: .spec..origin
+      jsonPath: .spec.*.proof.origin
       type: string
     - name: AGE
       jsonPath: .metadata.creationTimestamp
@@ -116,77 +116,293 @@ spec:
                 - name
                 - uid
                 type: object
-              ownership:
-                description: Proof of ownership. Unset until the object is created or adopted.
+              object:
+                description: Record of a Snowflake object.
                 properties:
-                  origin:
-                    description: 'Origin of the ownership: Freehold either created the object or adopted an existing one.'
+                  proof:
+                    description: Proof of ownership. Unset until the object is created or adopted.
+                    properties:
+                      origin:
+                        description: 'Origin of the ownership: Freehold either created the object or adopted an existing one.'
+                        enum:
+                        - created
+                        - adopted
+                        type: string
+                      role:
+                        description: Role that created or adopted the object. For a Kubernetes object, the field manager.
+                        type: string
+                      time:
+                        description: Time of the creation or adoption, on the clock of Snowflake or the API server.
+                        format: date-time
+                        type: string
+                      provider:
+                        type: string
+                        description: ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that
+                          was made with it can always be revoked with it, even if the allow-lists have changed since.
+                      createdOn:
+                        description: The object's created_on time in Snowflake. Distinguishes it from other objects that had
+                          the same name.
+                        format: date-time
+                        type: string
+                      unverified:
+                        type: boolean
+                        description: True if a namespace adopted the object with its own credentials, whose role does not
+                          own it, or if the name changed while the object was missing. Such a claim has no effect on other
+                          namespaces, except that it reserves the name. It is removed once the role owns the object.
+                      forceNew:
+                        type: string
+                        description: Value of the resource's freehold.dev/force-new annotation when the object was created.
+                          Marks that request as completed.
+                      redefinition:
+                        description: A CREATE OR ALTER whose result was not observed yet. An object with this owner and definition,
+                          created in this period, is the same object.
+                        properties:
+                          since:
+                            description: Time just before the statement was sent, on Snowflake's clock.
+                            format: date-time
+                            type: string
+                          deadline:
+                            description: Time by which the statement has taken effect or failed, on Snowflake's clock.
+                            format: date-time
+                            type: string
+                          owner:
+                            description: Role that owns the object.
+                            type: string
+                          definitionHash:
+                            description: Hash of the query or body that was sent.
+                            type: string
+                        required:
+                        - since
+                        - deadline
+                        - owner
+                        - definitionHash
+                        type: object
+                    required:
+                    - origin
+                    - role
+                    - time
+                    - createdOn
+                    type: object
+                  createAttempt:
+                    description: The latest attempt to create the object.
+                    properties:
+                      attempt:
+                        description: Number of the latest attempt, starting at 1.
+                        type: integer
+                        format: int64
+                      pendingSince:
+                        format: date-time
+                        type: string
+                        description: Time of the oldest attempt with an unknown outcome, on Snowflake's clock. Unset if all
+                          outcomes are known.
+                      deadline:
+                        format: date-time
+                        type: string
+                        description: Time by which all attempts with an unknown outcome have taken effect or failed, on Snowflake's
+                          clock. An object created later was not created by them.
+                      outcome:
+                        description: Outcome of the latest attempt.
+                        enum:
+                        - unknown
+                        - rejected
+                        - succeeded
+                        type: string
+                      valueHashes:
+                        items:
+                          type: string
+                        type: array
+                        description: Hashes of the values that attempts with an unknown outcome may have set for an attachment,
+                          such as a tag.
+                      runningUntil:
+                        format: date-time
+                        type: string
+                        description: Time until which a GRANT OWNERSHIP with a lost response may still be running, on the
+                          API server's clock. It could undo the removal, so the claim is kept until then.
+                    required:
+                    - attempt
+                    - outcome
+                    type: object
+                  intent:
                     enum:
-                    - created
-                    - adopted
+                    - DROP
+                    - RECREATE
+                    - DISABLE
                     type: string
-                  role:
-                    description: Role that created or adopted the object. For a Kubernetes object, the field manager.
-                    type: string
-                  time:
-                    description: Time of the creation or adoption, on the clock of Snowflake or the API server.
-                    format: date-time
-                    type: string
-                  provider:
-                    type: string
-                    description: ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that was
-                      made with it can always be revoked with it, even if the allow-lists have changed since.
-                  createdOn:
-                    description: The object's created_on time in Snowflake. Distinguishes it from other objects that had the
-                      same name. It proves nothing for a grant. For a grant on all objects, it is that of the newest object
-                      that was granted on.
-                    format: date-time
-                    type: string
-                  unverified:
-                    type: boolean
-                    description: True if a namespace adopted the object with its own credentials, whose role does not own
-                      it, or if the name changed while the object was missing. Such a claim has no effect on other namespaces,
-                      except that it reserves the name. It is removed once the role owns the object.
-                  forceNew:
-                    type: string
-                    description: Value of the resource's freehold.dev/force-new annotation when the object was created. Marks
-                      that request as completed.
-                  valueHashes:
+                    description: A destructive statement on the owned object. Written before it is sent. RECREATE is a DROP
+                      followed by a CREATE. DISABLE disables an object that is kept.
+                  suspended:
                     items:
                       type: string
                     type: array
-                    description: Hashes of the values that Freehold set for an attachment, such as the value of a tag on an
-                      object. They distinguish Freehold's values from external changes if Snowflake does not report when the
-                      value was set. The name of an object in the value follows the hash, so that it can follow a rename.
-                  redefinition:
-                    description: A CREATE OR ALTER whose result was not observed yet. An object with this owner and definition,
-                      created in this period, is the same object.
+                    description: Quoted names of the objects that were suspended for a change and must be resumed, whether
+                      or not it succeeds. Written before the first one is suspended. Unset if there are none.
+                  applied:
+                    type: object
+                    description: The status.trackedParameters of the previous holder, until the next one has copied them.
+                      The next holder then sends only changed fields, and resets those that it omits.
+                    additionalProperties:
+                      type: string
+                  createdFields:
+                    description: Written with the first create attempt, so that a field that is removed from the spec after
+                      a crash is reset. The first edit of the spec clears it.
                     properties:
-                      since:
-                        description: Time just before the statement was sent, on Snowflake's clock.
-                        format: date-time
+                      names:
+                        description: Names of the fields, as in status.trackedParameters.
+                        items:
+                          type: string
+                        type: array
+                      holderUID:
+                        description: UID of the resource that sent them. A resource that was restored from a backup has another
+                          one.
                         type: string
-                      deadline:
-                        description: Time by which the statement has taken effect or failed, on Snowflake's clock.
-                        format: date-time
-                        type: string
-                      owner:
-                        description: Role that owns the object.
-                        type: string
-                      definitionHash:
-                        description: Hash of the query or body that was sent.
+                      appliedHash:
+                        description: Hash of their values, as in status.lastAppliedSpecHash.
                         type: string
                     required:
-                    - since
-                    - deadline
-                    - owner
-                    - definitionHash
+                    - names
+                    - holderUID
+                    - appliedHash
                     type: object
-                required:
-                - origin
-                - role
-                - time
-                - createdOn
+                  disabled:
+                    type: boolean
+                    description: True if Freehold disabled the user when its holder was deleted. Written before the statement.
+                      The next holder enables the user again, unless its spec disables it.
+                  undeclaredSince:
+                    type: object
+                    description: Time at which each undeclared grant of a role was first seen, on the API server's clock,
+                      by the hash of the grant. It is set only for the grants that the role's spec revokes.
+                    additionalProperties:
+                      format: date-time
+                      type: string
+                type: object
+              attachment:
+                description: Record of a policy, tag, constraint, parameter or owner that is set on a Snowflake object.
+                properties:
+                  proof:
+                    description: Proof of ownership. Unset until the object is created or adopted.
+                    properties:
+                      origin:
+                        description: 'Origin of the ownership: Freehold either created the object or adopted an existing one.'
+                        enum:
+                        - created
+                        - adopted
+                        type: string
+                      role:
+                        description: Role that created or adopted the object. For a Kubernetes object, the field manager.
+                        type: string
+                      time:
+                        description: Time of the creation or adoption, on the clock of Snowflake or the API server.
+                        format: date-time
+                        type: string
+                      provider:
+                        type: string
+                        description: ProviderConfig that allowed the creation or adoption, as namespace/name. A grant that
+                          was made with it can always be revoked with it, even if the allow-lists have changed since.
+                      createdOn:
+                        format: date-time
+                        type: string
+                        description: The attachment's created_on time in Snowflake. Unset if valueHashes identifies it.
+                      unverified:
+                        type: boolean
+                        description: True if a namespace adopted the object with its own credentials, whose role does not
+                          own it, or if the name changed while the object was missing. Such a claim has no effect on other
+                          namespaces, except that it reserves the name. It is removed once the role owns the object.
+                      forceNew:
+                        type: string
+                        description: Value of the resource's freehold.dev/force-new annotation when the object was created.
+                          Marks that request as completed.
+                      valueHashes:
+                        items:
+                          type: string
+                        type: array
+                        description: Hashes of the values that Freehold set, such as the value of a tag on an object. They
+                          distinguish Freehold's values from external changes if Snowflake does not report when the value
+                          was set. The name of an object in the value follows the hash, so that it can follow a rename.
+                    required:
+                    - origin
+                    - role
+                    - time
+                    type: object
+                  createAttempt:
+                    description: The latest attempt to create the object.
+                    properties:
+                      attempt:
+                        description: Number of the latest attempt, starting at 1.
+                        type: integer
+                        format: int64
+                      pendingSince:
+                        format: date-time
+                        type: string
+                        description: Time of the oldest attempt with an unknown outcome, on Snowflake's clock. Unset if all
+                          outcomes are known.
+                      deadline:
+                        format: date-time
+                        type: string
+                        description: Time by which all attempts with an unknown outcome have taken effect or failed, on Snowflake's
+                          clock. An object created later was not created by them.
+                      outcome:
+                        description: Outcome of the latest attempt.
+                        enum:
+                        - unknown
+                        - rejected
+                        - succeeded
+                        type: string
+                      valueHashes:
+                        items:
+                          type: string
+                        type: array
+                        description: Hashes of the values that attempts with an unknown outcome may have set for an attachment,
+                          such as a tag.
+                      runningUntil:
+                        format: date-time
+                        type: string
+                        description: Time until which a GRANT OWNERSHIP with a lost response may still be running, on the
+                          API server's clock. It could undo the removal, so the claim is kept until then.
+                    required:
+                    - attempt
+                    - outcome
+                    type: object
+                  intent:
+                    enum:
+                    - DROP
+                    - RECREATE
+                    - DISABLE
+                    type: string
+                    description: A destructive statement on the owned object. Written before it is sent. RECREATE is a DROP
+                      followed by a CREATE. DISABLE disables an object that is kept.
+                  suspended:
+                    items:
+                      type: string
+                    type: array
+                    description: Quoted names of the objects that were suspended for a change and must be resumed, whether
+                      or not it succeeds. Written before the first one is suspended. Unset if there are none.
+                  applied:
+                    type: object
+                    description: The status.trackedParameters of the previous holder, until the next one has copied them.
+                      The next holder then sends only changed fields, and resets those that it omits.
+                    additionalProperties:
+                      type: string
+                  createdFields:
+                    description: Written with the first create attempt, so that a field that is removed from the spec after
+                      a crash is reset. The first edit of the spec clears it.
+                    properties:
+                      names:
+                        description: Names of the fields, as in status.trackedParameters.
+                        items:
+                          type: string
+                        type: array
+                      holderUID:
+                        description: UID of the resource that sent them. A resource that was restored from a backup has another
+                          one.
+                        type: string
+                      appliedHash:
+                        description: Hash of their values, as in status.lastAppliedSpecHash.
+                        type: string
+                    required:
+                    - names
+                    - holderUID
+                    - appliedHash
+                    type: object
                 type: object
               grant:
                 description: Record of a grant rule.
@@ -507,74 +723,6 @@ spec:
                 maxItems: 20
                 type: array
                 description: Copy of the holder's spec.access. It stays in effect while the claim is Released.
-              createAttempt:
-                description: The latest attempt to create the object.
-                properties:
-                  attempt:
-                    description: Number of the latest attempt, starting at 1.
-                    type: integer
-                    format: int64
-                  pendingSince:
-                    format: date-time
-                    type: string
-                    description: Time of the oldest attempt with an unknown outcome, on Snowflake's clock. Unset if all outcomes
-                      are known.
-                  deadline:
-                    format: date-time
-                    type: string
-                    description: Time by which all attempts with an unknown outcome have taken effect or failed, on Snowflake's
-                      clock. An object created later was not created by them.
-                  outcome:
-                    description: Outcome of the latest attempt.
-                    enum:
-                    - unknown
-                    - rejected
-                    - succeeded
-                    type: string
-                  valueHashes:
-                    items:
-                      type: string
-                    type: array
-                    description: Hashes of the values that attempts with an unknown outcome may have set for an attachment,
-                      such as a tag.
-                  runningUntil:
-                    format: date-time
-                    type: string
-                    description: Time until which a GRANT OWNERSHIP with a lost response may still be running, on the API
-                      server's clock. It could undo the removal, so the claim is kept until then.
-                required:
-                - attempt
-                - outcome
-                type: object
-              intent:
-                description: A destructive statement that is in progress.
-                properties:
-                  statement:
-                    description: Type of the statement. RECREATE is a DROP followed by a CREATE. DISABLE disables an object
-                      that is kept.
-                    enum:
-                    - DROP
-                    - RECREATE
-                    - DISABLE
-                    type: string
-                  createdOn:
-                    description: The created_on time of the object that the statement targets.
-                    format: date-time
-                    type: string
-                required:
-                - statement
-                - createdOn
-                type: object
-              suspended:
-                items:
-                  type: string
-                type: array
-                description: Quoted names of the objects that were suspended for a change and must be resumed, whether or
-                  not it succeeds. Written before the first one is suspended. Unset if there are none.
-              disabled:
-                type: boolean
-                description: True if Freehold disabled the user when its holder was deleted. Written before the statement.
-                  The next holder enables the user again, unless its spec disables it.
               released:
                 description: Set while the claim is in phase Released. A resource of the same kind and namespace can bind
                   to it.
@@ -603,40 +751,6 @@ spec:
                 type: string
                 description: Time at which the binding was found to be removed from its holder's spec, on the API server's
                   clock. The grace period starts then.
-              applied:
-                type: object
-                description: The status.trackedParameters of the previous holder, until the next one has copied them. The
-                  next holder then sends only changed fields, and resets those that it omits.
-                additionalProperties:
-                  type: string
-              createdFields:
-                description: Written with the first create attempt, so that a field that is removed from the spec after a
-                  crash is reset. The first edit of the spec clears it.
-                properties:
-                  names:
-                    description: Names of the fields, as in status.trackedParameters.
-                    items:
-                      type: string
-                    type: array
-                  holderUID:
-                    description: UID of the resource that sent them. A resource that was restored from a backup has another
-                      one.
-                    type: string
-                  appliedHash:
-                    description: Hash of their values, as in status.lastAppliedSpecHash.
-                    type: string
-                required:
-                - names
-                - holderUID
-                - appliedHash
-                type: object
-              undeclaredSince:
-                type: object
-                description: Time at which each undeclared grant of a role was first seen, on the API server's clock, by the
-                  hash of the grant. It is set only for the grants that the role's spec revokes.
-                additionalProperties:
-                  format: date-time
-                  type: string
               rename:
                 description: A rename that is in progress, from or to the claimed name.
                 properties:
@@ -662,6 +776,7 @@ spec:
             - rule: self.identity == oldSelf.identity
               message: identity is immutable, because its hash is the name of the Claim
               fieldPath: .identity
-            - rule: '(has(self.grant) ? 1 : 0) + (has(self.script) ? 1 : 0) + (has(self.postgres) ? 1 : 0) + (has(self.pointer)
-                ? 1 : 0) + (has(self.reservation) ? 1 : 0) <= 1'
-              message: at most one of grant, script, postgres, pointer and reservation may be set
+            - rule: '(has(self.object) ? 1 : 0) + (has(self.attachment) ? 1 : 0) + (has(self.grant) ? 1 : 0) + (has(self.script)
+                ? 1 : 0) + (has(self.postgres) ? 1 : 0) + (has(self.pointer) ? 1 : 0) + (has(self.reservation) ? 1 : 0) <=
+                1'
+              message: at most one of object, attachment, grant, script, postgres, pointer and reservation may be set

@@ -73,7 +73,7 @@ async def create(
     else:
         await writer.track_fields(changed)
     before, timeout = handle.spec, managed.kind.statement_timeout
-    if not deps.in_flight.may_create(handle.uid, before.create_attempt, timeout):
+    if not deps.in_flight.may_create(handle.uid, before.lifecycle.create_attempt, timeout):
         message = f"waiting for a CREATE of {client.target} that another replica may still be running"
         raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True)
     _check_containers_stay(deps, managed, before.identity.identity)
@@ -90,7 +90,7 @@ async def create(
 
 
 def _report_created(writer: ManagedStatusWriter, client: ExternalClient, before: ClaimSpec) -> None:
-    if before.ownership and not before.dropping:
+    if before.ownership and not before.lifecycle.dropping:
         writer.record_event(Reason.DRIFT_CORRECTED, f"{client.target} was missing and was recreated")
     elif before.ownership or not (client.target.binding or client.kind.scope is Scope.SCHEMA):
         # Bindings and schema objects come in thousands, and their Ready condition says the same.
@@ -104,7 +104,7 @@ def _fields_for_claim(managed: ManagedResource, claim: ClaimSpec, writer: Manage
     because the CREATE does not apply all of them.
     """
     kind, names, identity = managed.kind, writer.applied, claim.identity.identity
-    is_first = writer.tracked is None and claim.create_attempt is None and claim.ownership is None
+    is_first = writer.tracked is None and claim.lifecycle.create_attempt is None and claim.ownership is None
     if not is_first or not isinstance(identity.name, Name) or not 0 < sum(map(len, names)) <= _MAX_FIELDS_LENGTH:
         return None
     detached = kind.drop.detach is not None and kind.drop.detach.field in names
@@ -117,7 +117,7 @@ def _check_containers_stay(deps: Dependencies, managed: ManagedResource, identit
     """Raise `ReconcileError` while the cache shows that a DROP of the object's database or schema may be sent."""
     for container in containers_of(identity.account, identity.parts):
         claim = deps.reflectors[CLAIM.kind].store.get(("", container.hash))
-        if claim and claim.spec.get("intent"):
+        if claim and claim.spec.get("object", {}).get("intent"):
             deps.tracker.track(managed.key, Key(CLAIM.kind, "", container.hash))
             message = f"{container.namespace_class.lower()} {container.fqn} is being dropped"
             raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True)
@@ -138,7 +138,7 @@ async def _attempt_create(
     raises. If the outcome is unknown, the attempt stays pending in the claim and may take effect within `window`.
     `fields` are recorded with the attempt.
     """
-    previous_attempt = handle.spec.create_attempt
+    previous_attempt = handle.spec.lifecycle.create_attempt
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
     statement = await without_blocking(partial(client.kind.build_create, client.target, spec), spec)
     if handle.spec.ownership is None:
@@ -297,7 +297,7 @@ async def with_ownership_details(client: ExternalClient, claim: ClaimSpec, state
 
     They show whether the attempt created the object. After a CREATE OR ALTER, the definition is added as well.
     """
-    proof = claim.ownership
+    proof = claim.object.proof if claim.object else None
     if (
         isinstance(state, Observation)
         and proof

@@ -173,7 +173,7 @@ def _loses_proof(inputs: ReconcileInput, decision: Release) -> bool:
 async def _is_due(removed: RemovedClaim) -> bool:
     """Return True if an object must be removed now, or False if a successor got it. Raise `ReconcileError` to wait."""
     deps, managed, handle, inputs = removed.deps, removed.managed, removed.handle, removed.inputs
-    if not handle.spec.dropping and (transfer := await _await_successor(deps, managed, handle, inputs)):
+    if not handle.spec.lifecycle.dropping and (transfer := await _await_successor(deps, managed, handle, inputs)):
         await removed.finish(transfer)
         return False
     identity = handle.spec.identity.identity
@@ -196,7 +196,7 @@ async def settle_rename(deps: Dependencies, managed: ManagedResource, held: Iter
 
 def _await_predecessors(deps: Dependencies, managed: ManagedResource, inputs: ReconcileInput) -> None:
     """Raise `ReconcileError` while another terminating resource of the namespace needs this one, for a limited time."""
-    resource, started = managed.object, inputs.claim is not None and inputs.claim.dropping
+    resource, started = managed.object, inputs.claim is not None and inputs.claim.lifecycle.dropping
     if resource.deleted is None or deps.read_only or started or only_disables(inputs):
         return
     config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)

@@ -29,7 +29,7 @@ from freehold.base.concurrency import MAX_CONCURRENT_REQUESTS
 from freehold.base.identity import Identity, Name, digest
 from freehold.base.sql import Sql
 from freehold.base.text import format_names, with_article
-from freehold.claims.model import CLAIM, Claim, ClaimSpec, Intent
+from freehold.claims.model import CLAIM, Claim, ClaimSpec, ObjectRecord
 from freehold.claims.store import ClaimLister
 from freehold.kube.errors import Conflict, Forbidden, NotFound
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
@@ -172,8 +172,8 @@ async def disable(
         return statement
     # Record it first. After a crash, the object would look as if it had been disabled before. The intent makes the next
     # holder wait, because a late statement would disable the object again after that holder has enabled it.
-    before, intent = handle.spec.disabled, Intent(statement="DISABLE", created_on=observed.created_on)
-    await handle.update(disabled=before or decision.was_enabled or None, intent=intent)
+    before = handle.spec.object.disabled if handle.spec.object else None
+    await handle.update_record(ObjectRecord, disabled=before or decision.was_enabled or None, intent="DISABLE")
     deps.in_flight.begin(handle.uid, "DROP")
     try:
         with client.explain_owner_errors(observed):
@@ -182,7 +182,7 @@ async def disable(
         cause = error if isinstance(error, SnowflakeError) else error.__cause__
         if not isinstance(cause, SnowflakeError) or cause.outcome_known:
             deps.in_flight.finish(handle.uid, "DROP")
-            await handle.update(disabled=before, intent=None)
+            await handle.update_record(ObjectRecord, disabled=before, intent=None)
         raise
     deps.in_flight.finish(handle.uid, "DROP")
     await handle.clear_intent()
@@ -318,7 +318,7 @@ async def drop(
     # Reserve first, so that a capped drop leaves no intent. A reservation left by a crash is harmless.
     reserved_at = await _reserve_drop(deps, managed)
     # After a crash, the intent shows that Freehold may have dropped the object.
-    await handle.record_intent(statement, observed.created_on)
+    await handle.record_intent(statement)
     # Nothing is in flight yet, so a retry after a failed read need not wait.
     deps.in_flight.finish(handle.uid, "DROP")
     # Observe again, because the checks and writes above took time.
@@ -390,7 +390,7 @@ async def _prepared_for_drop(
 ) -> AsyncIterator[None]:
     """Prepare related objects for the DROP, and resume them afterward even if it fails."""
     steps = await preflight.plan_suspension(client, managed.spec)
-    await handle.record_suspended((*update.suspended_names(steps), *(handle.spec.suspended or ())))
+    await handle.record_suspended((*update.suspended_names(steps), *(handle.spec.lifecycle.suspended or ())))
     try:
         for step in steps:
             if not step.resumes:
@@ -426,9 +426,9 @@ async def _cancel_drop(
     """Undo the bookkeeping for a DROP that had no effect."""
     deps.in_flight.finish(handle.uid, "DROP")
     await cancel_drop_reservations(deps, managed, reserved_at)
-    intent = handle.spec.intent
+    intent = handle.spec.lifecycle.intent
     # Keep a RECREATE intent if the object was dropped externally, because it must still be created again.
-    if not (intent and intent.statement == "RECREATE" and isinstance(current, Absence)):
+    if not (intent == "RECREATE" and isinstance(current, Absence)):
         await handle.clear_intent()
 
 

@@ -17,7 +17,7 @@ from freehold.base import context
 from freehold.base.clock import monotonic
 from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
-from freehold.claims.model import ClaimSpec, CreateAttempt
+from freehold.claims.model import ClaimSpec, CreateAttempt, ObjectProof
 from freehold.snowflake.client.credentials import KeyPair
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, before_write
@@ -323,16 +323,16 @@ class InFlightStatements:
     def find(self, uid: str, claim: ClaimSpec, kind: Kind) -> Literal["CREATE", "DROP", "CREATE OR ALTER"] | None:
         """Return the statement from an earlier reconcile or another process that may still take effect, or None."""
         timeout = kind.statement_timeout
-        if claim.intent is not None and self.is_in_flight(uid, "DROP", timeout):
+        if claim.lifecycle.intent is not None and self.is_in_flight(uid, "DROP", timeout):
             return "DROP"
-        attempt = claim.create_attempt
+        attempt = claim.lifecycle.create_attempt
         if (
             attempt is not None
             and attempt.pending_since is not None
             and self.is_in_flight(uid, attempt.attempt, timeout)
         ):
             return "CREATE"
-        redefined = claim.ownership is not None and claim.ownership.redefinition is not None
+        redefined = isinstance(claim.proof, ObjectProof) and claim.proof.redefinition is not None
         return "CREATE OR ALTER" if redefined and self.is_in_flight(uid, "CREATE OR ALTER", timeout) else None
 
     def is_in_flight(self, claim_uid: str, statement_id: StatementId, timeout: timedelta | None = None) -> bool:

@@ -210,19 +210,19 @@ async def _inherit_tracked_fields(ctx: ReconcileContext, handles: Sequence[Claim
 
     Return all tracked fields, or None if none was inherited.
     """
-    writer, inherited = ctx.writer, [each for each in handles if each.spec.applied]
+    writer, inherited = ctx.writer, [each for each in handles if each.spec.lifecycle.applied]
     # A crash may have come between the first CREATE and the first status write.
-    created = handles[0].spec.created_by(writer.resource.uid, writer.applied_hash) if handles else None
+    created = handles[0].spec.lifecycle.created_by(writer.resource.uid, writer.applied_hash) if handles else None
     if not inherited and not created:
         return None
     tracked = created if writer.tracked is None else writer.tracked
     for handle in inherited:
-        tracked = handle.spec.with_applied(tracked)
+        tracked = handle.spec.lifecycle.with_applied(tracked)
     if not ctx.deps.read_only:
         await writer.write_fields(tracked_parameters=tracked)
         # If the status is lost later, outdated fields must not make the rest of the spec look like an edit.
         for handle in handles:
-            await handle.update(applied=None, created_fields=None)
+            await handle.update_lifecycle(applied=None, created_fields=None)
     return tracked
 
 

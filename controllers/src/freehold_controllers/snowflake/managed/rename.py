@@ -239,7 +239,7 @@ async def _rename_claimed(
     if isinstance(decision, SendRename | MoveProof):
         if isinstance(old, Absence) and isinstance(new, Absence) and (proof := source.spec.ownership):
             # An object of another type may have the new name. The CREATE records a verified proof again.
-            await source.update(ownership=proof.model_copy(update={"unverified": True}))
+            await source.update_lifecycle(proof=proof.model_copy(update={"unverified": True}))
         intent = Rename(old_name=source.spec.identity.identity.own_name, new_name=name)
         await target.update(rename=intent)
         await source.update(rename=intent)

@@ -102,7 +102,7 @@ async def _send_update(
         and await _redefine(deps, managed, client, handle, observed, decision, statement)
     ):
         return
-    already_suspended = handle.spec.suspended or ()
+    already_suspended = handle.spec.lifecycle.suspended or ()
     await handle.record_suspended((*suspended_names(steps), *already_suspended))
     with client.explain_owner_errors(observed):
         await client.run_steps(steps, observed)
@@ -133,7 +133,7 @@ async def _redefine(
         outcome_known = isinstance(error, ReconcileError) or error.outcome_known
         if outcome_known:
             deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
-            await handle.update(ownership=proof)
+            await handle.update_lifecycle(proof=proof)
         if isinstance(error, ReconcileError) or not _is_create_or_alter_unsupported(error, kind.object_type, decision):
             raise
         deps.create_or_alter_unsupported.add((account, kind.object_type))
@@ -146,7 +146,7 @@ async def _redefine(
     deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
     if proof and not kind.definition_fields:
         # Without a query or body, no observation identifies the result and clears the record.
-        await handle.update(ownership=proof.model_copy(update={"redefinition": None}))
+        await handle.update_lifecycle(proof=proof.model_copy(update={"redefinition": None}))
     return True
 
 
@@ -160,7 +160,7 @@ async def _record_redefinition(
     owner, now = (await with_owner(client, observed)).owner or client.role, await client.now()
     deadline = now + deps.in_flight.create_window(managed.kind.statement_timeout)
     sent = Redefinition(since=now, deadline=deadline, owner=owner, definition_hash=definition)
-    await handle.update(ownership=proof.model_copy(update={"redefinition": sent}))
+    await handle.update_lifecycle(proof=proof.model_copy(update={"redefinition": sent}))
 
 
 def _is_create_or_alter_unsupported(error: SnowflakeError, object_type: str, decision: Update) -> bool:
@@ -197,14 +197,14 @@ async def resume_suspended(client: ExternalClient, handle: ClaimHandle) -> None:
 
     After a `SnowflakeError`, the claim still lists those that were not resumed.
     """
-    if not handle.spec.suspended:
+    if not handle.spec.lifecycle.suspended:
         return
     transferred = grants.transferred_object_observer(client)
     kind = (transferred or client).kind
     if (suspension := kind.suspension) is None:
         return
     # The new owner may already have resumed an object that our role cannot resume.
-    names = () if await grants.find_running_object(client) else handle.spec.suspended
+    names = () if await grants.find_running_object(client) else handle.spec.lifecycle.suspended
     targets = [kind.target(split(name)) for name in names]
     if len(targets) > 1 and client.target in targets:
         # No member of a graph can be resumed while its root runs, and an earlier attempt may have resumed the root.
@@ -253,7 +253,7 @@ async def resuming(client: ExternalClient, handle: ClaimHandle, spec: SnowflakeS
     """Resume the objects that an earlier reconcile left suspended. A rejection is raised only after the body."""
     if (suspension := client.kind.suspension) and suspension.declared(spec):
         own_name = client.target.name.text
-        await handle.record_suspended(tuple(each for each in handle.spec.suspended or () if each != own_name))
+        await handle.record_suspended(tuple(each for each in handle.spec.lifecycle.suspended or () if each != own_name))
     await try_resume(client, handle)
     yield
     await resume_suspended(client, handle)
@@ -270,7 +270,7 @@ async def resume_before_release(
         # A privilege may be granted again at once. Other rejections need a change to the suspended object.
         if not error.outcome_known or (recent and error.number == _INSUFFICIENT_PRIVILEGES):
             raise
-        names = ", ".join(handle.spec.suspended or ())
+        names = ", ".join(handle.spec.lifecycle.suspended or ())
         message = f"cannot resume {names}: Snowflake error {str(error).removesuffix('.')}. Resume it manually."
         deps.record_event(managed.object, Reason.RECONCILE_ERROR, message, type_="Warning")
         await handle.record_suspended(())

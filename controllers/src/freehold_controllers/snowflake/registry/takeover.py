@@ -89,9 +89,9 @@ async def inherit(guard: RegistryGuard, declared: Declaration, state: RegistrySt
 
 def _created_on(claim: ClaimSpec) -> datetime | None:
     """Return the creation time of the owned object, or the time at which a script ran. None without a proof."""
-    if claim.ownership:
-        return claim.ownership.created_on
-    return claim.proof.time if claim.proof else None
+    if claim.proof is None:
+        return None
+    return claim.created_on or claim.proof.time
 
 
 async def _rebuilt(store: ClaimStore, recorded: ClaimSpec) -> ClaimSpec:

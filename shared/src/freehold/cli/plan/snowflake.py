@@ -388,7 +388,7 @@ class SnowflakePlanner:
         if not spec.management_policies.observe_only:
             claim = await self._dry_run_claim(identity, resolved, resource)
             subject = replace(subject, claim=claim, on_own_object=await retained.is_on_own_object(store, kind, claim))
-            applied = await self._without_ceded(resource, spec, claim, claim.with_applied(applied))
+            applied = await self._without_ceded(resource, spec, claim, claim.lifecycle.with_applied(applied))
         if (database := kind.created_with(identity)) and (found := await store.read(database.hash)):
             subject = replace(subject, container=found.spec)
         if expires_at := resource.status.get("previousKeyExpiresAt"):
@@ -580,7 +580,7 @@ class SnowflakePlanner:
             ):
                 if entry.action is PlanAction.DROP and not force:
                     entry = await self._with_undeclared(entry, resource, claim.spec.identity.identity, observer, login)
-                self._record_drop(entry, target, claim.spec.ownership)
+                self._record_drop(entry, target, claim.spec.created_on)
                 yield await self._apply_drop_limit(kind, entry, resolved.provider)
         if rules:
             identity = rules[0].identity.identity
@@ -598,9 +598,9 @@ class SnowflakePlanner:
             return PlanEntry(key, str(target), PlanAction.NONE, reason=f"kept, and moves to {successor}")
         return None
 
-    def _record_drop(self, entry: PlanEntry, target: Target, proof: OwnershipProof | None) -> None:
-        if entry.action is PlanAction.DROP and target.binding is None and proof:
-            self.dropped.setdefault(target.parts, set()).add(proof.created_on)
+    def _record_drop(self, entry: PlanEntry, target: Target, created_on: datetime | None) -> None:
+        if entry.action is PlanAction.DROP and created_on:
+            self.dropped.setdefault(target.parts, set()).add(created_on)
 
     def _is_dropped(self, target: Target, blocker: DropBlocker, row: Row) -> bool:
         """Return True if the plan has already dropped the object of a row that blocks the DROP of `target`."""

@@ -119,7 +119,7 @@ def _is_transferred(kind: Kind, spec: SnowflakeSpec, row: Row, claim: ClaimSpec 
         return False
     if claim is None:
         return spec.management_policies.adoption_policy != "adopt"
-    values = claim.ownership.value_hashes if claim.ownership else None
+    values = claim.attachment.proof.value_hashes if claim.attachment and claim.attachment.proof else None
     return claim.settled and values == [hashes.desired_value_hash(kind, spec)]
 
 

@@ -6,7 +6,7 @@ import math
 from dataclasses import replace
 
 from freehold.base.identity import Name
-from freehold.claims.model import OwnershipProof
+from freehold.claims.model import ObjectProof
 from freehold.claims.store import ClaimStore
 from freehold.snowflake.observer.object_listings import ObjectListings
 from freehold.snowflake.observer.observer import Observer, was_instance_dropped
@@ -19,13 +19,13 @@ async def with_new_name(
 ) -> ReconcileInput:
     """Return the input with `renamed_to` for an observation of its target. An object in its place costs no query."""
     claim, subject = subject.claim, replace(subject, renamed_to=None)
-    if claim is None or (proof := claim.ownership) is None or not may_be_renamed(subject, observed):
+    if claim is None or not isinstance(proof := claim.proof, ObjectProof) or not may_be_renamed(subject, observed):
         return subject
     name = await _find_by_time(observer, proof)
     if name is None or name == claim.identity.identity.name:
         return subject
     other = await store.read(replace(claim.identity.identity, name=name).hash)
-    if other and other.spec.ownership and other.spec.ownership.created_on == proof.created_on:
+    if other and other.spec.created_on == proof.created_on:
         return subject
     # The objects of a clone have the same time. One of them may be all that is left after ours was dropped.
     if await was_instance_dropped(observer.query, observer.kind, observer.target, proof):
@@ -33,7 +33,7 @@ async def with_new_name(
     return replace(subject, renamed_to=observer.kind.target_for(name))
 
 
-async def _find_by_time(observer: Observer, proof: OwnershipProof) -> Name | None:
+async def _find_by_time(observer: Observer, proof: ObjectProof) -> Name | None:
     """Return the only object with the time of a proof, from a live listing, or None.
 
     One listing has the neighboring containers too: the database for an object in a schema, and the account for a

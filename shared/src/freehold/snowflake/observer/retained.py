@@ -32,7 +32,7 @@ def object_identity(account: str, object_type: str, name: Name) -> Identity:
 def protected_object(kind: Kind, claim: ClaimSpec) -> Identity | None:
     """Return the object that a protective binding is set on, or None if the claim is not waiting for such a binding."""
     identity = claim.identity.identity
-    if claim.ownership or not kind.is_protective or not isinstance(identity.name, Binding):
+    if claim.proof or not kind.is_protective or not isinstance(identity.name, Binding):
         return None
     target = bindings.parse_attachment_target(identity.name)
     return object_identity(identity.account, target.type, target.name) if target.name else None
@@ -42,7 +42,7 @@ async def is_on_own_object(store: ClaimStore, kind: Kind, claim: ClaimSpec) -> b
     """Return True if the claim is for a protective binding on an object that the holder's namespace owns."""
     protected = protected_object(kind, claim)
     owner = await store.read(protected.hash) if protected else None
-    if owner is None or owner.spec.ownership is None:
+    if owner is None or owner.spec.proof is None:
         return False
     return await belongs_to(store, owner.spec, claim.holder.namespace)
 

@@ -82,7 +82,7 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
     if not observed.has_created_on:
         return _block_unreadable(subject, observed)
     if matches_ownership(proof, subject.kind, observed):
-        if subject.claim and subject.claim.intent:
+        if subject.claim and subject.claim.lifecycle.intent:
             # The object still exists and no statement is in flight.
             return ClearIntent()
         return _block_unreadable(subject, observed) if observed.unreadable else _decide_owned(subject, observed)
@@ -92,7 +92,7 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
 def _decide_unobserved(subject: ReconcileInput) -> Observe | Create:
     """Decide whether to observe first. The first CREATE need not, because it fails if the name is taken."""
     claim = subject.claim
-    attempted = claim is not None and (claim.ownership is not None or claim.create_attempt is not None)
+    attempted = claim is not None and (claim.ownership is not None or claim.lifecycle.create_attempt is not None)
     may_exist = attempted or subject.spec.management_policies.observe_only or _should_adopt(subject)
     # A binding must be observed, because binding silently overwrites it.
     return Observe() if may_exist or subject.target.binding else Create()
@@ -115,9 +115,9 @@ def after_binding(subject: ReconcileInput, observed: ObservedState) -> Reconcile
     if claim.ownership and (replaced or observed is Absence.PROVED):
         # The previous holder may have recreated the object without recording the result. Any recorded attempt also
         # makes the resource observe first, so that no CREATE is sent for an object that is known to exist.
-        attempt = claim.create_attempt if replaced or has_pending_create(claim) else None
-        fresh = ClaimSpec(identity=claim.identity, holder=claim.holder, access=claim.access, create_attempt=attempt)
-        return replace(subject, claim=fresh)
+        attempt = claim.lifecycle.create_attempt if replaced or has_pending_create(claim) else None
+        fresh = ClaimSpec(identity=claim.identity, holder=claim.holder, access=claim.access)
+        return replace(subject, claim=fresh.with_lifecycle(create_attempt=attempt))
     return replace(subject, claim=claim.model_copy(update={"released": None}))
 
 
@@ -489,7 +489,7 @@ def _block_renamed(subject: ReconcileInput, new: Target, observed: ObservedState
 
 def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Blocked:
     policies = subject.spec.management_policies
-    if subject.claim and subject.claim.dropping:
+    if subject.claim and subject.claim.lifecycle.dropping:
         # The object disappeared while we intended to drop it. Either a recreation was interrupted, or the resource was
         # deleted and created again.
         return Create()

@@ -7,7 +7,6 @@ from dataclasses import replace
 
 from freehold.api.reasons import Blocked
 from freehold.base.sql import Sql
-from freehold.claims.model import OwnershipProof
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import Change, Phase, Target
@@ -37,12 +36,13 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
     """Decide repeatedly, applying claim updates in memory. Return the updated input and the final decision."""
     decision, claim = decide(subject, observed), subject.claim
     if isinstance(decision, ClearIntent) and claim is not None:
-        return simulate(replace(subject, claim=claim.model_copy(update={"intent": None})), observed)
+        return simulate(replace(subject, claim=claim.with_lifecycle(intent=None)), observed)
     if isinstance(decision, RecordOwnership) and claim is not None and isinstance(observed, Observation):
-        proof = OwnershipProof(
-            origin=decision.origin, created_on=observed.created_on, role=subject.role, time=observed.created_on
+        value_hash = hashes.observed_value_hash(subject.kind, observed)
+        proof = claim.new_ownership(
+            observed.created_on, value_hash, origin=decision.origin, role=subject.role, time=observed.created_on
         )
-        owned_claim = claim.model_copy(update={"ownership": proof, "create_attempt": None, "intent": None})
+        owned_claim = claim.with_lifecycle(proof=proof, create_attempt=None, intent=None)
         all_fields = frozenset({*subject.tracked, *hashes.field_hashes(subject.kind, subject.spec)})
         all_fields -= {promotion_field(subject)}
         return simulate(with_new_ownership(replace(subject, claim=owned_claim), decision.origin, all_fields), observed)

@@ -15,7 +15,7 @@ from typing import Literal
 from freehold.api.annotations import ABANDON, ABANDON_DEPENDENTS, TRANSFER_ANNOTATION, is_abandoned, is_force_destroy
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
-from freehold.claims.model import ClaimSpec, Holder, OwnershipProof
+from freehold.claims.model import AttachmentProof, ClaimSpec, Holder, ObjectProof, OwnershipProof
 from freehold.claims.rules import transfer_target
 from freehold.kube.objects import Object
 from freehold.snowflake.model.kind import Kind
@@ -206,8 +206,8 @@ class Release:
 
 def blocked_in_flight(subject: ReconcileInput) -> Blocked:
     """Wait for an in-flight statement, which would affect whichever object has the name when it arrives."""
-    intent = subject.claim.intent if subject.claim else None
-    statement = "ALTER" if intent and intent.statement == "DISABLE" else subject.in_flight
+    intent = subject.claim.lifecycle.intent if subject.claim else None
+    statement = "ALTER" if intent == "DISABLE" else subject.in_flight
     return Blocked(Reason.DELETING, f"Waiting for an earlier {statement} of {subject}, which may still be running.")
 
 
@@ -230,22 +230,23 @@ def is_spec_change(subject: ReconcileInput, diff: FieldDiff) -> bool:
 def fields_set_on_deletion(subject: ReconcileInput) -> tuple[str, ...]:
     """Return the fields that the deletion of the previous holder has set. They count as applied and as changed."""
     disable = subject.kind.drop.disable
-    return (disable.field,) if disable and subject.claim and subject.claim.disabled else ()
+    record = subject.claim.object if subject.claim else None
+    return (disable.field,) if disable and record and record.disabled else ()
 
 
 def matches_ownership(proof: OwnershipProof | None, kind: Kind, observed: Observation) -> bool:
     """Return True if the proof of ownership matches the observed object instance or binding value."""
-    if proof is not None and _is_redefined(proof, kind, observed):
+    if isinstance(proof, AttachmentProof) and proof.value_hashes is not None:
+        return hashes.observed_value_hash(kind, observed) in proof.value_hashes
+    if isinstance(proof, ObjectProof) and _is_redefined(proof, kind, observed):
         return True
-    if proof is None or proof.created_on != observed.created_on:
-        return False
-    return proof.value_hashes is None or hashes.observed_value_hash(kind, observed) in proof.value_hashes
+    return proof is not None and proof.created_on == observed.created_on
 
 
 def may_be_renamed(subject: ReconcileInput, observed: ObservedState | None) -> bool:
     """Return True if the owned object is not under its name, and a rename outside Freehold could explain that."""
     claim = subject.claim
-    if claim is None or claim.ownership is None or claim.dropping or claim.released:
+    if claim is None or claim.ownership is None or claim.lifecycle.dropping or claim.released:
         return False
     if subject.target.binding or not subject.kind.renamable:
         return False
@@ -259,7 +260,7 @@ def format_renamed(subject: ReconcileInput, new: Target) -> str:
     return f"{subject} was renamed to {new.name} outside Freehold"
 
 
-def _is_redefined(proof: OwnershipProof, kind: Kind, observed: Observation) -> bool:
+def _is_redefined(proof: ObjectProof, kind: Kind, observed: Observation) -> bool:
     """Return True if the observed object is the result of the recorded CREATE OR ALTER."""
     sent = proof.redefinition
     if sent is None or hashes.definition_hash(kind, observed) != sent.definition_hash:
@@ -272,14 +273,16 @@ def proof_after_redefinition(
     kind: Kind, proof: OwnershipProof | None, observed: ObservedState | None
 ) -> OwnershipProof | None:
     """Return the proof to record if the observation shows the result of our CREATE OR ALTER, or None."""
-    if proof and isinstance(observed, Observation) and observed.has_created_on and _is_redefined(proof, kind, observed):
+    if not isinstance(proof, ObjectProof):
+        return None
+    if isinstance(observed, Observation) and observed.has_created_on and _is_redefined(proof, kind, observed):
         return proof.model_copy(update={"created_on": observed.created_on, "redefinition": None})
     return None
 
 
 def has_pending_create(claim: ClaimSpec) -> bool:
     """Return True if the outcome of a create attempt is unknown."""
-    return claim.create_attempt is not None and claim.create_attempt.pending_since is not None
+    return claim.lifecycle.create_attempt is not None and claim.lifecycle.create_attempt.pending_since is not None
 
 
 def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bool:
@@ -287,7 +290,7 @@ def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bo
 
     An object that could not be adopted, such as one of another kind, does not qualify.
     """
-    attempt, kind = subject.claim.create_attempt if subject.claim else None, subject.kind
+    attempt, kind = subject.claim.lifecycle.create_attempt if subject.claim else None, subject.kind
     if attempt is None or attempt.pending_since is None:
         return False
     if value_hash := hashes.observed_value_hash(kind, observed):

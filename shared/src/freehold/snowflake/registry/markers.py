@@ -42,18 +42,7 @@ _FENCE_PREFIX = "fence_"
 _UNCHANGED_BY_BINDINGS = frozenset({"TAG", "COLUMN", "PRIMARY KEY", "UNIQUE", "FOREIGN KEY"})
 """Names in a binding that need no check: a tag is only used, and the others are parts of the table that follows."""
 
-_LOCAL_FIELDS = frozenset(
-    {
-        "create_attempt",
-        "intent",
-        "suspended",
-        "released",
-        "withdrawn_at",
-        "applied",
-        "created_fields",
-        "rename",
-    }
-)
+_LOCAL_FIELDS = ("released", "withdrawn_at", "rename")
 """Fields of a claim that describe work in progress or objects of one cluster. A change to them costs no statement."""
 
 
@@ -79,7 +68,6 @@ class Marker(Model):
         changes = {
             **dict.fromkeys(_LOCAL_FIELDS),
             "holder": claim.holder.model_copy(update={"uid": "", "since": None}),
-            "ownership": claim.ownership and claim.ownership.model_copy(update={"redefinition": None}),
         }
         durable = claim.map_record(lambda record: record.for_marker())
         return cls(installation=installation, claim=durable.model_copy(update=changes))

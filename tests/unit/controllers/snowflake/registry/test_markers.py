@@ -210,7 +210,7 @@ async def test_unreadable_marker_blocks_every_write(cluster: Cluster, comment: s
         assert await cluster.reconcile(key) == await cluster.sync() == []
         assert "cannot be read" in cluster.sync_error(key)
         cluster.delete(key)
-    assert cluster.claim_specs[0].intent is None
+    assert cluster.claim_specs[0].lifecycle.intent is None
 
 
 async def test_write_reads_the_marker_even_if_the_listing_shows_it_as_ours(cluster: Cluster) -> None:

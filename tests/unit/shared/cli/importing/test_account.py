@@ -11,7 +11,7 @@ from typer.testing import Result
 
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import claim_store
-from freehold.claims.model import Holder, OwnershipProof, new_claim
+from freehold.claims.model import Holder, ObjectProof, new_claim
 from freehold.cli.login import session
 from freehold.cli.options import LoginOptions
 from freehold.kube.client import KubeClient
@@ -82,8 +82,8 @@ def test_force_ignores_the_claim_of_a_deleted_resource_that_never_owned_its_obje
     if exists:
         estate.apply("Schema", "shop.mart", {"databaseName": "SHOP", "name": "MART"})
     if owns:
-        proof = OwnershipProof(origin="created", created_on=store.now(), role="R", time=store.now())
-        asyncio.run(store.replace(claim, claim.spec.model_copy(update={"ownership": proof})))
+        proof = ObjectProof(origin="created", created_on=store.now(), role="R", time=store.now())
+        asyncio.run(store.replace(claim, claim.spec.with_lifecycle(proof=proof)))
     assert (run(estate, tmp_path).exit_code, (tmp_path / "schemas/shop.mart.yaml").exists()) == (exit_code, True)
 
 

@@ -14,7 +14,7 @@ import yaml
 
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import resolve_holder
-from freehold.claims.model import OwnershipProof
+from freehold.claims.model import ObjectProof
 from freehold.claims.store import ClaimStore
 from freehold.cli.plan import session
 from freehold.cli.plan.snowflake import DependencyCycleError, topological_levels
@@ -68,8 +68,8 @@ def record_ownership(cluster: CliCluster, identity: Identity, created_on: Any, r
         store = ClaimStore(cluster.kube, resolve_holder)
         claim = await store.read(identity.hash)
         assert claim is not None
-        proof = OwnershipProof(origin="created", created_on=created_on, role="R", time=created_on)
-        await store.replace(claim, claim.spec.model_copy(update={"ownership": proof}))
+        proof = ObjectProof(origin="created", created_on=created_on, role="R", time=created_on)
+        await store.replace(claim, claim.spec.with_lifecycle(proof=proof))
 
     asyncio.run(write())
 

@@ -36,13 +36,13 @@ from freehold.admission.grant_rules import declared_rule
 from freehold.api.reasons import Blocked
 from freehold.base.identity import Binding, Identity, Name
 from freehold.base.sql import Sql
-from freehold.claims.model import ClaimSpec, CreateAttempt, GrantRecord, Holder, OwnershipProof, Proof, new_claim
+from freehold.claims.model import ClaimSpec, CreateAttempt, GrantRecord, Holder, Proof, new_claim
 from freehold.kube.objects import Object
 from freehold.snowflake.client.reads.show_cache import enclosing_scope
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.object_scope import parse_bulk_transfer
-from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation, Parameter
+from freehold.snowflake.model.observation import Observation, Parameter
 from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.observer.grant_listings import merge_rows
 from freehold.snowflake.observer.object_listings import ObjectListings
@@ -234,26 +234,21 @@ def _check_decision(kind: Kind, target: Target, spec: Any, case: dict[str, Any])
 def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
     value_hashes = [value_hash] if (value_hash := hashes.desired_value_hash(kind, last)) else None
     earlier = CREATED_ON - timedelta(seconds=1)
-    proof = OwnershipProof(
-        origin="created",
-        created_on=NO_TIMESTAMP if value_hashes else CREATED_ON,
-        role="FREEHOLD",
-        time=CREATED_ON,
-        value_hashes=value_hashes,
-    )
+    identity = Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments))
+    holder = Holder(group=kind.resource.path.group, kind=kind.name, namespace="n", name="x", uid="u")
+    claim = new_claim(identity, "O.A", holder).spec
+    proof = claim.new_ownership(CREATED_ON, value_hash, origin="created", role="FREEHOLD", time=CREATED_ON)
     updates: tuple[dict[str, object], ...] = (
         {},
-        {"ownership": proof},
-        {"ownership": proof.model_copy(update={"created_on": earlier})},
+        {"proof": proof},
+        {"proof": proof.model_copy(update={"value_hashes": ["other"]} if value_hash else {"created_on": earlier})},
         {
             "create_attempt": CreateAttempt(
                 attempt=1, pending_since=earlier, outcome="unknown", value_hashes=value_hashes
             )
         },
     )
-    identity = Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments))
-    holder = Holder(group=kind.resource.path.group, kind=kind.name, namespace="n", name="x", uid="u")
-    return new_claim(identity, "O.A", holder).spec.model_copy(update=updates[CLAIM_STATES.index(state)])
+    return claim.with_lifecycle(**updates[CLAIM_STATES.index(state)])
 
 
 def _check_drop_blockers(kind: Kind, target: Target, case: dict[str, Any]) -> None:

@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from freehold.base.identity import Identity, Name
-from freehold.claims.model import Holder, OwnershipProof, new_claim
+from freehold.claims.model import Holder, new_claim
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
@@ -69,9 +69,10 @@ def test_unexpected_cell_never_raises_or_destroys(kind: Kind) -> None:
     for case in cases(kind, "tracked"):
         spec = case_spec(kind, case)
         target = case_targets(kind, spec)[0]
-        proof = OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)
         identity = Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments))
-        claim = new_claim(identity, "O.A", HOLDER).spec.model_copy(update={"ownership": proof})
+        claim = new_claim(identity, "O.A", HOLDER).spec
+        proof = claim.new_ownership(CREATED_ON, None, origin="created", role="R", time=CREATED_ON)
+        claim = claim.with_lifecycle(proof=proof)
         applied = hashes.field_hashes(kind, spec)
         subject = ReconcileInput(kind, spec, target, claim, "R", tracked=applied, unsent=frozenset(applied))
         for each in damaged_observations(case):

@@ -14,7 +14,7 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.api.resource import Domain
 from freehold.base import sql
 from freehold.base.sql import Sql
-from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, Holder, OwnershipProof
+from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, Holder, ObjectProof, ObjectRecord
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.session import Session
@@ -190,7 +190,7 @@ def decide_owned(kind: Kind, **fields: object) -> object:
     claim = ClaimSpec(
         identity=ClaimedIdentity(account=Account(key="R.A", name="O.A"), namespace_class="FEED", fqn='"D"."S"."F"'),
         holder=Holder(group="snowflake.freehold.dev", kind="Feed", namespace="n", name="f", uid="u"),
-        ownership=OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON),
+        object=ObjectRecord(proof=ObjectProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)),
     )
     return decide(ReconcileInput(kind, feed_spec(**fields), TARGET, claim, "R"), Observation(ROW))
 
@@ -288,7 +288,7 @@ async def test_row_filter_applies_to_history(account: str, expected: Absence) ->
     show = ShowOptions(history=True, proves_absence=False, row_filter=lambda row, ours: row["account"] == ours)
     dropped = {**ROW, "account": account, "created_on": CREATED_ON, "dropped_on": CREATED_ON}
     results: dict[str, list[Row]] = {"SHOW FEEDS HISTORY": [dropped], "SHOW FEEDS LIKE": [], "SHOW FEEDS IN": []}
-    proof = OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)
+    proof = ObjectProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)
     async with ScriptedClient({**results, "SHOW SCHEMAS": [], "SHOW DATABASES": []}) as client:
         observer = Observer(client, SETTINGS, "R", replace(FEED, show=show), TARGET, TAG)
         assert await observer.observe_or_absence("shallow", proof) is expected

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from freehold.base.sql import Sql
-from freehold.claims.model import OwnershipProof
+from freehold.claims.model import ObjectProof
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
@@ -16,7 +16,7 @@ from freehold.snowflake.observer.observer import was_dropped
 
 CREATED_ON = datetime(2026, 11, 30, 12, tzinfo=UTC)
 SECOND = timedelta(seconds=1)
-PROOF = OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON + SECOND)
+PROOF = ObjectProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON + SECOND)
 NOT_AUTHORIZED = SnowflakeError("does not exist or not authorized", number=2003, sqlstate="02000")
 CONNECTION_ERROR = SnowflakeError("no", number=253003, sqlstate="08001")
 

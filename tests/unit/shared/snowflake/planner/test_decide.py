@@ -10,7 +10,15 @@ import pytest
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Binding
-from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof
+from freehold.claims.model import (
+    Account,
+    AttachmentProof,
+    ClaimedIdentity,
+    ClaimSpec,
+    CreateAttempt,
+    Holder,
+    ObjectProof,
+)
 from freehold.snowflake.kinds.compute.warehouse import WAREHOUSE
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.kinds.tables.table_columns import DETAIL
@@ -51,9 +59,9 @@ BEFORE, AFTER = CREATED_ON - timedelta(seconds=5), CREATED_ON + timedelta(second
 
 NO_CLAIM = None
 CLAIM_ONLY: dict[str, Any] = {}
-CREATED = {"ownership": OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)}
-ADOPTED = {"ownership": OwnershipProof(origin="adopted", created_on=CREATED_ON, role="R", time=CREATED_ON)}
-OLD = {"ownership": OwnershipProof(origin="created", created_on=BEFORE, role="R", time=BEFORE)}
+CREATED = {"proof": ObjectProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON)}
+ADOPTED = {"proof": ObjectProof(origin="adopted", created_on=CREATED_ON, role="R", time=CREATED_ON)}
+OLD = {"proof": ObjectProof(origin="created", created_on=BEFORE, role="R", time=BEFORE)}
 UNKNOWN = {"create_attempt": CreateAttempt(attempt=1, pending_since=CREATED_ON, outcome="unknown")}
 UNKNOWN_LATER = {"create_attempt": CreateAttempt(attempt=1, pending_since=AFTER, outcome="unknown")}
 EXPIRED_ATTEMPT = {
@@ -62,7 +70,7 @@ EXPIRED_ATTEMPT = {
     )
 }
 REFUSED = {"create_attempt": CreateAttempt(attempt=1, outcome="rejected")}
-INTENT = Intent(statement="RECREATE", created_on=CREATED_ON)
+INTENT = "RECREATE"
 WITH_RECREATE_INTENT = {**CREATED, "intent": INTENT}
 RECREATED = {**OLD, "create_attempt": CreateAttempt(attempt=2, pending_since=CREATED_ON, outcome="unknown")}
 
@@ -108,7 +116,7 @@ def reconcile_input(kind: str, spec: dict[str, Any], claim: dict[str, Any] | Non
         kind=declared,
         spec=declared.spec.model_validate({"name": "X", **parent, **spec}),
         target=declared.target(parts),
-        claim=None if claim is None else ClaimSpec(identity=identity, holder=holder, **claim),
+        claim=None if claim is None else ClaimSpec(identity=identity, holder=holder).with_lifecycle(**claim),
         role="R",
         **{"provider_deletion_policy": "Delete", **overrides},
     )
@@ -321,7 +329,7 @@ def test_deletion_waits_for_managed_children() -> None:
 
 
 FORCE_NEW_DONE = {
-    "ownership": OwnershipProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON, force_new="hash")
+    "proof": ObjectProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON, force_new="hash")
 }
 
 KIND_WITH_HEALTH_CHECK = replace(
@@ -624,14 +632,14 @@ OBJECT = bindings.ownership(bindings.object_part("TABLE", "D", "S", "T"))
 FUTURE_OBJECTS = bindings.ownership(bindings.future_in("TABLES", bindings.object_part("SCHEMA", "D", "S")))
 
 
-def ownership(binding: Binding, proof: OwnershipProof | None = None, **policies: Any) -> ReconcileInput:
+def ownership(binding: Binding, proof: AttachmentProof | None = None, **policies: Any) -> ReconcileInput:
     """Return the input for a GrantOwnership that gives the binding to role NEW, reconciled as role R."""
     spec = OWNERSHIP.spec.model_validate(
         {"account_role": "NEW", "object_type": "TABLE", "object_name": "D.S.T", "management_policies": policies}
     )
     identity = ClaimedIdentity(account=Account(key="R.A", name="O.A"), namespace_class="GRANT", fqn=str(binding))
     holder = Holder(group="snowflake.freehold.dev", kind=OWNERSHIP.name, namespace="n", name="x", uid="u")
-    claim = ClaimSpec(identity=identity, holder=holder, ownership=proof)
+    claim = ClaimSpec(identity=identity, holder=holder).with_lifecycle(proof=proof)
     return ReconcileInput(OWNERSHIP, spec, OWNERSHIP.target_for(binding), claim, "R")
 
 
@@ -641,10 +649,10 @@ def owned_by(role: str) -> Observation:
     return Observation(row)
 
 
-def ownership_proof(*roles: str) -> OwnershipProof:
+def ownership_proof(*roles: str) -> AttachmentProof:
     """Return proof of ownership that records these roles as owners set by Freehold."""
     hashes = [value_hash for role in roles if (value_hash := observed_value_hash(OWNERSHIP, owned_by(role)))]
-    return OwnershipProof(origin="adopted", created_on=NO_TIMESTAMP, role="R", time=CREATED_ON, value_hashes=hashes)
+    return AttachmentProof(origin="adopted", role="R", time=CREATED_ON, value_hashes=hashes)
 
 
 @pytest.mark.parametrize(
@@ -665,7 +673,7 @@ def ownership_proof(*roles: str) -> OwnershipProof:
     ],
 )
 def test_ownership_is_transferred_only_from_own_role_unless_adopted(
-    proof: OwnershipProof | None, owner: str, policies: dict[str, Any], expected: Any
+    proof: AttachmentProof | None, owner: str, policies: dict[str, Any], expected: Any
 ) -> None:
     decision = decide(ownership(OBJECT, proof, **policies), owned_by(owner))
     if isinstance(expected, Reason):

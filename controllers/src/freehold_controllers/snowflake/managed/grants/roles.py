@@ -15,6 +15,7 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Identity
 from freehold.base.text import pluralize
+from freehold.claims.model import ObjectRecord
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.grants.access_grants import Grantee
@@ -137,7 +138,7 @@ class _ObservedRole:
         if revokes.due and is_current(ctx.writer.resource, READY):
             found, blocked = await self._revoke(handle, found)
             revokes = self._decide(handle, found)
-        await handle.update(undeclared_since=revokes.sightings)
+        await handle.update_record(ObjectRecord, undeclared_since=revokes.sightings)
         await self.report(found, revokes)
         if blocked:
             row = self.with_count(found).observed.row

@@ -15,7 +15,7 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Binding, Identity, Name
 from freehold.base.large_inputs import without_blocking
 from freehold.catalog.named_objects import tracked_after_renames
-from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.claims.model import CLAIM, ClaimSpec, ObjectRecord
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Depth, Observation
@@ -137,7 +137,7 @@ class HeldObject:
             # A statement sent just before a crash may still reach Snowflake.
             in_flight=deps.in_flight.find(self.handle.uid, claim, managed.kind),
         )
-        tracked = self.held.reserved.without_ceded(claim.with_applied(ctx.writer.tracked))
+        tracked = self.held.reserved.without_ceded(claim.lifecycle.with_applied(ctx.writer.tracked))
         tracked = await tracked_after_renames(deps.store, managed.kind, managed.spec, claim, tracked)
         if tracked != ctx.writer.tracked:
             inputs = with_spec_changes(inputs, tracked, ctx.writer.applied)
@@ -213,7 +213,7 @@ class HeldObject:
         async with writer.tracking(inputs.changed, change, observed) as tracked_change:
             await update(self.ctx.deps, self.managed, client, handle, observed, tracked_change)
         # The update has enabled a user that the deletion of its previous resource had disabled.
-        await handle.update(disabled=None)
+        await handle.update_record(ObjectRecord, disabled=None)
         # Verify the update with a new observation instead of assuming that it worked.
         is_shallow = observed.details is None and not change.drift and is_row_edit(inputs, observed)
         state = await client.observe_or_absence("shallow" if is_shallow else "deep", handle.spec.ownership)
@@ -237,7 +237,7 @@ class HeldObject:
         client, handle = self.client, self.handle
         # A crash or lost response may have left two values of the binding recorded as ours.
         await handle.finish_rebind(hashes.observed_value_hash(client.kind, observed))
-        await handle.update(disabled=None)
+        await handle.update_record(ObjectRecord, disabled=None)
         await _verify_adoption(self.ctx, client, handle, observed)
         await self.ctx.writer.end_overlap(inputs, observed)
         fingerprint = hashes.row_hash(client.kind, observed.row) if self._row_shows_state else None
@@ -281,7 +281,7 @@ async def _verify_adoption(
     if proof and proof.unverified and client.settings.provider.partition("/")[0] == handle.spec.holder.namespace:
         is_due = ctx.observed_deep or observed.owner == client.role
         if is_due and await is_owner(client, observed):
-            await handle.update(ownership=proof.model_copy(update={"unverified": None}))
+            await handle.update_lifecycle(proof=proof.model_copy(update={"unverified": None}))
     ctx.writer.report_ignored_access(handle.spec.ownership)
 
 
@@ -346,7 +346,7 @@ async def _record_redefined(handle: ClaimHandle, inputs: ReconcileInput, state: 
     proof = await without_blocking(partial(proof_after_redefinition, inputs.kind, handle.spec.ownership, state), state)
     if proof is None:
         return inputs
-    await handle.update(ownership=proof)
+    await handle.update_lifecycle(proof=proof)
     return replace(inputs, claim=handle.spec)
 
 

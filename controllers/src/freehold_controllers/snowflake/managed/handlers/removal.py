@@ -63,12 +63,12 @@ class RemovedClaim:
     async def _release(self, decision: Release) -> None:
         deps, managed, handle = self.deps, self.managed, self.handle
         before = self.inputs.claim or handle.spec
-        if before.proof and not handle.spec.dropping:
+        if before.proof and not handle.spec.lifecycle.dropping:
             message = decision.message
             if decision.retained and managed.object.status.get("previousKeyExpiresAt"):
                 message += " The previous key stays in RSA_PUBLIC_KEY_2 until a resource manages the user."
             deps.record_event(managed.object, Reason.REVOKED if decision.revoked else Reason.RELEASED, message)
-        if before.dropping and managed.force_destroy and not decision.retained:
+        if before.lifecycle.dropping and managed.force_destroy and not decision.retained:
             # A crash has interrupted the DROP.
             await drop.delete_released_claims(deps, handle)
         # Release the claim before the finalizer. After a crash, the next reconcile finds no claim and continues.

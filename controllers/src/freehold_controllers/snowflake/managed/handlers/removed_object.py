@@ -51,7 +51,7 @@ class RemovedObject:
         started = deps.now
         result = await self.remove(client)
         if isinstance(result, Release):
-            attempt = handle.spec.create_attempt
+            attempt = handle.spec.lifecycle.create_attempt
             if attempt and attempt.running_until and started < attempt.running_until:
                 message = f"Waiting for an earlier GRANT of {self.removed.inputs}, which may still be running."
                 return Blocked(Reason.DELETING, message, retry_after=attempt.running_until - started)
@@ -77,7 +77,7 @@ class RemovedObject:
                     outcome = await self._drop(client, inputs, observed)
                     if isinstance(outcome, Release | Blocked):
                         return outcome
-                    state, dropped = outcome, handle.spec.dropping
+                    state, dropped = outcome, handle.spec.lifecycle.dropping
                 case Disable() as decision, Observation() as observed:
                     return await drop.disable(deps, handle, client, inputs, observed, decision)
                 case ((Release() | Blocked() as result), _):

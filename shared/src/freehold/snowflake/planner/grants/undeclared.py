@@ -18,7 +18,7 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import printed_forms
 from freehold.base.identity import Name, digest
 from freehold.base.text import format_names, pluralize
-from freehold.claims.model import Claim
+from freehold.claims.model import Claim, ObjectRecord
 from freehold.snowflake.kinds.common.grant_rows import is_system_grant, normalize_type
 from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant, Grantee
@@ -147,7 +147,7 @@ class Revokes:
     """The decision about the steps that a spec asks for.
 
     Attributes:
-        sightings: The `ClaimSpec.undeclared_since` to write.
+        sightings: The `ObjectRecord.undeclared_since` to write.
         due: The steps to send now.
         next_time: The time at which further steps are due, or None.
     """
@@ -163,7 +163,7 @@ def plan_revokes(steps: Iterable[Step], claim: Claim, now: datetime, takeover: d
         return Revokes()
     # The hash includes the time of the grant, so a grant that was made again is seen for the first time.
     by_hash = {digest(repr((*each[:3], each.created_on and each.created_on.timestamp())))[:16]: each for each in steps}
-    recorded = claim.spec.undeclared_since or {}
+    recorded = (claim.spec.object or ObjectRecord()).undeclared_since or {}
     ordered = sorted((recorded.get(each, now), each) for each in by_hash)[:MAX_SIGHTINGS]
     earliest = [each + RESTORE_DELAY for each in (takeover, _restored_at(claim)) if each]
     times = {each: max([seen + REVOKE_DELAY, *earliest]) for seen, each in ordered}

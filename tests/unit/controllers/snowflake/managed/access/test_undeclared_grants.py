@@ -262,7 +262,7 @@ async def test_grant_that_is_made_again_is_seen_for_the_first_time(rig: AccessEs
     rig.run("REVOKE USAGE ON WAREHOUSE W FROM ROLE READER", grant)
     assert await resync_after(rig, key, minutes=2) == []
     assert len(await resync_after(rig, key, minutes=10)) == 1
-    assert [each.undeclared_since for each in rig.claim_specs] == [None]
+    assert [each.object.undeclared_since for each in rig.claim_specs if each.object] == [None]
 
 
 @pytest.mark.parametrize("claim", ["restored", "rebuilt"])

@@ -17,6 +17,7 @@ from freehold.kube.objects import Object
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.runtime.worker import Forget, RetryableError
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.reconciler import (
     IN_FLIGHT_SECONDS,
     KEY,
@@ -39,9 +40,9 @@ async def test_crash_during_create_leaves_one_owned_object(done: bool) -> None:
         assert env.snowflake.rows["W"]["comment"] == "ours"
         (claim,) = env.claims
         created_on = env.snowflake.rows["W"]["created_on"]
-        assert claim["ownership"]["origin"] == "created"
-        assert datetime.fromisoformat(claim["ownership"]["createdOn"]) == created_on
-        assert claim["createAttempt"]["outcome"] == "succeeded"
+        assert record_of(claim)["proof"]["origin"] == "created"
+        assert datetime.fromisoformat(record_of(claim)["proof"]["createdOn"]) == created_on
+        assert record_of(claim)["createAttempt"]["outcome"] == "succeeded"
 
     assert await crash_at_each_request(scenario, done=done) > 10
 
@@ -103,7 +104,7 @@ async def test_deletion_after_interrupted_create_leaves_nothing_behind(done: boo
         env.delete()
         await env.settle()
         assert not env.snowflake.rows
-        assert not [claim for claim in env.claims if "ownership" in claim or "createAttempt" in claim]
+        assert not [claim for claim in env.claims if "proof" in record_of(claim) or "createAttempt" in record_of(claim)]
 
     assert await crash_at_each_request(scenario, done=done) > 10
 
@@ -127,14 +128,14 @@ async def test_rejected_create_does_not_prove_ownership_of_later_object() -> Non
     env.snowflake.add_object("W", "recreated by the same role")
     await env.settle()
     assert env.reason == "ResourceAlreadyExists"
-    assert "ownership" not in env.claims[0]
+    assert "proof" not in record_of(env.claims[0])
 
 
 async def test_non_converging_value_is_sent_three_times() -> None:
     env = ReconcilerEnv(CrashPoint(0, done=False))
     await env.settle()
     env.snowflake.add_object("W", "theirs")
-    env.snowflake.rows["W"]["created_on"] = datetime.fromisoformat(env.claims[0]["ownership"]["createdOn"])
+    env.snowflake.rows["W"]["created_on"] = datetime.fromisoformat(record_of(env.claims[0])["proof"]["createdOn"])
 
     class ReadOnlyRow(dict[str, object]):
         def __setitem__(self, key: str, value: object) -> None:
@@ -197,10 +198,10 @@ async def test_object_is_owned_after_ambiguous_create_error(number: int) -> None
     env.snowflake.before = answer
     with suppress(RetryableError):
         await env.new_reconciler()(env.key)
-    assert env.claims[0]["createAttempt"]["outcome"] == "unknown"
+    assert record_of(env.claims[0])["createAttempt"]["outcome"] == "unknown"
     await env.settle()
     assert env.reason == "Available"
-    assert env.claims[0]["ownership"]["origin"] == "created"
+    assert record_of(env.claims[0])["proof"]["origin"] == "created"
 
 
 @pytest.mark.parametrize("successor", [None, "theirs"])

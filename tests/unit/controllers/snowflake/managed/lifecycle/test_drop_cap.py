@@ -14,6 +14,7 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.planner.decide_deletion import check_drop_limit
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.runtime.worker import RetryableError
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv, crash_at_each_request
 
 NOW = datetime(2026, 11, 30, 12, tzinfo=UTC)
@@ -102,7 +103,7 @@ async def test_drop_beyond_cap_sends_nothing_and_records_no_intent() -> None:
     assert env.exists
     assert env.reason == "DeleteBlocked"
     assert not env.results("DROP")
-    assert "intent" not in env.claims[0]
+    assert "intent" not in record_of(env.claims[0])
 
 
 @pytest.mark.parametrize(

@@ -166,7 +166,7 @@ async def test_expired_drop_intent_is_not_reported() -> None:
     env = ReconcilerEnv(CrashPoint(0, done=False))
     await env.settle()
     (claim,) = env.claims
-    claim["intent"] = {"statement": "DROP", "createdOn": claim["ownership"]["createdOn"]}
+    claim["object"]["intent"] = "DROP"
     env.monotonic = -IN_FLIGHT_SECONDS
     env.read_only = True
     reconciler = env.new_reconciler()

@@ -11,6 +11,7 @@ import pytest
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
 from freehold_controllers.runtime.worker import RetryableError
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed, ReconcilerEnv, crash_at_each_request
 from tests.harness.tenants.memory_tenant import MemoryTenant
 
@@ -39,8 +40,8 @@ async def test_crash_during_recreation_ends_with_one_new_object(done: bool) -> N
         assert env.results("DROP").count("ok") == 1
         assert env.results("CREATE").count("ok") == 2
         (claim,) = env.claims
-        assert claim["ownership"]["forceNew"] == spec_hash
-        assert "intent" not in claim
+        assert record_of(claim)["proof"]["forceNew"] == spec_hash
+        assert "intent" not in record_of(claim)
 
     assert await crash_at_each_request(scenario, done=done, kind="Database") > 20
 
@@ -58,7 +59,7 @@ async def test_force_new_withdrawn_midway_still_leaves_an_object(done: bool) -> 
             await env.settle()
         assert "W" in env.snowflake.rows
         (claim,) = env.claims
-        assert "intent" not in claim
+        assert "intent" not in record_of(claim)
 
     assert await crash_at_each_request(scenario, done=done, kind="Database") > 20
 
@@ -101,7 +102,7 @@ async def test_rejected_drop_clears_intent(env: ReconcilerEnv) -> None:
     env.snowflake.reject("DROP", SnowflakeError("insufficient privileges", number=3001, sqlstate="42501"))
     with suppress(RetryableError):
         await env.new_reconciler()(env.key)
-    assert "intent" not in env.claims[0]
+    assert "intent" not in record_of(env.claims[0])
     assert env.snowflake.rows["W"]["options"] == ""
 
 
@@ -112,7 +113,9 @@ async def test_externally_dropped_object_is_still_recreated(env: ReconcilerEnv, 
 
     def drop_before_intent(verb: str, plural: str, _name: str) -> None:
         # The first write of the claim precedes the observation. It removes createdFields.
-        if (verb, plural) == ("replace", "claims") and env.claims[0].keys().isdisjoint({"intent", "createdFields"}):
+        if (verb, plural) == ("replace", "claims") and record_of(env.claims[0]).keys().isdisjoint(
+            {"intent", "createdFields"}
+        ):
             rows.pop("W", None)
 
     def drop_before_statement(text: str) -> None:
@@ -127,7 +130,7 @@ async def test_externally_dropped_object_is_still_recreated(env: ReconcilerEnv, 
     await reconciler(env.key)
     assert env.reason == "Available"
     assert rows["W"]["options"] == "TRANSIENT"
-    assert "intent" not in env.claims[0]
+    assert "intent" not in record_of(env.claims[0])
 
 
 async def test_not_found_error_on_visible_object_is_reported_without_resending(env: ReconcilerEnv) -> None:
@@ -144,7 +147,7 @@ async def test_not_found_error_on_visible_object_is_reported_without_resending(e
         await env.new_reconciler()(env.key)
     assert len(drops) == 1
     assert "not authorized" in env.message
-    assert "intent" not in env.claims[0]
+    assert "intent" not in record_of(env.claims[0])
 
 
 async def test_rejected_create_after_drop_is_reported_and_retried(env: ReconcilerEnv) -> None:
@@ -210,7 +213,7 @@ async def test_used_force_new_does_not_recreate_adopted_replacement(env: Reconci
     spec = env.kube.objects[env.store_key]["spec"]
     spec |= {"deletionPolicy": "Delete", "managementPolicies": {"adoptionPolicy": "adopt"}}
     await env.settle()
-    assert env.claims[0]["ownership"]["origin"] == "adopted"
+    assert record_of(env.claims[0])["proof"]["origin"] == "adopted"
     assert env.results("DROP") == ["ok"]
     assert env.reason == "ImmutableField"
     assert "was already applied" in env.message
@@ -227,5 +230,5 @@ async def test_force_new_recreates_object(tenant: MemoryTenant) -> None:
     sent = tenant.sent('(DROP|CREATE) .*"D"', since=before)
     assert sent == ['DROP DATABASE "D"', "CREATE TRANSIENT DATABASE \"D\" COMMENT = 'ours'"]
     (claim,) = (each.spec for each in tenant.claims if each.spec["identity"]["fqn"] == '"D"')
-    assert claim["ownership"]["forceNew"] == force_new_hash
-    assert "intent" not in claim
+    assert record_of(claim)["proof"]["forceNew"] == force_new_hash
+    assert "intent" not in record_of(claim)

@@ -11,6 +11,7 @@ from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold_controllers.runtime.worker import RetryableError
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.reconciler import MemorySnowflake, ReconcilerEnv, crash_at_each_request
 
 BUSY = SnowflakeError("is being changed", number=1, sqlstate="55000", error_class=ErrorClass.TRANSIENT)
@@ -49,7 +50,7 @@ async def test_warehouse_is_resumed_after_crash(done: bool) -> None:
         await change_type(env, "STARTED")
         assert env.snowflake.rows["W"]["type"] == "SNOWPARK-OPTIMIZED"
         assert env.snowflake.rows["W"]["state"] == "STARTED"
-        assert not any(claim.get("suspended") for claim in env.claims)
+        assert not any(record_of(claim).get("suspended") for claim in env.claims)
 
     assert await crash_at_each_request(scenario, done=done) > 15
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from freehold.base.identity import Binding
-from freehold.claims.model import OwnershipProof
+from freehold.claims.model import ObjectProof
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import ShowOptions
@@ -23,7 +23,7 @@ from tests.harness.fakes.reconciler import SETTINGS, CrashPoint, MemorySnowflake
 from tests.harness.tenants.memory_tenant import MemoryTenant
 
 WAREHOUSE = KINDS["Warehouse"]
-PROOF = OwnershipProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
+PROOF = ObjectProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
 
 
 @pytest.mark.parametrize(("shown", "expected"), [(True, Absence.PROVED), (False, Absence.UNPROVED)])

@@ -18,6 +18,7 @@ from freehold.kube.objects import Object
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.reconciler import CrashPoint, FrozenReflector, ReconcilerEnv, build_dependencies
 
 
@@ -152,7 +153,7 @@ async def test_stale_observe_only_spec_does_not_release_claim(env: ReconcilerEnv
     controller = StaleController(env)
     edit_spec(env, managementPolicies={})
     await controller.reconcile()
-    assert env.claims[0]["ownership"]["origin"] == "created"
+    assert record_of(env.claims[0])["proof"]["origin"] == "created"
 
 
 async def test_deleted_resource_in_cache_creates_no_claim(env: ReconcilerEnv) -> None:

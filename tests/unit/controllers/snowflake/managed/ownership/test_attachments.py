@@ -8,12 +8,13 @@ import pytest
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
-from freehold.claims.model import ClaimSpec, CreateAttempt, Holder, OwnershipProof, new_claim
+from freehold.claims.model import AttachmentProof, ClaimSpec, CreateAttempt, Holder, new_claim
+from freehold.claims.store import ClaimStore
 from freehold.snowflake.kinds.security.network_policy_attachment import (
     NETWORK_POLICY_ATTACHMENT,
     NetworkPolicyAttachmentSpec,
 )
-from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation
+from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.decide import decide
@@ -61,8 +62,8 @@ def observed(policy: str, level: str = "USER") -> Observation | Absence:
 def owned_claim(*policies: str) -> ClaimSpec:
     """Return a claim that records these policies as bound by Freehold, in order."""
     hashes = [value_hash(each) for each in policies]
-    proof = OwnershipProof(origin="created", created_on=NO_TIMESTAMP, role="R", time=EARLY, value_hashes=hashes)
-    return NEW_CLAIM.model_copy(update={"ownership": proof})
+    proof = AttachmentProof(origin="created", role="R", time=EARLY, value_hashes=hashes)
+    return NEW_CLAIM.with_lifecycle(proof=proof)
 
 
 def attempted_claim(*policies: str) -> ClaimSpec:
@@ -74,7 +75,7 @@ def attempted_claim(*policies: str) -> ClaimSpec:
         outcome="unknown",
         value_hashes=[value_hash(each) for each in policies],
     )
-    return NEW_CLAIM.model_copy(update={"create_attempt": mark})
+    return NEW_CLAIM.with_lifecycle(create_attempt=mark)
 
 
 def reconcile_input(
@@ -158,13 +159,19 @@ def test_desired_and_observed_value_hashes_match() -> None:
     assert hashes.observed_value_hash(KIND, observation) == value_hash("a b") != value_hash("A B")
 
 
+@pytest.fixture
+async def claim_handle(store: ClaimStore) -> ClaimHandle:
+    requested = new_claim(NEW_CLAIM.identity.identity, "O.A", NEW_CLAIM.holder)
+    return ClaimHandle(store, await store.create(requested))
+
+
 async def test_claim_records_values_of_create_attempts(claim_handle: ClaimHandle) -> None:
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW, "a")
     await claim_handle.begin_attempt(EARLY + timedelta(minutes=1), ATTEMPT_WINDOW, "b")
-    assert claim_handle.spec.create_attempt is not None
-    assert claim_handle.spec.create_attempt.value_hashes == ["a", "b"]
+    assert claim_handle.spec.lifecycle.create_attempt is not None
+    assert claim_handle.spec.lifecycle.create_attempt.value_hashes == ["a", "b"]
     await claim_handle.record_failed_attempt(None)
-    assert claim_handle.spec.create_attempt.value_hashes is None
+    assert claim_handle.spec.lifecycle.create_attempt.value_hashes is None
 
 
 async def test_rebind_is_recorded_once_before_it_is_sent(claim_handle: ClaimHandle) -> None:
@@ -172,7 +179,7 @@ async def test_rebind_is_recorded_once_before_it_is_sent(claim_handle: ClaimHand
     assert isinstance(observation, Observation)
     await claim_handle.record_ownership("created", observation.created_on, "R", EARLY, value_hash="a")
     await claim_handle.begin_rebind("a", "b")
-    assert claim_handle.spec.ownership is not None
+    assert isinstance(claim_handle.spec.ownership, AttachmentProof)
     assert claim_handle.spec.ownership.value_hashes == ["a", "b"]
     before = claim_handle.spec
     await claim_handle.begin_rebind("a", "b")
@@ -188,7 +195,7 @@ async def test_only_current_value_is_owned_after_rebind(claim_handle: ClaimHandl
     await claim_handle.record_ownership("created", observation.created_on, "R", EARLY, value_hash="a")
     await claim_handle.begin_rebind("a", "b")
     await claim_handle.finish_rebind(hashes)
-    assert claim_handle.spec.ownership is not None
+    assert isinstance(claim_handle.spec.ownership, AttachmentProof)
     assert claim_handle.spec.ownership.value_hashes == [hashes]
     before = claim_handle.spec
     await claim_handle.finish_rebind(hashes)

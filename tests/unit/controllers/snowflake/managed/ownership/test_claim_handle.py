@@ -13,7 +13,7 @@ from tests.unit.controllers.snowflake.managed.ownership.claim_data import ATTEMP
 
 async def test_attempt_is_pending_until_outcome_is_written(claim_handle: ClaimHandle) -> None:
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
-    assert claim_handle.spec.create_attempt == CreateAttempt(
+    assert claim_handle.spec.lifecycle.create_attempt == CreateAttempt(
         attempt=1, pending_since=EARLY, deadline=EARLY + ATTEMPT_WINDOW, outcome="unknown"
     )
 
@@ -21,38 +21,38 @@ async def test_attempt_is_pending_until_outcome_is_written(claim_handle: ClaimHa
 async def test_pending_window_spans_oldest_to_latest_attempt(claim_handle: ClaimHandle) -> None:
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
     await claim_handle.begin_attempt(LATE, ATTEMPT_WINDOW)
-    assert claim_handle.spec.create_attempt == CreateAttempt(
+    assert claim_handle.spec.lifecycle.create_attempt == CreateAttempt(
         attempt=2, pending_since=EARLY, deadline=LATE + ATTEMPT_WINDOW, outcome="unknown"
     )
 
 
 async def test_rejected_attempt_leaves_nothing_pending(claim_handle: ClaimHandle) -> None:
-    before = claim_handle.spec.create_attempt
+    before = claim_handle.spec.lifecycle.create_attempt
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
     await claim_handle.record_failed_attempt(before)
-    assert claim_handle.spec.create_attempt == CreateAttempt(attempt=1, outcome="rejected")
+    assert claim_handle.spec.lifecycle.create_attempt == CreateAttempt(attempt=1, outcome="rejected")
     assert not claim_handle.spec.in_flight
 
 
 async def test_rejected_attempt_keeps_earlier_attempt_pending(claim_handle: ClaimHandle) -> None:
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
-    before = claim_handle.spec.create_attempt
+    before = claim_handle.spec.lifecycle.create_attempt
     await claim_handle.begin_attempt(LATE, ATTEMPT_WINDOW)
     await claim_handle.record_failed_attempt(before)
-    assert claim_handle.spec.create_attempt == CreateAttempt(
+    assert claim_handle.spec.lifecycle.create_attempt == CreateAttempt(
         attempt=2, pending_since=EARLY, deadline=EARLY + ATTEMPT_WINDOW, outcome="rejected"
     )
 
 
 async def test_recording_ownership_clears_attempt_and_intent(claim_handle: ClaimHandle, store: ClaimStore) -> None:
     await claim_handle.begin_attempt(EARLY, ATTEMPT_WINDOW)
-    await claim_handle.record_intent("DROP", EARLY)
+    await claim_handle.record_intent("DROP")
     await claim_handle.record_ownership("created", LATE, "R", LATE)
     stored = await store.read(IDENTITY.hash)
     assert stored is not None
     assert stored.spec.ownership is not None
     assert stored.spec.ownership.created_on == LATE
-    assert stored.spec.create_attempt == CreateAttempt(attempt=1, outcome="succeeded")
+    assert stored.spec.lifecycle.create_attempt == CreateAttempt(attempt=1, outcome="succeeded")
     assert not stored.spec.in_flight
 
 

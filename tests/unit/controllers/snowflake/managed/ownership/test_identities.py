@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from freehold.base.identity import Identity, Name
-from freehold.claims.model import Claim, CreateAttempt, Holder, OwnershipProof, new_claim
+from freehold.claims.model import AttachmentProof, Claim, CreateAttempt, Holder, ObjectProof, new_claim
 from freehold.claims.rules import find_stale_claims
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
@@ -23,7 +23,8 @@ from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 from tests.harness.fakes.stub_kinds import ALL_KINDS, GRANT, OWNERSHIP, ROLE_ASSIGNMENT, TABLE
 
 NOON = datetime(2026, 11, 30, 12, tzinfo=UTC)
-PROOF = OwnershipProof(origin="created", created_on=NOON, role="R", time=NOON)
+PROOF = AttachmentProof(origin="created", created_on=NOON, role="R", time=NOON)
+OBJECT_PROOF = ObjectProof(origin="created", created_on=NOON, role="R", time=NOON)
 HOLDER = Holder(group="snowflake.freehold.dev", kind="Grant", namespace="n", name="g", uid="u")
 SELECT, INSERT = (
     Identity("R.A", "GRANT", grant(privilege, object_part("TABLE", "D", "S", "T"), object_part("ROLE", "READER")))
@@ -34,15 +35,15 @@ TABLE_T, TABLE_U = (Identity("R.A", "TABLE", Name(("D", "S", name))) for name in
 
 
 def claim(identity: Identity, **parts: Any) -> Claim:
-    spec = new_claim(identity, "O.A", HOLDER).spec.model_copy(update=parts)
+    spec = new_claim(identity, "O.A", HOLDER).spec.with_lifecycle(**parts)
     return Claim(identity.hash, "1", "u", NOON, spec)
 
 
 STALE_CLAIM_CASES = [
     # id, claims, desired identities, expected stale claims (idle, bound, pinned)
-    ("all claims are desired", [claim(SELECT), claim(INSERT, ownership=PROOF)], [SELECT, INSERT], ((), (), ())),
+    ("all claims are desired", [claim(SELECT), claim(INSERT, proof=PROOF)], [SELECT, INSERT], ((), (), ())),
     ("binding never bound", [claim(INSERT)], [SELECT], ((INSERT,), (), ())),
-    ("bound binding", [claim(INSERT, ownership=PROOF)], [SELECT], ((), (INSERT,), ())),
+    ("bound binding", [claim(INSERT, proof=PROOF)], [SELECT], ((), (INSERT,), ())),
     (
         "possibly bound binding",
         [claim(INSERT, create_attempt=CreateAttempt(attempt=1, pending_since=NOON, outcome="unknown"))],
@@ -57,11 +58,11 @@ STALE_CLAIM_CASES = [
     ),
     (
         "binding on another object",
-        [claim(SELECT_IN_OTHER_ACCOUNT, ownership=PROOF)],
+        [claim(SELECT_IN_OTHER_ACCOUNT, proof=PROOF)],
         [SELECT],
         ((), (), (SELECT_IN_OTHER_ACCOUNT,)),
     ),
-    ("another object", [claim(TABLE_U, ownership=PROOF)], [TABLE_T], ((), (), (TABLE_U,))),
+    ("another object", [claim(TABLE_U, proof=OBJECT_PROOF)], [TABLE_T], ((), (), (TABLE_U,))),
     ("another object that was never created", [claim(TABLE_U)], [TABLE_T], ((TABLE_U,), (), ())),
 ]
 
@@ -157,7 +158,7 @@ async def test_conflict_on_added_claim_keeps_only_owned_claims(env: ClaimsEnv) -
     await env.acquire(env.grant("INSERT", name="first"))
     owned = await env.acquire(env.grant("SELECT", "DELETE", name="second"))
     (bound,) = (each for each in owned.handles if "SELECT" in each.spec.identity.fqn)
-    await bound._write(ownership=PROOF)
+    await bound._write(proof=PROOF)
     reason, _ = await env.acquire_error(env.grant("SELECT", "DELETE", "INSERT", name="second"))
     assert reason == "ConflictDetected"
     assert env.holders == {"INSERT": "first", "SELECT": "second"}
@@ -165,7 +166,7 @@ async def test_conflict_on_added_claim_keeps_only_owned_claims(env: ClaimsEnv) -
 
 async def test_each_claim_has_its_own_proof_of_ownership(env: ClaimsEnv) -> None:
     owned = await env.acquire(env.grant("SELECT", "INSERT"))
-    await owned.handles[0]._write(ownership=PROOF)
+    await owned.handles[0]._write(proof=PROOF)
     again = await env.acquire(env.grant("SELECT", "INSERT"))
     assert [each.spec.ownership for each in again.handles] == [PROOF, None]
 
@@ -173,7 +174,7 @@ async def test_each_claim_has_its_own_proof_of_ownership(env: ClaimsEnv) -> None
 async def test_removed_identity_is_released_or_returned_for_revoke(env: ClaimsEnv) -> None:
     owned = await env.acquire(env.grant("SELECT", "INSERT", "DELETE"))
     (bound,) = (each for each in owned.handles if "INSERT" in each.spec.identity.fqn)
-    await bound._write(ownership=PROOF)
+    await bound._write(proof=PROOF)
     env.sync_claim_index()
     owned = await env.acquire(env.grant("SELECT"))
     assert fqns(owned.handles) == ["SELECT"]
@@ -236,7 +237,7 @@ async def test_forbidden_reference_does_not_reveal_existence(env: ClaimsEnv, exi
 async def test_owned_object_needs_one_claim_read(env: ClaimsEnv) -> None:
     managed = env.managed(KINDS["Warehouse"], "x", name="W")
     owned = await env.acquire(managed)
-    await owned.handles[0]._write(ownership=PROOF)
+    await owned.handles[0]._write(proof=PROOF)
     requests: list[str] = []
     env.kube.before_request = lambda verb, plural, _name: requests.append(f"{verb} {plural}")
     await env.acquire(managed)

@@ -8,6 +8,7 @@ import pytest
 
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold_controllers.snowflake.managed.external import NAME_TAKEN_TTL, NameTakenCache
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
@@ -83,8 +84,8 @@ async def test_name_of_another_type_is_a_conflict(existing: str, kind: str, spec
     assert rig.sync_error(key).startswith("ResourceAlreadyExists: CREATE failed because the name")
     assert "an object of another type" in rig.sync_error(key)
     (claim,) = rig.claims
-    assert "ownership" not in claim.spec
-    assert claim.spec["createAttempt"] == {"attempt": 1, "outcome": "rejected"}
+    assert "proof" not in record_of(claim.spec)
+    assert record_of(claim.spec)["createAttempt"] == {"attempt": 1, "outcome": "rejected"}
 
 
 def test_cache_entry_matches_same_request_until_it_expires() -> None:

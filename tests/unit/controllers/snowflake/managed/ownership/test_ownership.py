@@ -15,7 +15,7 @@ from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import Reason
 from freehold.base.identity import Binding, Identity, Name
 from freehold.catalog.resolve import resolve_holder
-from freehold.claims.model import Holder, OwnershipProof, new_claim
+from freehold.claims.model import Holder, ObjectProof, new_claim
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.claims.store import ClaimStore
 from freehold.kube.objects import Object
@@ -26,6 +26,7 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.context import ManagedResource
 from freehold_controllers.snowflake.managed.handlers.transfers import check_ownership_recorded
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.clock import START_TIME
 from tests.harness.fakes.reconciler import (
     IN_FLIGHT_SECONDS,
@@ -58,8 +59,8 @@ async def test_grant_ownership_waits_until_object_ownership_is_recorded(
     holder = Holder(group="g", kind="Table", namespace="n", name="t", uid="u")
     claim = new_claim(TABLE, "O.A", holder)
     if recorded:
-        proof = OwnershipProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
-        claim = replace(claim, spec=claim.spec.model_copy(update={"ownership": proof}))
+        proof = ObjectProof(origin="created", created_on=START_TIME, role="R", time=START_TIME)
+        claim = replace(claim, spec=claim.spec.with_lifecycle(proof=proof))
     store = ClaimStore(env.kube, resolve_holder)
     await store.create(claim)
     dependencies: Any = SimpleNamespace(store=store, tracker=DependencyTracker(), reflectors={})
@@ -87,7 +88,7 @@ async def test_claim_transfer_sends_no_write_statement() -> None:
     env = crash_free_env()
     await env.settle()
     before = list(env.snowflake.sent)
-    proof = env.claims[0]["ownership"]
+    proof = record_of(env.claims[0])["proof"]
     env.annotate(transfer_to="m/y")
     target, reconciler = env.add_second_resource(), env.new_reconciler()
     await reconciler(target)
@@ -98,7 +99,7 @@ async def test_claim_transfer_sends_no_write_statement() -> None:
     await reconciler(target)
     assert env.reason_of(target) == "Available"
     (claim,) = env.claims
-    assert (claim["holder"]["namespace"], claim["holder"]["name"], claim["ownership"]) == ("m", "y", proof)
+    assert (claim["holder"]["namespace"], claim["holder"]["name"], record_of(claim)["proof"]) == ("m", "y", proof)
     assert claim["holder"]["uid"] == env.kube.objects[env.path.plural, "m", "y"]["metadata"]["uid"]
     assert [sent for sent in env.snowflake.sent[len(before) :] if not sent[0].startswith("SHOW")] == []
 
@@ -123,12 +124,12 @@ async def test_transfer_target_deleted_before_first_reconcile_drops_object() -> 
 async def test_crash_during_transfer_keeps_object_and_proof(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
         await env.settle()
-        proof = [claim["ownership"] for claim in env.claims]
+        proof = [record_of(claim)["proof"] for claim in env.claims]
         env.annotate(transfer_to="m/y")
         env.add_second_resource()
         env.delete()
         await env.settle()
-        assert [(each["holder"]["name"], each["ownership"]) for each in env.claims] == [("y", *proof)]
+        assert [(each["holder"]["name"], record_of(each)["proof"]) for each in env.claims] == [("y", *proof)]
         assert env.snowflake.rows
         assert not env.results("DROP")
         assert not env.exists
@@ -238,7 +239,7 @@ async def test_observe_only_releases_claim_and_requires_adoption_afterward() -> 
     assert env.reason == "ResourceAlreadyExists"
     spec["managementPolicies"] = {"adoptionPolicy": "adopt"}
     await reconciler(env.key)
-    assert env.claims[0]["ownership"]["origin"] == "adopted"
+    assert record_of(env.claims[0])["proof"]["origin"] == "adopted"
     assert not env.results("DROP")
 
 
@@ -257,7 +258,7 @@ async def test_observe_only_keeps_claim_with_pending_attempt() -> None:
     reconciler = env.new_reconciler()
     env.sync_claim_index()
     (claim,) = env.claims
-    claim["createAttempt"] = PENDING_ATTEMPT
+    record_of(claim)["createAttempt"] = PENDING_ATTEMPT
     env.kube.objects[env.store_key]["spec"]["managementPolicies"] = {"observeOnly": True}
     await reconciler(env.key)
     assert env.claims == [claim]

@@ -20,6 +20,7 @@ from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.estate import Estate, crashed_estates
 
 Tree = dict[str, Any]
@@ -225,7 +226,7 @@ async def test_resource_that_binds_to_a_kept_table_leaves_a_policy_that_was_adop
 
 async def test_deletion_releases_reservations_that_the_cache_of_a_new_process_does_not_show() -> None:
     estate = await with_inline()
-    estate.cached_claims = [each for each in estate.claims if "ownership" in each.spec]
+    estate.cached_claims = [each for each in estate.claims if "proof" in record_of(each.spec)]
     await estate.reconcile(estate.delete(estate.key("t")))
     assert (estate.keys, estate.claims) == ([], [])
 

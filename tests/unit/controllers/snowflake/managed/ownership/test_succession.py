@@ -18,6 +18,7 @@ from freehold.snowflake.planner.decide_deletion import grace_period
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.runtime.worker import RetryableError, RetryAfter
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import ACCOUNT, build_dependencies
 from tests.harness.permissions import ALLOW_EVERYTHING
@@ -245,7 +246,7 @@ async def test_recreated_namespace_must_adopt(rig: Rig) -> None:
     await rig.reconcile(new)
     assert "Namespace n was recreated" in rig.sync_error(new)
     assert await rig.reconcile(rig.replace_spec(new, TABLE | ADOPT)) == []
-    assert (rig.sync_error(new), rig.claims[0].spec["ownership"]["origin"]) == ("", "adopted")
+    assert (rig.sync_error(new), record_of(rig.claims[0].spec)["proof"]["origin"]) == ("", "adopted")
 
 
 async def test_other_namespace_cannot_adopt_a_released_object(rig: Rig) -> None:

@@ -84,4 +84,4 @@ async def test_child_that_appears_during_the_checks_stops_the_drop(
     monkeypatch.setattr(drop, "child_resources", lambda *_: next(children))
     assert await estate.reconcile(estate.delete(database)) == []
     assert "Schema n/schema" in estate.sync_error(database)
-    assert [each.intent for each in estate.claim_specs] == [None]
+    assert [each.lifecycle.intent for each in estate.claim_specs] == [None]

@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from freehold.kube.objects import Key
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
@@ -50,7 +51,7 @@ async def test_revert_resumes_the_task(spec: dict[str, Any], removed: str, numbe
     rig.stored(key)["spec"][removed] = spec[removed]
     await rig.reconcile(key)
     assert (rig.sync_error(key), states(rig)) == ("", {"ROOT": "started"})
-    assert not rig.claims[0].spec.get("suspended")
+    assert not record_of(rig.claims[0].spec).get("suspended")
 
 
 @each_rejection
@@ -59,7 +60,7 @@ async def test_suspend_ends_the_pending_resume(spec: dict[str, Any], removed: st
     rig.stored(key)["spec"]["suspend"] = True
     await rig.reconcile(key)
     assert (rig.sync_error(key), states(rig)) == ("", {"ROOT": "suspended"})
-    assert not rig.claims[0].spec.get("suspended")
+    assert not record_of(rig.claims[0].spec).get("suspended")
 
 
 @each_rejection

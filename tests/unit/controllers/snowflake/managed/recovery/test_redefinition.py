@@ -8,6 +8,7 @@ import pytest
 
 from freehold.kube.objects import Key
 from freehold_devstack.snowflake.engine.seed import SeedAccount
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.reconciler import ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
@@ -48,7 +49,7 @@ async def test_edited_object_stays_owned(case: Case, renews: bool) -> None:
     rig, key = await edited(case, renews=renews)
     assert len(await rig.reconcile(key, key)) == 1
     assert rig.sync_error(key) == ""
-    assert "redefinition" not in rig.claims[0].spec["ownership"]
+    assert "redefinition" not in record_of(rig.claims[0].spec)["proof"]
 
 
 @each_kind

@@ -14,6 +14,7 @@ from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown
 from freehold.snowflake.model.observation import Row
 from freehold_controllers.snowflake.managed.external import ExternalClient
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.unit.controllers.snowflake.managed.bindings.test_role_access import AccessRig
@@ -62,7 +63,7 @@ async def fail_read(rig: ReconcilerRig, key: Key, is_recorded: Callable[[Mapping
 async def test_drop_is_retried_at_once(rig: ReconcilerRig) -> None:
     key = rig.apply("GrantPrivilegesToAccountRole", "x", GRANT_SPEC)
     await rig.reconcile(key)
-    await fail_read(rig, rig.delete(key), lambda claim: "intent" in claim)
+    await fail_read(rig, rig.delete(key), lambda claim: "intent" in record_of(claim))
     assert [each.split()[0] for each in await rig.reconcile(key)] == ["REVOKE"]
     assert not rig.stored(key)
 
@@ -71,7 +72,7 @@ async def test_disabling_is_retried_at_once(rig: ReconcilerRig) -> None:
     rig.apply_provider_config(deletion={})
     key = rig.apply("User", "x", {"name": "BOB"})
     await rig.reconcile(key)
-    await fail_read(rig, rig.delete(key), lambda claim: "intent" in claim)
+    await fail_read(rig, rig.delete(key), lambda claim: "intent" in record_of(claim))
     assert await rig.reconcile(key) == ['ALTER USER "BOB" SET DISABLED = TRUE']
     assert not rig.stored(key)
 
@@ -86,7 +87,7 @@ async def test_rename_is_retried_at_once(rig: ReconcilerRig) -> None:
 
 async def test_foreign_view_with_the_unsent_definition_is_not_owned() -> None:
     rig, key = await edited(VIEW)
-    await fail_read(rig, key, lambda claim: "redefinition" in claim["ownership"])
+    await fail_read(rig, key, lambda claim: "redefinition" in record_of(claim)["proof"])
     rig.sql("CREATE OR REPLACE VIEW D.PUBLIC.X AS SELECT 2 AS A", OUR_ROLE)
     await rig.reconcile(key)
     assert rig.sync_error(key).startswith("Replaced")
@@ -118,7 +119,7 @@ async def test_earlier_grant_with_a_lost_response_stays_pending(rig: ReconcilerR
     key = rig.apply("GrantPrivilegesToAccountRole", "x", GRANT_SPEC)
     rig.before_write = lose_response
     await rig.reconcile(key)
-    await fail_read(rig, key, lambda claim: claim["createAttempt"]["attempt"] == 2)
+    await fail_read(rig, key, lambda claim: record_of(claim)["createAttempt"]["attempt"] == 2)
     assert await rig.reconcile(rig.delete(key)) == []
     rig.sql(GRANT, OUR_ROLE)
     assert [each.split()[0] for each in await rig.reconcile(key)] == ["REVOKE"]
@@ -128,7 +129,7 @@ async def test_role_access_keeps_the_earlier_grant_of_a_table_that_takes_a_missi
     rig = AccessRig()
     rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
     key = rig.access({"objects": [{"type": "TABLE", "name": "D.S.NEW", "privileges": ["SELECT", "INSERT"]}]})
-    await fail_read(rig, key, lambda claim: "ownership" in claim)
+    await fail_read(rig, key, lambda claim: "proof" in record_of(claim))
     await rig.reconcile(key)
     rig.sql("ALTER TABLE D.S.A RENAME TO D.S.NEW", OUR_ROLE)
     await rig.reconcile(key)

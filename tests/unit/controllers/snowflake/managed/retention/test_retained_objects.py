@@ -14,6 +14,7 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.snowflake.released_claims import MAX_FIRST_DELAY, ReleasedClaimCollector
+from tests.harness.claim_records import record_of
 from tests.harness.fakes.reconciler import ACCOUNT, FakeConnector, ProcessCrashed, build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.permissions import ACCESS_FOR_ALL
@@ -82,7 +83,7 @@ async def test_user_is_disabled_until_a_resource_binds_to_it(rig: Rig, spec: dic
     assert await rig.remove(await rig.create("User", USER)) == [DISABLE]
     key = await rig.create("User", USER | spec, "renamed")
     assert rig.disabled == disabled
-    assert "disabled" not in rig.claims[0].spec
+    assert "disabled" not in record_of(rig.claims[0].spec)
     assert await rig.reconcile(key) == []
 
 
@@ -175,7 +176,7 @@ async def test_rejected_disabling_is_not_recorded_and_keeps_the_resource(rig: Ri
     key = await rig.create("User", USER)
     rig.before_write = reject
     assert await rig.blocked(key)
-    assert rig.claims[0].spec.keys().isdisjoint({"disabled", "intent"})
+    assert record_of(rig.claims[0].spec).keys().isdisjoint({"disabled", "intent"})
 
 
 async def test_disabling_waits_for_the_grace_period(rig: Rig) -> None:

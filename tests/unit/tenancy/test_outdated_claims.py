@@ -70,7 +70,8 @@ async def test_own_object_is_observed_only_if_the_container_would_refuse(account
     await account.create(finance("Database"), {"name": "D", **access("createIn", "grantOn")})
     account.queries.clear()
     await account.reconcile(key)
-    assert not [each for each in account.queries if "TABLES" in each]
+    # The grant reads the creation time of its table, and the check of consent reads nothing.
+    assert [each for each in account.queries if "TABLES" in each] == ['SHOW TABLES IN SCHEMA "D"."MARTS" LIMIT 10000']
 
 
 ALL_TABLES = grant("SELECT", onSchemaObject={"all": {"objectTypePlural": "TABLES", "inSchema": "D.MARTS"}})
@@ -90,9 +91,10 @@ async def test_grant_on_all_tables_keeps_no_later_grant_after_consent_is_withdra
     await account.reconcile(account.put(key, {**in_database, **edit}))
     account.sql("CREATE TABLE D.MARTS.T (ID NUMBER)", role="R")
     theirs = await account.create(finance(GRANT), removed)
-    assert await account.reconcile(account.delete(theirs)) == [
-        'REVOKE SELECT ON TABLE "D"."MARTS"."T" FROM ROLE "SALES_READER"'
-    ]
+    await account.reconcile(account.delete(theirs))
+    left = {row["name"] for row in account.sql("SHOW GRANTS TO ROLE SALES_READER")}
+    # A rule without permission keeps nothing, so the earlier grant stays only if the removed rule does not select it.
+    assert left == ({"D.MARTS.EARLIER"} if removed is SELECT else set())
 
 
 async def test_table_that_is_not_owned_reserves_no_column_of_another_team(account: SharedAccount) -> None:

@@ -211,16 +211,16 @@ async def test_adoption_of_a_fully_granted_pattern_needs_the_consent_of_each_mat
         account.sql(each, "R")
     for each in ("ALL", "FUTURE") if pattern == "SALES.*" else ("ALL",):
         account.sql(f"GRANT USAGE ON {each} SCHEMAS IN DATABASE SALES TO ROLE SALES_READER")
-    before = granted(account)
     if adopts_later:
-        await account.create(ACCESS, spec)
+        assert await account.reconcile(account.put(ACCESS, spec)) == []
+        assert account.sync_error(ACCESS).startswith("ResourceAlreadyExists")
     await account.create(finance("Schema"), private)
     assert await account.reconcile(account.put(ACCESS, {**spec, **adopt}), ACCESS) == []
     if consents:
         await account.create(finance("Schema"), {**private, **GRANT_ON})
         await account.reconcile(ACCESS)
     await account.reconcile(account.delete(ACCESS))
-    assert granted(account) == (set() if consents else before - {"SALES.RAW"})
+    assert granted(account) == (set() if consents else {"SALES.PRIVATE"})
 
 
 async def test_future_grant_in_a_later_schema_is_reported_and_ends_with_an_exception(account: SharedAccount) -> None:

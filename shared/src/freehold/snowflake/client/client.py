@@ -38,7 +38,7 @@ from freehold.snowflake.client.errors import (
 from freehold.snowflake.client.executor import Executor, Interceptor, NoopLimiter, StatementLimiter
 from freehold.snowflake.client.login_guard import LoginGuard
 from freehold.snowflake.client.reads import show_cache
-from freehold.snowflake.client.reads.live_reads import LiveReads
+from freehold.snowflake.client.reads.live_reads import LiveReads, LiveRows
 from freehold.snowflake.client.reads.show_cache import ShowCache
 from freehold.snowflake.client.session import (
     SESSION_INFO_QUERY,
@@ -439,6 +439,10 @@ class SnowflakeClient:
             if len(live.rows) < show_cache.SHOW_ROW_LIMIT and all(row.get(listing.column) for row in live.rows):
                 return tuple(row for row in live.rows if row[listing.column] == target.parts[-1])
         return await self._executor.read(settings, query, tag)
+
+    async def query_or_listing(self, settings: ConnectionSettings, query: Sql, listing: Sql, tag: QueryTag) -> LiveRows:
+        """Run a query, or the wider `listing` once for several concurrent callers. Raises as `query` does."""
+        return await self._live_reads.read(settings, query, tag, show_cache.ShowScope(listing, paginated=False))
 
     async def can_see_all_objects(self, settings: ConnectionSettings, tag: QueryTag) -> bool:
         """Return True if the session's role sees all objects, so that a missing SHOW row proves absence."""

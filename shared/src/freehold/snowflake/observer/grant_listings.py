@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, MutableMapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Hashable, Iterable, Mapping, MutableMapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
@@ -105,6 +105,7 @@ class GrantReader:
         not_before: Shared listings that were read after this monotonic time are acceptable.
         reads: Keeps the queries by object for a later reader.
         proceed: Is called before each query by object, and returns False if no further one is allowed.
+        confirms: The grants were just made, so concurrent readers may find them in one listing of their grantee.
     """
 
     observer: Observer
@@ -112,6 +113,7 @@ class GrantReader:
     not_before: float = math.inf
     reads: ObjectReads = field(default_factory=dict)
     proceed: Callable[[], bool] = lambda: True
+    confirms: bool = False
 
     async def read(
         self,
@@ -120,12 +122,14 @@ class GrantReader:
         inventory: Inventory,
         *,
         whole: bool = False,
+        futures: bool = False,
         options: bool = False,
     ) -> GranteeGrants:
         """Return at least those grants of a grantee that some selectors can match.
 
         Args:
             whole: Read all its grants if that is possible.
+            futures: If its listing is read, also read its future grants.
             options: The grant options of roles are needed.
 
         Raises:
@@ -144,8 +148,8 @@ class GrantReader:
             listed = await self._add_objects(listed, grantee, exact, options=options)
             if not listed.unreadable:
                 return listed
-        has_futures = any(each.future_depths or (each.on_container and not _is_inherited(each)) for each in selectors)
-        listed = await self.read_listing(grantee, futures=has_futures)
+        futures |= any(each.future_depths or (each.on_container and not _is_inherited(each)) for each in selectors)
+        listed = await self.read_listing(grantee, futures=futures)
         if listed.complete and not listed.unknown:
             return listed
         if listed.unreadable:
@@ -217,8 +221,9 @@ class GrantReader:
         """Return the rows of SHOW GRANTS OF, and the reason if they are not all."""
         query = sql.sql("SHOW GRANTS OF {role}", role=sql.name_sql(Binding(role.part)))
         key = self.observer.settings, query.text
+        read = partial(self._query_object, partial(read_complete, self.observer, query))
         try:
-            by_grantee = await self.shared.by_object.get(key, self.not_before, partial(self._query_object, query))
+            by_grantee = await self.shared.by_object.get(key, self.not_before, read)
         except SnowflakeError as error:
             if not is_unusable(error):
                 raise
@@ -271,7 +276,13 @@ class GrantReader:
         if lists_members:
             query = sql.sql("SHOW GRANTS OF {role}", role=sql.name_sql(Binding(target.securable)))
         key = self.observer.settings, query.text
-        by_grantee = await self.shared.by_object.get(key, self.not_before, partial(self._query_object, query))
+        listing = show_grants_to((f"TO {grantee.type}", Name(grantee.parts)))
+        is_usable = (self.observer.settings, listing.text) not in self.shared.unusable
+        if self.confirms and is_usable and not (target.future or target.is_membership):
+            by_grantee = await self._query_object(partial(self._confirm, query, listing, target))
+        else:
+            read = partial(self._query_object, partial(read_complete, self.observer, query))
+            by_grantee = await self.shared.by_object.get(key, self.not_before, read)
         if by_grantee is None:
             return None
         names = {*printed_forms(*grantee.parts), *printed_forms(grantee.parts[-1]), ""}
@@ -294,9 +305,22 @@ class GrantReader:
             raise unrecognized_row_error(query, error) from error
         return {grant: merge_rows(grantee, rows) for grant, rows in grants.items()}
 
-    async def _query_object(self, query: Sql) -> _RowsByGrantee | None:
+    async def _confirm(self, query: Sql, listing: Sql, target: Grant) -> Sequence[Row]:
+        """Return the rows of a query by object, or those on its object in the listing of one grantee."""
+        observer = self.observer
+        live = await observer.snowflake.query_or_listing(observer.settings, query, listing, observer.tag)
+        if len(live.rows) != SHOW_ROW_LIMIT:
+            if not live.listed:
+                return live.rows
+            parsed = ((row, parse_grant_row(row)) for row in live.rows)
+            if own := [row for row, grant in parsed if grant and target_of(grant).canonical == target.canonical]:
+                return own
+        # A listing does not prove absence.
+        return await read_complete(observer, query)
+
+    async def _query_object(self, read: Callable[[], Awaitable[Sequence[Row]]]) -> _RowsByGrantee | None:
         try:
-            rows = await with_exact_users(await read_complete(self.observer, query), self.observer.query)
+            rows = await with_exact_users(await read(), self.observer.query)
         except SnowflakeError as error:
             if error.number not in NOT_VISIBLE_NUMBERS:
                 raise

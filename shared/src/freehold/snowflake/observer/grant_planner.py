@@ -11,7 +11,7 @@ from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Name
 from freehold.claims.model import Proof
 from freehold.snowflake.kinds.grants.access_entries import Parts, Selector
-from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee
+from freehold.snowflake.kinds.grants.access_grants import ROLE_TYPES, Grant, Grantee
 from freehold.snowflake.observer.future_grants import find_limits
 from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader, read_grantable
 from freehold.snowflake.observer.object_listings import ObjectListings
@@ -172,10 +172,15 @@ class GrantPlanner:
             if trace.to_search:
                 searching.update(trace.grantees)
         options = any(each.grant_option is not None or each.record.grant_option for each in rules)
+        # REVOKE ON ALL is not sent while a future grant stays.
+        revokes = any(not each.declared for each in rules)
 
         async def read(grantee: Grantee) -> GranteeGrants:
-            whole = grantee in searching
-            return await self.reader.read(grantee, selectors[grantee], objects.inventory, whole=whole, options=options)
+            own, whole = selectors[grantee], grantee in searching
+            futures = revokes and grantee.type in ROLE_TYPES and any(each.is_pattern for each in own)
+            return await self.reader.read(
+                grantee, own, objects.inventory, whole=whole, futures=futures, options=options
+            )
 
         return dict(zip(selectors, await run_concurrently([partial(read, each) for each in selectors]), strict=True))
 

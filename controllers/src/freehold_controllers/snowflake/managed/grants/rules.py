@@ -18,7 +18,7 @@ from freehold.api.reasons import Reason
 from freehold.base import context
 from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identity import Binding
+from freehold.base.identity import Binding, Name
 from freehold.base.text import pluralize
 from freehold.claims.model import GrantRecord, IneffectiveGrant, Proof
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -116,7 +116,8 @@ class RuleSet:
             each.declared and (each.is_applied or not each.corrects) for each in rules
         )
         since = self.not_before if is_settled and objects_since is None else math.inf
-        reader = GrantReader(client, deps.listings.grants, since, work.reads, work.proceed)
+        confirms = bool(work.attempts) and all(each.action.is_grant for each in work.attempts)
+        reader = GrantReader(client, deps.listings.grants, since, work.reads, work.proceed, confirms)
         planner = GrantPlanner(reader, deps.listings.objects, objects_since or self.not_before, searched=work.searched)
         proof = Proof(origin="created", role=client.role, time=deps.now, provider=client.settings.provider)
         failed = [step.grant for step, error in work.attempts.items() if sending.lacks_privilege(error)]
@@ -154,6 +155,10 @@ class RuleSet:
             untried = {step for each in plan.decisions for step in self._sendable(each) if step not in work.attempts}
             if untried and work.exhausted:
                 break
+            if not is_live and any(_revokes_on_unlisted(each, plan) for each in untried):
+                # It may have been renamed since the objects were listed, and a rule may keep it under its old name.
+                objects_since, is_live = monotonic(), True
+                continue
             steps = next_steps(untried)
             await run_concurrently([partial(self._record, each, steps) for each in plan.decisions])
             if steps:
@@ -245,6 +250,8 @@ class RuleSet:
             is_answered = True
         except (ReconcileError, SnowflakeError) as error:
             is_answered = isinstance(error, ReconcileError) or error.outcome_known
+            if is_answered:
+                await run_concurrently([partial(self._withdraw_unsent, each) for each in plan.decisions])
             raise
         finally:
             for mark in marks:
@@ -254,12 +261,29 @@ class RuleSet:
                     # An earlier statement with a lost response stays in flight, whatever became of this one.
                     self.deps.in_flight.finish(*mark)
 
+    async def _withdraw_unsent(self, decision: Decision) -> None:
+        """Remove the pending statements from the claim of a rule if none of them was executed."""
+        claimed = self.rules[decision.rule.binding]
+        if claimed.handle and claimed.current.record.pending and decision.steps.isdisjoint(self.work.attempts):
+            pending = tuple(sorted(self.in_flight[decision.rule.binding])) or None
+            await claimed.handle.update(grant=claimed.current.record.model_copy(update={"pending": pending}))
+
     def _format_progress(self, plan: GrantPlan) -> str:
         untried = {step for each in plan.decisions for step in each.steps if step not in self.work.attempts}
         is_granting = any(each.action.is_grant for each in untried)
         done = sum(each.action.is_grant == is_granting for each in self.work.attempts)
         total = done + sum(each.action.is_grant == is_granting for each in untried)
         return f"{'made' if is_granting else 'revoked'} {done} of {pluralize(total, 'grant')}"
+
+
+def _revokes_on_unlisted(step: Step, plan: GrantPlan) -> bool:
+    """Return True for a REVOKE on an object that a listing of its containers does not have."""
+    grant = step.grant
+    if step.action.is_grant or grant.future:
+        return False
+    keys = ((grant.type, grant.parts[:depth]) for depth in range(len(grant.parts)))
+    listings = filter(None, map(plan.account.objects.listings.get, keys))
+    return any(each.complete and Name(grant.parts, grant.arguments) not in each for each in listings)
 
 
 def _pending_type(step: Step) -> Pending:

@@ -176,7 +176,7 @@ def select(rule: GrantRule, account: Account) -> Selection:
                 selection.grants[grantee, grant] = selector
                 if grant not in named:
                     selection.departed.add((grantee, grant))
-    may_be_unlisted = rule.record.unlisted or "GRANT" in (rule.record.pending or ())
+    may_be_unlisted = rule.record.unlisted or ("GRANT" in (rule.record.pending or ()) and not rule.record.applied)
     if may_be_unlisted:
         listed = account.grants_of(rule.grantee)
         for grant, selector in _desired(rule, account.objects).items():
@@ -400,7 +400,8 @@ def _not_kept(rule: GrantRule, grants: Collection[Held], everyone: Sequence[Sele
 
 
 def _is_about_to_apply(other: GrantRule, removed: GrantRule) -> bool:
-    is_active = other.declared and other.permitted and not other.paused
+    # A rule of the same name cannot be applied before the removed one has released the claim.
+    is_active = other.declared and other.permitted and not other.paused and other.binding != removed.binding
     return is_active and not other.is_applied and other.holder.namespace == removed.holder.namespace
 
 

@@ -56,10 +56,8 @@ async def test_revocation_around_a_kept_grant_shows_its_progress(
     await rig.reconcile(rig.apply(KIND, "kept", on_table(0)))
     key = rig.apply(KIND, "all", READS)
     await rig.reconcile(key)
-    for done in (20, 40):
-        await rig.reconcile(rig.delete(key))
-        assert rig.sync_error(key).startswith("InProgress")
-        assert rig.sync_error(key).endswith(f"revoked {done} of 44 grants")
+    await rig.reconcile(rig.delete(key), key)
+    assert rig.sync_error(key) == "InProgress: revoked 40 of 44 grants"
     await rig.reconcile(key)
     assert (rig.stored(key), count_readable(rig)) == ({}, 1)
 
@@ -176,5 +174,5 @@ async def test_privileges_of_a_large_scope_are_revoked_from_one_listing(rig: Rec
     key = rig.apply(KIND, "all", {**READS, "privileges": ["SELECT", "INSERT", "DELETE"]})
     await rig.reconcile(key)
     rig.queries.clear()
-    assert (len(await rig.reconcile(rig.delete(key))), len(rig.queries)) == (1, 5)
+    assert (len(await rig.reconcile(rig.delete(key))), len(rig.queries)) == (1, 7)
     assert (await rig.reconcile(key), rig.stored(key), count_readable(rig)) == ([], {}, 0)

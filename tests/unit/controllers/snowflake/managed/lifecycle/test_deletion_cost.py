@@ -133,24 +133,25 @@ async def test_four_times_the_future_grants_of_a_role_cost_four_times_as_much() 
         for each in schemas:
             rig.sql(f"CREATE TABLE {each}.NEW (N INT)")
         counts += await rig.measure([rig.delete(each) for each in keys])
-        assert sum("stays on 1 object " in message for _, message in rig.events) == size
+        assert not rig.sql("SHOW GRANTS TO ROLE READER")
         return counts
 
     small, large = await count(2), await count(8)
-    assert [each for each in ("statements", "rows", "requests", "scanned") if large[each] > 4.4 * small[each]] == []
+    # Like ON ALL, each rule needs a live listing of the role to find its objects, so only the rows grow faster.
+    assert [each for each in ("statements", "requests", "scanned") if large[each] > 4.4 * small[each]] == []
 
 
-async def test_table_that_a_shared_listing_lacks_is_reported() -> None:
+async def test_table_that_a_shared_listing_lacks_is_revoked() -> None:
     rig = _Rig(2)
     specs = [_grant({"future": {"objectTypePlural": "TABLES", "inSchema": f"D.S{index}"}}) for index in range(2)]
     await rig.reconcile(*(keys := [rig.apply(GRANT, f"r{index}", each) for index, each in enumerate(specs)]))
 
     def create_table(statement: str) -> None:
-        rig.sql(f"CREATE TABLE D.{'S0' if 'S0' in statement else 'S1'}.NEW (N INT)")
+        rig.sql(f"CREATE TABLE IF NOT EXISTS D.{'S0' if 'S0' in statement else 'S1'}.NEW (N INT)")
 
     rig.before_write = create_table
-    await rig.reconcile(*map(rig.delete, keys))
-    assert sum("stays on 1 object " in message for _, message in rig.events) == 2
+    sent = await rig.reconcile(*map(rig.delete, keys))
+    assert (sum('"NEW"' in each for each in sent), rig.sql("SHOW GRANTS TO ROLE READER")) == (2, [])
 
 
 @pytest.mark.parametrize("catches_up", [True, False])
@@ -165,15 +166,15 @@ async def test_claim_that_the_cache_lacks_is_revoked(monkeypatch: pytest.MonkeyP
     assert not rig.sql("SHOW GRANTS TO ROLE READER")
 
 
-async def test_grant_on_all_objects_with_a_baseline_lists_no_claims() -> None:
+async def test_grant_on_all_objects_with_a_kept_grant_lists_no_claims() -> None:
     rig = _Rig(1)
-    rig.sql("GRANT SELECT ON TABLE D.S0.T TO ROLE READER")
+    await rig.reconcile(rig.apply(GRANT, "kept", _on_table(0)))
     rig.sql("CREATE TABLE D.S0.OTHER (N INT)")
     scope = rig.apply(GRANT, "all", _on_all(0))
     single = rig.apply(GRANT, "one", _grant({"objectType": "TABLE", "objectName": "D.S0.OTHER"}))
     counts = await rig.measure([single, scope]) + await rig.measure([rig.delete(single), rig.delete(scope)])
     assert [row["name"] for row in rig.sql("SHOW GRANTS TO ROLE READER")] == ["D.S0.T"]
-    assert not rig.claims
+    assert len(rig.claims) == 1
     assert not counts["scanned"]
 
 

@@ -384,7 +384,7 @@ async def test_resource_that_owns_another_grant_is_no_successor(rig: Rig, annota
     assert rig.holders.count(("other", "Bound")) == 1
 
 
-async def test_future_grant_of_another_namespace_delays_a_deletion_only_briefly(rig: Rig) -> None:
+async def test_future_grant_of_another_namespace_delays_no_deletion_and_leaves_nothing(rig: Rig) -> None:
     future = grant_on_all("USAGE") | {"onSchema": {"futureSchemasInDatabase": "D"}}
     rig.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE R")
     own, foreign = await rig.create(GRANT, "own", grant_on_all("USAGE")), rig.apply_elsewhere(GRANT, future)
@@ -393,7 +393,8 @@ async def test_future_grant_of_another_namespace_delays_a_deletion_only_briefly(
     rig.delete_now(own)
     rig.kube.advance(AFTER_GRACE_PERIOD)
     assert await rig.reconcile(own)
-    assert rig.stored(own)
-    rig.kube.advance(GRACE_PERIOD)
-    await rig.reconcile(own)
     assert not rig.stored(own)
+    rig.sql("CREATE SCHEMA D.LATER", "R")
+    assert rig.sql("SHOW GRANTS TO ROLE READER")
+    await rig.reconcile(foreign)
+    assert not rig.sql("SHOW GRANTS TO ROLE READER")

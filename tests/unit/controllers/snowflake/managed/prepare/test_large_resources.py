@@ -137,10 +137,11 @@ async def test_long_plan_ends_with_the_number_of_omitted_statements(
     rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("freehold_controllers.common.status.MAX_PLAN_BYTES", 60)
-    target = {"objectType": "DATABASE", "objectName": "D"}
-    rig.sql("CREATE ROLE A")
-    spec = {"privileges": ["USAGE", "MONITOR", "MODIFY"], "accountRole": "A", "onAccountObject": target}
-    key = rig.apply("GrantPrivilegesToAccountRole", "g", spec)
+    for each in ("ROLE A", "DATABASE D1", "DATABASE D2", "DATABASE D3"):
+        rig.sql(f"CREATE {each}")
+    rig.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE R")
+    databases = [{"name": each, "privileges": ["USAGE"]} for each in ("D1", "D2", "D3")]
+    key = rig.apply("RoleAccess", "g", {"roleName": "A", "databases": databases})
     await rig.reconcile(key, read_only=True)
     assert rig.stored(key)["status"]["plan"][1:] == ["-- and 2 more statements"]
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -10,6 +11,7 @@ import pytest
 
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown
+from freehold.snowflake.model.observation import Row
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import ProcessCrashed
 
@@ -366,8 +368,8 @@ async def test_read_only_mode_shows_the_rename(estate: Estate) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(("resource", "old"), [("db", "A"), ("table", "T")])
 @pytest.mark.parametrize("stale", [False, True])
-async def test_baseline_follows_and_is_spared(estate: Estate, resource: str, old: str, stale: bool) -> None:
-    estate.sql("GRANT INSERT ON TABLE A.S.T TO ROLE READER")
+async def test_declared_grant_follows_and_is_kept(estate: Estate, resource: str, old: str, stale: bool) -> None:
+    await estate.reconcile(estate.edit("grant", privileges=["INSERT"]))
     tables = {"all": {"objectTypePlural": "TABLES", "inSchemaRef": {"name": "schema"}}}
     key = estate.apply(GRANT, "all", {"accountRole": "READER", "privileges": ["INSERT"], "onSchemaObject": tables})
     await estate.settle()
@@ -380,21 +382,25 @@ async def test_baseline_follows_and_is_spared(estate: Estate, resource: str, old
 
 @pytest.mark.slow
 @pytest.mark.parametrize("deleted", [False, True])
-async def test_baseline_is_spared_if_a_rename_falls_between_two_listings(estate: Estate, deleted: bool) -> None:
-    estate.sql("GRANT INSERT ON TABLE A.S.T TO ROLE READER")
+async def test_declared_grant_is_kept_if_a_rename_falls_between_two_listings(estate: Estate, deleted: bool) -> None:
+    await estate.reconcile(estate.edit("grant", privileges=["INSERT"]))
     tables = {"all": {"objectTypePlural": "TABLES", "inDatabase": "A"}}
     key = estate.apply(GRANT, "all", {"accountRole": "READER", "privileges": ["INSERT"], "onSchemaObject": tables})
     await estate.settle()
     estate.cached_claims = estate.claims
     await estate.reconcile(estate.edit("schema", name="X", previousName="S"))
     unchanged = estate.rewrite_rows
-    estate.rewrite_rows = lambda text, rows: (
-        [{**row, "schema_name": "S"} for row in rows] if text.startswith("SHOW TABLES") else rows
-    )
+    estate.queries.clear()
+
+    def as_before_the_rename(text: str, rows: Sequence[Row]) -> Iterable[Row]:
+        is_first = not any(each.startswith("SHOW GRANTS") for each in estate.queries)
+        return [{**row, "schema_name": "S"} for row in rows] if is_first and text.startswith("SHOW TABLES") else rows
+
+    estate.rewrite_rows = as_before_the_rename
     sent = await estate.reconcile(estate.delete(key) if deleted else key)
     estate.rewrite_rows, estate.cached_claims = unchanged, None
-    assert [each.baseline for each in estate.claim_specs if each.baseline] == [('"A"."S"."T"',)]
-    estate.delete(key)
+    if not deleted:
+        estate.delete(key)
     assert (sent + await estate.settle(), estate.stored(key)) == ([], {})
 
 

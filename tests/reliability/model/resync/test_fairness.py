@@ -1,4 +1,4 @@
-"""The scopes of one namespace do not delay the resync of another."""
+"""The scopes of one namespace do not delay the resync of another, and those of roles and grants run together."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ async def test_scope_is_compared_while_those_of_another_namespace_hang(
 ) -> None:
     hanging, compared = asyncio.Semaphore(0), asyncio.Queue[str]()
 
-    async def find_unchanged(scope: ResyncScope, _keys: object) -> set[Key]:
+    async def find_unchanged(scope: ResyncScope, _keys: object, _since: float) -> set[Key]:
         if scope.container:
             hanging.release()
             await asyncio.Event().wait()
@@ -47,3 +47,26 @@ async def test_scope_is_compared_while_those_of_another_namespace_hang(
         finally:
             timers.cancel()
             await asyncio.wait([timers])
+
+
+async def test_roles_and_grants_are_compared_with_the_same_listings(monkeypatch: pytest.MonkeyPatch) -> None:
+    compared = asyncio.Queue[tuple[str, float]]()
+
+    async def find_unchanged(scope: ResyncScope, _keys: object, since: float) -> set[Key]:
+        compared.put_nowait((scope.kind, since))
+        return set()
+
+    async with started(ReconcilerRig(["CREATE ROLE R"])) as controller, asyncio.timeout(10):
+        scheduler = controller._reconciler.resync
+        monkeypatch.setattr(scheduler, "_find_unchanged", find_unchanged)
+        for cache in controller.deps.reflectors.values():
+            cache.attempted.set()
+        for kind in ("AccountRole", "RoleAccess"):
+            scheduler._add(Key(kind, "n", "x"), SHARED, None, ())
+        timers = asyncio.create_task(scheduler.run(lambda _: None, timedelta(milliseconds=1)))
+        try:
+            checks = [await compared.get() for _ in range(6)]
+        finally:
+            timers.cancel()
+            await asyncio.wait([timers])
+    assert (len(set(checks)), len({since for _, since in checks})) == (6, 3)

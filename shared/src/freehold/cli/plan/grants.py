@@ -65,9 +65,10 @@ class _PlannedReader(GrantReader):
         inventory: Inventory,
         *,
         whole: bool = False,
+        futures: bool = False,
         options: bool = False,
     ) -> GranteeGrants:
-        listed = await super().read(grantee, selectors, inventory, whole=whole, options=options)
+        listed = await super().read(grantee, selectors, inventory, whole=whole, futures=futures, options=options)
         absent = (each for each in listed.unreadable if Name(each or grantee.parts) not in self.declared)
         return replace(listed, unreadable=frozenset(absent))
 

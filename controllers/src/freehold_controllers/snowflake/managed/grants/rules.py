@@ -264,9 +264,15 @@ class RuleSet:
     async def _withdraw_unsent(self, decision: Decision) -> None:
         """Remove the pending statements from the claim of a rule if none of them was executed."""
         claimed = self.rules[decision.rule.binding]
-        if claimed.handle and claimed.current.record.pending and decision.steps.isdisjoint(self.work.attempts):
-            pending = tuple(sorted(self.in_flight[decision.rule.binding])) or None
-            await claimed.handle.update(grant=claimed.current.record.model_copy(update={"pending": pending}))
+        record = claimed.current.record
+        if claimed.handle is None or not record.pending or not decision.steps.isdisjoint(self.work.attempts):
+            return
+        pending = tuple(sorted(self.in_flight[decision.rule.binding])) or None
+        record = record.model_copy(update={"pending": pending})
+        if not (claimed.rule.is_applied or decision.selection.grants or record.unlisted):
+            # The new proof goes too, because someone else may make the grants before the retry.
+            record = claimed.rule.record
+        await claimed.handle.update(grant=record)
 
     def _format_progress(self, plan: GrantPlan) -> str:
         untried = {step for each in plan.decisions for step in each.steps if step not in self.work.attempts}

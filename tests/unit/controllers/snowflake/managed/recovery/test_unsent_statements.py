@@ -60,10 +60,24 @@ async def fail_read(rig: ReconcilerRig, key: Key, is_recorded: Callable[[Mapping
     assert not errors
 
 
+async def fail_check(rig: ReconcilerRig, key: Key) -> None:
+    """Reconcile with a timeout in the check of consent, after a claim has recorded a GRANT or REVOKE."""
+    authorize, errors = ExternalClient.authorize, [timeout()]
+
+    async def check_consent() -> None:
+        if errors:
+            raise errors.pop()
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(ExternalClient, "authorize", lambda self: authorize(replace(self, check_consent=check_consent)))
+        assert await rig.reconcile(key) == []
+    assert not errors
+
+
 async def test_drop_is_retried_at_once(rig: ReconcilerRig) -> None:
     key = rig.apply("GrantPrivilegesToAccountRole", "x", GRANT_SPEC)
     await rig.reconcile(key)
-    await fail_read(rig, rig.delete(key), lambda claim: "intent" in record_of(claim))
+    await fail_check(rig, rig.delete(key))
     assert [each.split()[0] for each in await rig.reconcile(key)] == ["REVOKE"]
     assert not rig.stored(key)
 
@@ -94,18 +108,8 @@ async def test_foreign_view_with_the_unsent_definition_is_not_owned() -> None:
 
 
 @pytest.mark.slow
-async def test_foreign_grant_after_a_failed_check_of_consent_is_not_revoked(
-    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    authorize, errors = ExternalClient.authorize, [timeout()]
-
-    async def check_consent() -> None:
-        if errors:
-            raise errors.pop()
-
-    monkeypatch.setattr(ExternalClient, "authorize", lambda self: authorize(replace(self, check_consent=check_consent)))
-    key = rig.apply("GrantPrivilegesToAccountRole", "x", GRANT_SPEC)
-    assert await rig.reconcile(key) == []
+async def test_foreign_grant_after_a_failed_check_of_consent_is_not_revoked(rig: ReconcilerRig) -> None:
+    await fail_check(rig, key := rig.apply("GrantPrivilegesToAccountRole", "x", GRANT_SPEC))
     rig.sql(GRANT, OUR_ROLE)
     await rig.reconcile(key)
     assert await rig.reconcile(rig.delete(key)) == []
@@ -119,8 +123,9 @@ async def test_earlier_grant_with_a_lost_response_stays_pending(rig: ReconcilerR
     key = rig.apply("GrantPrivilegesToAccountRole", "x", GRANT_SPEC)
     rig.before_write = lose_response
     await rig.reconcile(key)
-    await fail_read(rig, key, lambda claim: record_of(claim)["createAttempt"]["attempt"] == 2)
-    assert await rig.reconcile(rig.delete(key)) == []
+    await fail_check(rig, key)
+    await rig.reconcile(rig.delete(key))
+    assert rig.sync_error(key).startswith("Deleting: Waiting for an earlier GRANT")
     rig.sql(GRANT, OUR_ROLE)
     assert [each.split()[0] for each in await rig.reconcile(key)] == ["REVOKE"]
 
@@ -133,7 +138,7 @@ async def test_role_access_keeps_the_earlier_grant_of_a_table_that_takes_a_missi
     await rig.reconcile(key)
     rig.sql("ALTER TABLE D.S.A RENAME TO D.S.NEW", OUR_ROLE)
     await rig.reconcile(key)
-    assert rig.sync_error(key) == ""
+    assert rig.sync_error(key).startswith("ResourceAlreadyExists")
     await rig.reconcile(rig.delete(key))
     assert rig.grants() == {"SELECT D.S.NEW"}
 

@@ -73,15 +73,15 @@ class _Selector(selectors.DefaultSelector):
         return events
 
 
-class _Loop(asyncio.SelectorEventLoop):
+class VirtualLoop(asyncio.SelectorEventLoop):
     """An event loop on which computation takes no time, also in an executor."""
 
     def __init__(self, clock: VirtualClock) -> None:
-        self._clock, self._virtual_selector = clock, _Selector(clock)
+        self.clock, self._virtual_selector = clock, _Selector(clock)
         super().__init__(self._virtual_selector)
 
     def time(self) -> float:
-        return _START_SECONDS + self._clock.elapsed
+        return _START_SECONDS + self.clock.elapsed
 
     def run_in_executor(
         self, executor: Executor | None, func: Callable[[*Arguments], Result], *args: *Arguments
@@ -110,7 +110,7 @@ def virtual_time() -> Iterator[VirtualClock]:
         patch.setattr("freehold.base.clock.time", time)
         # `asyncio.run` and pytest-asyncio use the second name.
         for module in asyncio, asyncio.events:
-            patch.setattr(module, "new_event_loop", lambda: _Loop(clock))
+            patch.setattr(module, "new_event_loop", lambda: VirtualLoop(clock))
         yield clock
 
 

@@ -13,6 +13,7 @@ from typing import Any, TypeVar
 
 from freehold.api.annotations import FINALIZER
 from freehold.base import context
+from freehold.base.clock import monotonic
 from freehold.base.sql import Sql
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.acquire import garbage_collect
@@ -28,7 +29,7 @@ from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_controllers.snowflake.released_claims import MAX_FIRST_DELAY, ReleasedClaimCollector
-from tests.harness.fakes.clock import ManualClock
+from tests.harness.fakes.clock import ManualClock, VirtualLoop
 from tests.harness.fakes.emulated_account import InterceptedClient, SqlAccount, SqlConnection
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, ProcessCrashed, build_dependencies
 from tests.reliability.model.cluster import FreshCache, NotifyingApi
@@ -49,7 +50,6 @@ class ModelEnvironment:
     """Connects a restartable reconciler to the simulated users, the account and the clock.
 
     Attributes:
-        monotonic: Current time in seconds.
         delayed: Statements in flight.
         read_only: Mode of the process after the next restart.
     """
@@ -58,7 +58,7 @@ class ModelEnvironment:
         self.account, self.kube, self.delayed = account, NotifyingApi(), list[DelayedStatement]()
         self._loop = loop
         self.users = SimulatedUsers(self.kube, self.wait)
-        self.monotonic = 0.0
+        self._skipped_seconds = 0.0
         self.read_only = False
         self.listener = ModelListener()
         self._no_faults = FaultInjector()
@@ -107,11 +107,11 @@ class ModelEnvironment:
 
     async def collect_released_task(self) -> None:
         """Garbage-collect the Released claims of objects that are gone."""
-        clock = ManualClock(self.monotonic - MAX_FIRST_DELAY.total_seconds() - 1)
+        clock = ManualClock(self._now() - MAX_FIRST_DELAY.total_seconds() - 1)
         collector = ReleasedClaimCollector(self._deps, clock=clock)
         # The first call only starts the interval.
         await collector.collect_due()
-        clock.now = self.monotonic
+        clock.now = self._now()
         await collector.collect_due()
 
     def run_tasks(self, tasks: Sequence[Coroutine[Any, Any, None]], injector: FaultInjector | None = None) -> None:
@@ -144,7 +144,7 @@ class ModelEnvironment:
             send = partial(self._send_write, connection, statement, query_tag, write)
             if injector.before_statement(writes=True):
                 self.listener.on_delay(write)
-                self.delayed.append(DelayedStatement(write, send, self.monotonic + IN_FLIGHT_SECONDS))
+                self.delayed.append(DelayedStatement(write, send, self._now() + IN_FLIGHT_SECONDS))
                 injector.lose_response()
             self.listener.on_write(write)
             result = await send()
@@ -193,12 +193,13 @@ class ModelEnvironment:
                 self.wait(each.deliver())
 
     def _now(self) -> float:
-        # With equal times, a listing from before a statement would count as read after it.
-        self.monotonic += 1e-6
-        return self.monotonic
+        return monotonic() + self._skipped_seconds
 
     def advance_time(self, seconds: float) -> None:
-        if any(each.deadline < self.monotonic + seconds for each in self.delayed):
+        if any(each.deadline < self._now() + seconds for each in self.delayed):
             self.deliver_delayed()
-        self.monotonic += seconds
+        if isinstance(self._loop, VirtualLoop):
+            self._loop.clock.elapsed += seconds
+        else:
+            self._skipped_seconds += seconds
         self.kube.advance(timedelta(seconds=seconds))

@@ -5,6 +5,7 @@ Snowflake keeps the effect of each statement. Only reads and refusals are kept h
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Hashable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -13,6 +14,7 @@ from datetime import timedelta
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.api.reasons import Reason
 from freehold.base.clock import monotonic
+from freehold.base.identity import Binding
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import LoginFailed, NotSent, OutcomeUnknown, SnowflakeError
 from freehold.snowflake.observer.grant_listings import ObjectReads
@@ -41,6 +43,7 @@ class Work:
         request: Identifies the spec.
         reads: Grants that were read object by object.
         attempts: The steps that were sent, each with its error. One that is needed again had no effect.
+        revokes: The REVOKEs among them, by rule.
         searched: As in `GrantPlanner`.
         splits: The steps that must be sent again in smaller statements.
         visited: Names of the claims that earlier batches have dealt with.
@@ -51,6 +54,7 @@ class Work:
     request: Hashable
     reads: ObjectReads = field(default_factory=dict)
     attempts: dict[Step, SnowflakeError | None] = field(default_factory=dict)
+    revokes: defaultdict[Binding, set[Step]] = field(default_factory=lambda: defaultdict(set))
     searched: set[ListingKey] = field(default_factory=set)
     splits: Splits = field(default_factory=Splits)
     visited: set[str] = field(default_factory=set)

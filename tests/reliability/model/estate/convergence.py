@@ -178,6 +178,7 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.REPLACED: lambda state: (_is_in_the_way(state) or state.claimed_name_in_use) and state.is_lost,
     Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.is_lost and state.instance is None,
     Reason.RENAMED: lambda state: state.managed in state.observer.data.displaced and state.is_lost,
+    Reason.RENAMED_EXTERNALLY: lambda state: state.managed in state.observer.data.displaced and state.is_lost,
     Reason.DEPENDENCY_NOT_READY: lambda state: state.link_broken,
     Reason.NOT_ALLOWED_BY_OWNER: lambda state: state.foreign_reference_missing,
     Reason.IDENTITY_CHANGED: lambda state: state.holds_other_name or state.link_broken,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -194,16 +195,16 @@ class GrantPlanner:
         if not any(each.to_search for each in traces.values()):
             return set()
         selected = {held for each in rules for held in select(each, account).grants}
-        keys, candidates = set[ListingKey](), dict[Held, set[ListingKey]]()
-        for rule, trace in traces.items():
-            types = trace.to_search
-            for grantee in trace.grantees if types else ():
-                listed = account.grants_of(grantee)
-                if listed.problem:
-                    keys.update((each, ()) for each in types)
-                for grant in listed.rows:
-                    if (grantee, grant) not in selected and (found := instances.listings_with(rule, types, grant)):
-                        candidates.setdefault((grantee, grant), set()).update(found - account.objects.listings.keys())
+        keys, candidates = set[ListingKey](), defaultdict[Held, set[ListingKey]](set)
+        searches = [(rule, grantee, trace.to_search) for rule, trace in traces.items() for grantee in trace.grantees]
+        for rule, grantee, types in (each for each in searches if each[2]):
+            listed = account.grants_of(grantee)
+            if listed.problem:
+                keys.update((each, ()) for each in types)
+            for grant in (each for each in listed.rows if (grantee, each) not in selected):
+                candidates[grantee, grant] |= (
+                    instances.listings_with(rule, types, grant) - account.objects.listings.keys()
+                )
         grantees = {grantee for (grantee, _), found in candidates.items() if found}
         for other in await cluster.list_rules(grantees, only_bulk=False) if grantees else ():
             # Whether a future rule selects a grant depends on the time of its object.

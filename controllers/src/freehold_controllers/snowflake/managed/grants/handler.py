@@ -17,6 +17,7 @@ from freehold.base.identity import Binding, Identity
 from freehold.base.text import format_names, pluralize
 from freehold.catalog.resolve import Resolved, resolve
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.grants.access_entries import parse_entry
@@ -26,7 +27,7 @@ from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinish
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import reports
-from freehold.snowflake.planner.grants.decision import Action, Decision, remaining_record
+from freehold.snowflake.planner.grants.decision import Decision, remaining_record
 from freehold.snowflake.planner.grants.rule import GrantRule, is_withdrawn
 from freehold.snowflake.planner.state import InSync, format_resolve_all_grant
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -223,9 +224,10 @@ class ResourcePlan:
     def _rule_set(self) -> RuleSet:
         deps, managed = self.ctx.deps, self._managed
         handle = next(iter(self.rules.values())).handle
-        account = (
-            self.resource.login.account.key if self.resource else handle.spec.identity.account.key if handle else ""
-        )
+        if self.resource:
+            account = self.resource.login.account.key
+        else:
+            account = next(iter(self.removed.values())).handle.spec.identity.account.key
         cluster = ClusterRules(
             deps.claim_lister(handle) if handle else deps.store,
             deps.getter_for(managed.key),
@@ -275,13 +277,7 @@ class ResourcePlan:
                     grant=handle.spec.grant.model_copy(update={"pending": tuple(sorted(in_flight)) or None})
                 )
             return blocked
-        revoked = (
-            step for step, error in rules.work.attempts.items() if step.action is Action.REVOKE and error is None
-        )
-        selectors = (*decision.selection.trace.selectors, *decision.selection.trace.departed)
-        gone = sum(
-            any(each.may_select(step.grant) for each in selectors) for step in revoked if step not in decision.steps
-        )
+        gone = sum(rules.work.attempts.get(each) is None for each in rules.work.revokes[rule.binding] - decision.steps)
         remaining = remaining_record(decision, plan.account)
         message = reports.removal_note(decision, plan.account, gone, restorable=remaining is not None)
         if gone or not rule.record.revoked:
@@ -357,7 +353,8 @@ class ResourcePlan:
         writer, unmet = self.ctx.writer, {step for each in plan.decisions for step in each.steps}
         if restored := rules.restored - unmet:
             writer.record_event(Reason.DRIFT_CORRECTED, f"missing and granted again: {reports.format_steps(restored)}")
-        if departed := rules.departed - unmet:
+        declared = (each.rule.binding for each in plan.decisions if each.rule.declared)
+        if departed := {step for each in declared for step in rules.work.revokes[each]} - unmet:
             message = f"revoked {pluralize(len(departed), 'grant')} on renamed or moved objects that no longer match"
             writer.record_event(Reason.REVOKED, f"{message}: {reports.format_steps(departed)}")
 
@@ -408,6 +405,11 @@ def _is_being_removed(deps: Dependencies, grant: Identity, key: Key) -> bool:
     return holder is not None and (holder.deleting or is_withdrawn(holder, grant.name))
 
 
+def _is_bound_elsewhere(resource: Object) -> bool:
+    current = (each for each in get_conditions(resource) if each.observed_generation == resource.generation)
+    return any(each.reason == Reason.IDENTITY_CHANGED for each in current)
+
+
 async def _find_unclaimed(deps: Dependencies, resource: Object, account: str) -> list[GrantRule]:
     """Return the rules of a resource, and of the others in its namespace that are not Ready.
 
@@ -415,8 +417,10 @@ async def _find_unclaimed(deps: Dependencies, resource: Object, account: str) ->
     """
     kinds = [name for name, each in KINDS.items() if each.is_grant_rule and name not in deps.disabled]
     keys = (key for each in kinds for key in deps.unready.find(each, resource.namespace) if key != resource.key)
-    others = filter(None, (deps.reflectors[key.kind].store.get((key.namespace, key.name)) for key in keys))
+    cached = (deps.reflectors[key.kind].store.get((key.namespace, key.name)) for key in keys)
     rules, get = [], deps.getter_for(resource.key)
+    # A resource that is bound to other names cannot claim those in its spec.
+    others = (each for each in cached if each and not _is_bound_elsewhere(each))
     for each in (each for each in (resource, *others) if not each.deleting):
         kind = KINDS[each.kind]
         try:

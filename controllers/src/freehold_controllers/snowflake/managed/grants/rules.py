@@ -81,7 +81,6 @@ class RuleSet:
         not_before: Shared listings that were read after this monotonic time are acceptable for the first plan.
         in_flight: The statements of each rule that were sent earlier and could still run when the last plan began.
         restored: The steps that were sent for grants which were revoked outside Freehold.
-        departed: The REVOKEs that were sent for matches which have left a pattern.
     """
 
     deps: Dependencies
@@ -91,7 +90,6 @@ class RuleSet:
     not_before: float
     in_flight: dict[Binding, set[Pending]] = field(default_factory=dict)
     restored: set[Step] = field(default_factory=set)
-    departed: set[Step] = field(default_factory=set)
 
     @cached_property
     def _started(self) -> datetime:
@@ -239,8 +237,8 @@ class RuleSet:
                 clients[step] = claimed.client
                 if step.grant in decision.restored:
                     self.restored.add(step)
-                elif step.action is Action.REVOKE and decision.rule.declared:
-                    self.departed.add(step)
+                elif step.action is Action.REVOKE:
+                    self.work.revokes[decision.rule.binding].add(step)
                 if claimed.handle:
                     marks.add((claimed.handle.uid, _pending_type(step)))
                     earlier.update((claimed.handle.uid, each) for each in self.in_flight[decision.rule.binding])

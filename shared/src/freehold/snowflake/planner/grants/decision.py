@@ -335,16 +335,23 @@ def _grant_missing(decision: Decision, account: Account) -> None:
         if selector.is_pattern and grant in account.skipped_futures:
             continue
         created_on = objects.created_on(*_object_of(selector, grant)) if grant.parts else None
-        is_new = selector.is_pattern and created_on and (record.newest is None or created_on > record.newest)
-        if record.applied and not is_new:
-            (decision.restored if rule.restores else decision.drifted).add(grant)
-        if grant not in decision.drifted:
-            decision.steps.add(Step(action, rule.grantee, grant, created_on))
+        if _was_granted(record, selector, created_on):
+            if not rule.restores:
+                decision.drifted.add(grant)
+                continue
+            decision.restored.add(grant)
+        decision.steps.add(Step(action, rule.grantee, grant, created_on))
     decision.desired = desired.keys()
     if not decision.steps:
         times = (objects.created_on(*_object_of(each, grant)) for grant, each in desired.items() if each.is_pattern)
         newest = max(filter(None, (record.newest, *times)), default=None)
         decision.record = record.model_copy(update={"applied": True, "newest": newest, "ineffective": None})
+
+
+def _was_granted(record: GrantRecord, selector: Selector, created_on: datetime | None) -> bool:
+    """Return True if a missing grant was once in effect: the rule was, and the object is no later match."""
+    is_later = selector.is_pattern and created_on and (record.newest is None or created_on > record.newest)
+    return bool(record.applied) and not is_later
 
 
 # --- Revoking ---

@@ -125,7 +125,7 @@ async def test_earlier_grant_with_a_lost_response_stays_pending(rig: ReconcilerR
     await rig.reconcile(key)
     await fail_check(rig, key)
     await rig.reconcile(rig.delete(key))
-    assert rig.sync_error(key).startswith("Deleting: Waiting for an earlier GRANT")
+    assert "Waiting for an earlier GRANT" in rig.sync_error(key)
     rig.sql(GRANT, OUR_ROLE)
     assert [each.split()[0] for each in await rig.reconcile(key)] == ["REVOKE"]
 

@@ -175,7 +175,11 @@ class RuleSet:
         claimed = self.rules[decision.rule.binding]
         # A late REVOKE would undo the GRANT.
         may_grant = not claimed.waits_for_resync and "REVOKE" not in self.in_flight[decision.rule.binding]
-        return (each for each in decision.steps if may_grant or not each.action.is_grant)
+        steps = decision.steps
+        if decision.selection.unlisted:
+            # A grant that was just revoked is not listed either, and needs no second REVOKE.
+            steps = steps - {each._replace(created_on=None) for each in self.work.attempts if not each.action.is_grant}
+        return (each for each in steps if may_grant or not each.action.is_grant)
 
     def _find_in_flight(self, claimed: ClaimedRule) -> Iterator[Pending]:
         if claimed.handle:

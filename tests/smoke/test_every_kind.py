@@ -92,7 +92,7 @@ def _edit(kind: str, name: str) -> _Edit:
         target = re.escape(name.partition("(")[0])
         statement = f"(ALTER|COMMENT ON) [A-Z ]+ {target}.* (SET COMMENT =|IS) 'Edited {kind}'$"
         return _Edit({"comment": f"Edited {kind}"}, statement, ("'Edited ", "'Drifted "))
-    if "with_grant_option" in declared.spec.model_fields:
+    if "withGrantOption" in mutable:
         return _Edit({"withGrantOption": True}, f"GRANT {re.escape(name.partition(', ')[0])} WITH GRANT OPTION$")
     if "policyName" in mutable and (reference := fields["policyRef"].reference):
         policy = _SAMPLES[reference.kind]["spec"]["name"]

@@ -80,7 +80,9 @@ def _statements(
     # Two targets are enough, because the statements for all privileges contain the same names.
     for target in resources.targets(kind, old, hostile=hostile)[:2]:
         if kind.is_grant_rule and target.binding:
-            yield from statements.of_grant_rule(target.binding)
+            yield from statements.of_grant_rule(
+                target.binding, grant_option=bool(getattr(old, "with_grant_option", None))
+            )
             continue
         yield kind.build_create(target, old)
         yield from statements.queries_and_drop(kind, target)

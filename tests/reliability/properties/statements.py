@@ -45,15 +45,15 @@ def queries_and_drop(kind: Kind, target: Target) -> Iterator[Sql]:
         yield unbind
 
 
-def of_grant_rule(rule: Binding) -> Iterator[Sql]:
+def of_grant_rule(rule: Binding, *, grant_option: bool) -> Iterator[Sql]:
     """Yield the queries and statements of the grant engine for a rule, in an account of which nothing is known."""
     grantee, selectors = parse_rule(rule)
     yield show_grants_to((f"TO {grantee.type}", Name(grantee.parts)))
     for each in selectors:
         if each.is_pattern and each.prefix:
             yield ObjectScope(SECURABLES[each.type], each.prefix).query()
-    yield from offline_statements([rule], grant_option=True)
-    for action in (Action.REVOKE, Action.REVOKE_OPTION):
+    yield from offline_statements([rule], grant_option=grant_option)
+    for action in (Action.REVOKE, Action.REVOKE_OPTION)[: 1 + grant_option]:
         for statement in build_statements(exact_steps([rule], action), Account(), cascade=True):
             yield show_grants_on(statement.steps[0].grant.securable)
             yield statement.sql

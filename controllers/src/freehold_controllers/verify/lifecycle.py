@@ -217,9 +217,7 @@ class _Steps:
         return Outcome.OK
 
     def _changes(self) -> Iterator[dict[str, Any]]:
-        """Yield changes that keep the object: the grant option, the comment, and each boolean."""
-        if "with_grant_option" in self._kind.spec.model_fields:
-            yield {"withGrantOption": not self._manifest.spec.get("withGrantOption")}
+        """Yield changes that keep the object: the comment, and each boolean."""
         if "comment" in self._mutable:
             yield {"comment": f"{self._run.account.limits.marker} Changed"}
         for each in self._mutable.values():

@@ -13,10 +13,9 @@ from freehold.snowflake.kinds.grants.access_grants import (
     TYPE_BY_SHOWN,
     Grant,
     Grantee,
-    parse_future_row,
-    parse_grant_row,
+    parse_grantee,
     parse_inherited_row,
-    parse_member_row,
+    parse_row,
 )
 from freehold.snowflake.model.observation import Row, has_grant_option
 from freehold.snowflake.sql.bindings import INHERITED
@@ -123,12 +122,9 @@ def parse_held(grantee: Principal, row: Row) -> HeldGrant:
     """Parse a row of SHOW GRANTS TO or of SHOW FUTURE GRANTS."""
     shown_type = normalize_type(row.get("grant_on") or row.get("granted_on"))
     privilege, name = str(row.get("privilege") or ""), str(row.get("name") or "")
-    if is_inherited(row):
-        grant = parse_inherited_row(row)
-    elif grantee.type == "USER" and row.get("role"):
+    grant = parse_row(row)
+    if grantee.type == "USER" and row.get("role"):
         grant = Grant("USAGE", "ROLE", (unquote(str(row["role"])),))
-    else:
-        grant = parse_future_row(row) if "grant_on" in row else parse_grant_row(row)
     if grantee.type == "ROLE" and grant == Grant("USAGE", "DATABASE", (_SYSTEM_DATABASE,)):
         # This grant never has a grantor, and can be revoked.
         return HeldGrant(grantee, Grant(IMPORTED_PRIVILEGES, "DATABASE", (_SYSTEM_DATABASE,)))
@@ -155,13 +151,11 @@ def parse_member(role: Principal, row: Row) -> HeldGrant:
 
 def _parse_grantee(near: tuple[str, ...], row: Row) -> Principal:
     """Return the grantee of a row. A database role is in the database of `near`, unless the row says otherwise."""
-    if member := parse_member_row(near or ("",), row):
-        return Principal(member.type, member.parts)
-    grantee_type, shown = normalize_type(row.get("granted_to")), str(row.get("grantee_name") or "")
-    if not shown:
-        return Principal("GRANTEE", ("without a name",))
-    # Snowflake prefixes a share with its account.
-    return Principal(grantee_type, (unquote(shown.partition(".")[2] or shown if grantee_type == "SHARE" else shown),))
+    if grantee := parse_grantee(near[0] if near else "", row):
+        return Principal(*grantee)
+    if shown := row.get("grantee_name"):
+        return Principal(normalize_type(row.get("granted_to")), (unquote(str(shown)),))
+    return Principal("GRANTEE", ("without a name",))
 
 
 def _held(grantee: Principal, grant: Grant, row: Row, *, recognized: bool = True) -> HeldGrant:

@@ -12,7 +12,7 @@ from functools import partial
 from freehold.base import sql
 from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identifiers import InvalidName, printed_forms, split, unquote
+from freehold.base.identifiers import InvalidName, printed_forms, split
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.snowflake.client.client import inherited_roles
@@ -22,7 +22,6 @@ from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.kinds.common.grant_rows import (
     is_granted_to,
-    is_inherited,
     is_system_grant,
     matches_future_type,
     normalize_type,
@@ -35,10 +34,9 @@ from freehold.snowflake.kinds.grants.access_grants import (
     TYPE_BY_SHOWN,
     Grant,
     Grantee,
-    parse_future_row,
     parse_grant_row,
-    parse_inherited_row,
-    parse_member_row,
+    parse_grantee,
+    parse_row,
 )
 from freehold.snowflake.model.observation import Row, UnrecognizedRow, has_grant_option, select_rows
 from freehold.snowflake.model.spec import RoleSpec
@@ -191,7 +189,7 @@ class GrantReader:
             return _UNREADABLE
         grants, unknown = defaultdict[Grant, list[Row]](list), list[Row]()
         for row in listed:
-            if grant := _parse_row(row):
+            if grant := parse_row(row):
                 grants[grant].append(row)
             else:
                 unknown.append(row)
@@ -209,7 +207,7 @@ class GrantReader:
             problem = f"role {self.observer.role} cannot list them"
         by_member, unknown = defaultdict[Grantee, list[Row]](list), list[Row]()
         for row in rows:
-            if (member := _parse_member(role, row)) is None:
+            if (member := parse_grantee(role.parts[0], row)) is None:
                 unknown.append(row)
             elif member not in ignored:
                 by_member[member].append(row)
@@ -338,13 +336,6 @@ def _is_inherited(selector: Selector) -> bool:
     return selector.on_container and Grant(selector.privileges[0], selector.type, ()).is_inherited
 
 
-def _parse_member(role: Grantee, row: Row) -> Grantee | None:
-    if row.get("granted_to") == "SHARE" and (name := str(row.get("grantee_name") or "")):
-        return Grantee("SHARE", (unquote(name.partition(".")[2] or name),))
-    member = parse_member_row(role.parts, row)
-    return Grantee(member.type, member.parts) if member else None
-
-
 def _check_inherited(listed: GranteeGrants, selectors: Iterable[Selector]) -> None:
     """Raise `SnowflakeError` if the grantee's listing, the only one that has inherited grants, may lack one."""
     for each in selectors:
@@ -358,12 +349,6 @@ def _check_inherited(listed: GranteeGrants, selectors: Iterable[Selector]) -> No
         if problem:
             message = f"{problem}, and no other query shows an inherited grant"
             raise SnowflakeError(message, error_class=ErrorClass.TERMINAL)
-
-
-def _parse_row(row: Row) -> Grant | None:
-    if "grant_on" in row:
-        return parse_future_row(row)
-    return parse_inherited_row(row) if is_inherited(row) else parse_grant_row(row)
 
 
 def _grant_on(target: Grant, row: Row) -> Grant:

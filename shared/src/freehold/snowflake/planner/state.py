@@ -195,13 +195,11 @@ class TransferClaim:
 class Release:
     """Release the claim, then remove the finalizer.
 
-    `retained` means that our object stays in Snowflake. `revoked` means that a grant on all objects has ended, which
-    may have needed no statement.
+    `retained` means that our object stays in Snowflake.
     """
 
     retained: bool
     message: str
-    revoked: bool = False
 
 
 def blocked_in_flight(subject: ReconcileInput) -> Blocked:

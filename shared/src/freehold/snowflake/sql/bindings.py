@@ -112,11 +112,6 @@ class ParsedGrant:
     grantee_type: str
     grantee: Name
 
-    @property
-    def parts(self) -> tuple[str, ...]:
-        """Name parts of the securable object or container. Empty for the account."""
-        return next((each.parts for each in self.securable if isinstance(each, Name)), ())
-
 
 def parse_grant(binding: Binding) -> ParsedGrant:
     """Parse a binding built by `grant`."""
@@ -129,24 +124,6 @@ def parse_grant(binding: Binding) -> ParsedGrant:
             keywords, _, to = rest.rpartition(" TO ")
             return ParsedGrant(privilege, (keywords,), to, grantee)
     raise ValueError(f"not a privilege grant: {binding}")
-
-
-@dataclass(frozen=True, slots=True)
-class ParsedAssignment:
-    """A parsed role assignment. The types are SQL keywords, such as `DATABASE ROLE`."""
-
-    role_type: str
-    role: Name
-    grantee_type: str
-    grantee: Name
-
-
-def parse_assignment(binding: Binding) -> ParsedAssignment:
-    """Parse a binding built by `assignment`."""
-    match binding.elements:
-        case (str(role_type), Name() as role, str(keywords), Name() as grantee):
-            return ParsedAssignment(role_type, role, keywords.removeprefix("TO "), grantee)
-    raise ValueError(f"not a role assignment: {binding}")
 
 
 def to_revoke_syntax(binding: Binding) -> Binding:

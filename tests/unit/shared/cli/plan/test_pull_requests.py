@@ -205,7 +205,10 @@ def test_requests_are_shared_and_concurrent(rig: ReconcilerRig, monkeypatch: pyt
     monkeypatch.setattr(session, "SnowflakeClient", lambda _: InterceptedClient(rig, execute, monotonic))
     rig.kube.before_request = lambda _verb, plural, _name: requests.update([plural])
     assert plan(roles)[1] == 0
-    assert (queries.total() <= 3, max(requests.values()) < len(roles) / 2) == (True, True), (queries, requests)
+    # The undeclared grants of each role take three listings.
+    assert (queries.total() <= 3 + 3 * len(roles), max(queries.values())) == (True, 1), queries
+    shared = sum(count for text, count in queries.items() if " GRANTS " not in text)
+    assert (shared <= 3, max(requests.values()) < len(roles) / 2) == (True, True), (queries, requests)
     queries.clear()
     assert plan([manifest("Database", f"d{each}", name=f"D{each}") for each in range(60)])[1] == 2
     assert (max(queries.values()), max(running) > 16) == (1, True)

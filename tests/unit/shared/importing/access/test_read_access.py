@@ -17,7 +17,7 @@ from freehold.importing.manifests import KUSTOMIZATION, RenderOptions, render_fo
 from freehold.importing.reader import Progress
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import Selection
-from freehold.snowflake.kinds.grants.access_grants import parse_grant_row, parse_inherited_row
+from freehold.snowflake.kinds.grants.access_grants import parse_row
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import account_reader, granted_account
 
@@ -106,7 +106,7 @@ async def test_applying_the_output_writes_nothing_and_leaves_nothing_to_import(s
             estate.apply(manifest["kind"], manifest["metadata"]["name"], manifest["spec"])
     assert (await estate.settle(), estate.errors) == ([], {})
     rows = [row for role in selection["roles"] for row in estate.sql(f'SHOW GRANTS TO ROLE "{role}"')]
-    assert all(parse_grant_row(each) or parse_inherited_row(each) for each in rows), "a row needs a query by object"
+    assert all(map(parse_row, rows)), "a row needs a query by object"
     assert (await read(estate, **selection)).resources == ()
 
     estate.sql("GRANT MONITOR ON WAREHOUSE W TO ROLE READER")

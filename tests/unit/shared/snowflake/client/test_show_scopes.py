@@ -9,10 +9,8 @@ from freehold.snowflake.client.reads.show_cache import PAGE_SIZE, ShowScope, enc
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.sql import bindings
 
-GRANT = KINDS["GrantPrivilegesToAccountRole"]
-USAGE = GRANT.target_for(
-    bindings.grant("USAGE", bindings.object_part("DATABASE", "D"), bindings.object_part("ROLE", "R"))
-)
+OWNERSHIP = KINDS["GrantOwnership"]
+OF_DATABASE = OWNERSHIP.target_for(bindings.ownership(bindings.object_part("DATABASE", "D")))
 
 
 @pytest.mark.parametrize(
@@ -41,9 +39,9 @@ def test_object_scope_is_its_container(kind: str, parts: tuple[str, ...], first:
 
 
 def test_binding_scope_is_its_unpaginated_list_query() -> None:
-    scope = enclosing_scope(GRANT, USAGE)
+    scope = enclosing_scope(OWNERSHIP, OF_DATABASE)
     assert {scope.page_query(None).text, scope.page_query("X").text} == {'SHOW GRANTS ON DATABASE "D"'}
-    assert scope.name_column == "grantee_name"
+    assert scope.name_column == "privilege"
 
 
 @pytest.mark.parametrize(
@@ -65,5 +63,5 @@ def test_whole_scope_is_read_when_cheaper(requesters: int, rows: int | None, cac
     assert should_cache(ShowScope(keywords("SHOW TABLES")), requesters, rows) is cached
 
 
-def test_grants_are_always_read_as_whole_scope() -> None:
-    assert should_cache(enclosing_scope(GRANT, USAGE), 1, 10_000)
+def test_bindings_are_always_read_as_whole_scope() -> None:
+    assert should_cache(enclosing_scope(OWNERSHIP, OF_DATABASE), 1, 10_000)

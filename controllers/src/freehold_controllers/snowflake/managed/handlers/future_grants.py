@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from freehold.api.reasons import Reason
 from freehold.base.text import format_names
 from freehold.snowflake.observer.grants import overriding_schemas
 from freehold_controllers.common.status import OVERRIDDEN
 from freehold_controllers.snowflake.managed.context import reconcile_request
-from freehold_controllers.snowflake.managed.handlers.interface import PlanResult, ReconcileContext
-from freehold_controllers.snowflake.managed.handlers.objects import ObjectPlan
+from freehold_controllers.snowflake.managed.handlers.interface import ReconcileContext
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
-from freehold_controllers.snowflake.managed.read_only import Recorder
 
 _MAX_AGE_SECONDS = 60.0
 """Time for which the future grants of a database share the listings of its schemas. They only set a notice."""
@@ -31,14 +27,3 @@ async def report_overriding_schemas(ctx: ReconcileContext, resource: PreparedRes
             "object type override database-level ones. Add the grant at the schema level too."
         )
     ctx.writer.report_notice(OVERRIDDEN, Reason.FUTURE_GRANT_OVERRIDDEN, message)
-
-
-@dataclass(frozen=True, slots=True)
-class FutureGrantPlan(ObjectPlan):
-    """A plan whose bindings may be future grants. Its preview sets the same notice as its handler."""
-
-    async def preview(self, recorder: Recorder) -> PlanResult:
-        result = await ObjectPlan.preview(self, recorder)
-        if self.held:
-            await report_overriding_schemas(self.ctx, self.held.resource)
-        return result

@@ -67,7 +67,7 @@ class RemovedClaim:
             message = decision.message
             if decision.retained and managed.object.status.get("previousKeyExpiresAt"):
                 message += " The previous key stays in RSA_PUBLIC_KEY_2 until a resource manages the user."
-            deps.record_event(managed.object, Reason.REVOKED if decision.revoked else Reason.RELEASED, message)
+            deps.record_event(managed.object, Reason.RELEASED, message)
         if before.lifecycle.dropping and managed.force_destroy and not decision.retained:
             # A crash has interrupted the DROP.
             await drop.delete_released_claims(deps, handle)

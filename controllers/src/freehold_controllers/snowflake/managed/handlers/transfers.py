@@ -24,7 +24,7 @@ from freehold.snowflake.planner.state import ReconcileInput, ReportDrift
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.handlers.future_grants import FutureGrantPlan, report_overriding_schemas
+from freehold_controllers.snowflake.managed.handlers.future_grants import report_overriding_schemas
 from freehold_controllers.snowflake.managed.handlers.held_object import HeldObject, observe_only
 from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult
 from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler, ObjectPlan, Operation
@@ -84,7 +84,7 @@ class TransferHandler(ObjectHandler):
 
 
 @dataclass(frozen=True, slots=True)
-class _TransferPlan(FutureGrantPlan):
+class _TransferPlan(ObjectPlan):
     """The transfers of one batch. `of_all` is True if the spec declares the ownership of all objects."""
 
     batch: GrantExpansion = field(kw_only=True)
@@ -98,7 +98,9 @@ class _TransferPlan(FutureGrantPlan):
 
     async def preview(self, recorder: Recorder) -> PlanResult:
         with self.in_batch():
-            result = await FutureGrantPlan.preview(self, recorder)
+            result = await ObjectPlan.preview(self, recorder)
+            if self.held:
+                await report_overriding_schemas(self.ctx, self.held.resource)
             # The batch keeps the statements of the first one for the report after the last.
             recorder.raise_if_recorded()
         return result

@@ -14,7 +14,8 @@ from freehold.api.resource import Rule, exactly_one, with_cel_rules
 from freehold.api.text import Names, OneOf, Text
 from freehold.base.identifiers import split_exact, split_exact_signature, split_in_database
 from freehold.snowflake.kinds.common import object_references
-from freehold.snowflake.model.fields import checked, ref
+from freehold.snowflake.model.fields import checked, prop, ref
+from freehold.snowflake.model.property import set_to
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords, plurals
 
@@ -195,7 +196,7 @@ class GrantSpec(PrivilegesSpec):
     granted, checked for drift and revoked separately, and later releases may add more. Not supported for the account,
     stages or tags.
     """
-    with_grant_option: bool | None = None
+    with_grant_option: bool | None = prop("WITH GRANT OPTION", show="grant_option", reset=set_to(False))
     """Allows the grantee to grant the privileges to other roles. Removing it revokes the grant option, and false
     also revokes one that was added by hand. Omit it in a managed access schema, where grantees cannot grant privileges
     and Snowflake reports the option as false.

@@ -174,11 +174,21 @@ def parse_inherited_row(row: Row) -> Grant | None:
     return Grant(f"{bindings.INHERITED} {row['privilege']}", object_type, parts, future=True) if all(parts) else None
 
 
-def parse_member_row(role: tuple[str, ...], row: Row) -> Grant | None:
-    """Parse a row of SHOW GRANTS OF. Return None unless the grantee is recognized as a user or a role."""
+def parse_row(row: Row) -> Grant | None:
+    """Parse a row of SHOW GRANTS TO or of SHOW FUTURE GRANTS. Return None if it is not recognized."""
+    if "grant_on" in row:
+        return parse_future_row(row)
+    return parse_inherited_row(row) if is_inherited(row) else parse_grant_row(row)
+
+
+def parse_grantee(database: str, row: Row) -> Grantee | None:
+    """Return the user, role or share in a row of SHOW GRANTS OF or ON, or None. `database` is that of its subject."""
     grantee_type, shown = normalize_type(row.get("granted_to")), str(row.get("grantee_name") or "")
+    if not shown or grantee_type not in (*ROLE_TYPES, "USER", "SHARE"):
+        return None
     if grantee_type == "DATABASE ROLE":
         # Only some accounts qualify a database role.
-        return Grant(MEMBER, grantee_type, _parse_name(shown, 2) or (role[0], unquote(shown))) if shown else None
-    parts = _parse_name(shown.removeprefix("USER$") if grantee_type == "USER" else shown, 1)
-    return Grant(MEMBER, grantee_type, parts) if parts and grantee_type in ("USER", "ROLE") else None
+        return Grantee(grantee_type, _parse_name(shown, 2) or (database, unquote(shown)))
+    # Snowflake may print a user as USER$NAME, and prefixes a share with its account.
+    unprefixed = {"USER": shown.removeprefix("USER$"), "SHARE": shown.partition(".")[2]}.get(grantee_type)
+    return Grantee(grantee_type, (unquote(unprefixed or shown),))

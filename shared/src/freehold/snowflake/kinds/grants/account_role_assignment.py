@@ -10,8 +10,9 @@ from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName
 from freehold.snowflake.model.capabilities import GrantImport, ImportOptions
-from freehold.snowflake.model.fields import identifying, ref
+from freehold.snowflake.model.fields import identifying, prop, ref
 from freehold.snowflake.model.kind import GrantKind, Kind
+from freehold.snowflake.model.property import set_to
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
@@ -32,7 +33,7 @@ class AccountRoleAssignmentSpec(SnowflakeSpec):
     """Name of the grantee user in Snowflake. Case-sensitive."""
     to_user_ref: Reference | None = ref("User", resolves_to="to_user", parent=True)
     """Reference to the grantee User resource. Alternative to toUser."""
-    with_grant_option: bool | None = None
+    with_grant_option: bool | None = prop("WITH GRANT OPTION", show="grant_option", reset=set_to(False))
     """Allows the grantee role to grant the role to others."""
 
 

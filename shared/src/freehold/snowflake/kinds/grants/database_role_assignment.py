@@ -10,8 +10,9 @@ from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName, split_exact
 from freehold.snowflake.model.capabilities import GrantImport, ImportOptions
-from freehold.snowflake.model.fields import identifying, qualified_name, ref
+from freehold.snowflake.model.fields import identifying, prop, qualified_name, ref
 from freehold.snowflake.model.kind import GrantKind, Kind
+from freehold.snowflake.model.property import set_to
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
@@ -44,7 +45,7 @@ class DatabaseRoleAssignmentSpec(SnowflakeSpec):
     """Name of the grantee share in Snowflake. Case-sensitive."""
     to_share_ref: Reference | None = ref("Share", resolves_to="to_share", parent=True)
     """Reference to the grantee Share resource. Alternative to toShare."""
-    with_grant_option: bool | None = None
+    with_grant_option: bool | None = prop("WITH GRANT OPTION", show="grant_option", reset=set_to(False))
     """Allows the grantee role to grant the role to others."""
 
 

@@ -111,10 +111,9 @@ def parse_rule(binding: Binding) -> tuple[Grantee, tuple[Selector, ...]]:
         if MEMBER in entry.privileges:
             return Grantee(entry.type, entry.parts), (Selector(("USAGE",), *Grantee.role(entry.role)),)
         return Grantee.role(entry.role), entry.selectors
-    if binding.elements[0] in ROLE_TYPES:
-        assignment = bindings.parse_assignment(binding)
-        selector = Selector(("USAGE",), assignment.role_type, assignment.role.parts)
-        return Grantee(assignment.grantee_type, assignment.grantee.parts), (selector,)
+    match binding.elements:
+        case (str(role_type), Name(role), str(to), Name(grantee)) if role_type in ROLE_TYPES:
+            return Grantee(to.removeprefix("TO "), grantee), (Selector(("USAGE",), role_type, role),)
     grant = bindings.parse_grant(binding)
     return Grantee(grant.grantee_type, grant.grantee.parts), selectors_on(grant.privilege, grant.securable)
 

@@ -588,8 +588,7 @@ rejections:
     - roles would form a cycle
     - is not allowed by integration
     - ^ExternalStage .* is not in the cloud of the stage
-    - ^Grant\w+ ResourceAlreadyExists. grant USAGE ON (DATABASE|SCHEMA) .* TO (DATABASE ROLE|SHARE)
-    - ^GrantPrivilegesToDatabaseRole .* USAGE ON DATABASE .* is granted by Snowflake .* withGrantOption is false
+    - ^Grant\w+ ResourceAlreadyExists. USAGE ON (DATABASE|SCHEMA) .* TO (DATABASE ROLE|SHARE)
     - ^NetworkPolicyAttachment .* cannot be activated
     - ^(Iceberg)?Table\w* .* does not match column .* that it refers to
     - ^StreamOn\w+ .* (Time travel data is not available|Change tracking is not enabled)

@@ -40,6 +40,11 @@ class PlannedLifecycle(Lifecycle):
             await self._adopt(snapshots[number], tree)
         return set()
 
+    async def step(self, tree: SpecTree) -> str:
+        """Plan and apply one spec. Return the problem that the resource reports, or an empty string."""
+        problem, _ = await self._reconcile(tree)
+        return problem
+
     async def _adopt(self, accounts: list[StateLine], tree: SpecTree) -> None:
         """Adopt an object that has no claim. The adoption may be blocked, as long as the plan predicts that."""
         self._env.reset()

@@ -9,15 +9,14 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.planner import simulate
 from tests.reliability.properties.environment import PropertyEnvironment
 from tests.reliability.properties.generators.schemas import spec_node
-from tests.reliability.properties.lifecycles import ExpectedRejection, LifecycleRunner
+from tests.reliability.properties.lifecycles import LifecycleRunner
 from tests.reliability.properties.plans.lifecycle import PlannedLifecycle
 
 MAX_LIFECYCLES = 30
 PARTLY_DENIED = {
     "databaseRoleRef": {"name": "sales-reader"},
     "onDatabase": "SALES",
-    "privileges": ["USAGE", "MONITOR"],
-    "withGrantOption": True,
+    "privileges": ["MODIFY", "MONITOR"],
 }
 
 
@@ -40,15 +39,21 @@ async def test_missing_statement_is_detected(env: PropertyEnvironment, monkeypat
     assert "the plan has other statements" in runner.failures[0]
 
 
+async def apply_next_to_an_unmanaged_grant(env: PropertyEnvironment) -> str:
+    """Plan and apply two privileges of which one exists. Return the problem that the resource reports."""
+    env.reset()
+    env.accounts.run("GRANT MODIFY ON DATABASE SALES TO DATABASE ROLE SALES.READER")
+    return await PlannedLifecycle(env, KINDS["GrantPrivilegesToDatabaseRole"]).step(PARTLY_DENIED)
+
+
 async def test_denied_binding_does_not_block_the_other_bindings(env: PropertyEnvironment) -> None:
-    with pytest.raises(ExpectedRejection, match="conflict with another object"):
-        await PlannedLifecycle(env, KINDS["GrantPrivilegesToDatabaseRole"]).run(*[PARTLY_DENIED] * 3)
-    assert env.written == ['GRANT MONITOR ON DATABASE "SALES" TO DATABASE ROLE "SALES"."READER" WITH GRANT OPTION']
+    assert (await apply_next_to_an_unmanaged_grant(env)).startswith("ResourceAlreadyExists")
+    assert env.written == ['GRANT MONITOR ON DATABASE "SALES" TO DATABASE ROLE "SALES"."READER"']
 
 
 async def test_unplanned_statement_next_to_a_denied_binding_is_detected(
     env: PropertyEnvironment, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(simulate, "plan_create", lambda *_: [])
+    monkeypatch.setattr("freehold.cli.plan.grants.build_statements", lambda *_, **__: [])
     with pytest.raises(AssertionError, match="the plan denies a change that is applied"):
-        await PlannedLifecycle(env, KINDS["GrantPrivilegesToDatabaseRole"]).run(*[PARTLY_DENIED] * 3)
+        await apply_next_to_an_unmanaged_grant(env)

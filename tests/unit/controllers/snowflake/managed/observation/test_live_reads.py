@@ -173,7 +173,7 @@ async def test_resync_restores_removed_finalizer(env: ReconcilerEnv) -> None:
 
 async def test_claim_with_unfinished_work_is_read_from_api_server(env: ReconcilerEnv) -> None:
     (claim,) = env.stored_claims
-    _rewrite(env, CLAIM.path, claim, suspended=['"W"'])
+    _rewrite(env, CLAIM.path, claim, object={**claim.spec["object"], "suspended": ['"W"']})
     controller = StaleController(env)
     await controller.reconcile()
     assert ("get", "claims") in controller.requests

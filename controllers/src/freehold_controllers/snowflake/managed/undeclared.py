@@ -26,7 +26,7 @@ from freehold_controllers.snowflake.managed.context import Dependencies, Managed
 
 def _is_rule(claim: ClaimSpec) -> bool:
     kind = KINDS.get(claim.holder.kind)
-    return kind is not None and kind.is_grant and not (kind.transfer or claim.pointer)
+    return kind is not None and kind.is_grant_rule and not claim.pointer
 
 
 async def choose_login(deps: Dependencies, login: VerifiedLogin, use_role: str | None, tag: QueryTag) -> VerifiedLogin:

@@ -1,9 +1,9 @@
 """Cost of grants on many tables.
 
-One resource grants four privileges on all of 5,000 tables, of which 100 were readable before and must stay so. It is
-applied, resynced and deleted. Then 1,000 resources, each with a grant on one table, are resynced. Statements take
-350 ms, the default rate limit applies, and Freehold's role has MANAGE GRANTS. The statements of a resync are taken from
-the emulator's journal, and include those that verify the ProviderConfig.
+One resource grants four privileges on all of 5,000 tables. It is applied, resynced and deleted, while 100 other
+resources each declare SELECT on one of the tables, which must stay. Then 1,000 resources, each with a grant on one
+table, are resynced. Statements take 350 ms, the default rate limit applies, and Freehold's role has MANAGE GRANTS. The
+statements of a resync are taken from the emulator's journal, and include those that verify the ProviderConfig.
 """
 
 from __future__ import annotations
@@ -72,13 +72,15 @@ def _seed_single_grants(installation: Installation, tenant: Tenant, count: int) 
     poll_until(partial(_is_ready, tenant, first.lower()), "the first grant")
     installation.emulator.sql("GRANT SELECT ON ALL TABLES IN SCHEMA D.SINGLE TO ROLE AUDITOR")
     granted_at = {row["name"]: row["created_on"] for row in installation.emulator.sql("SHOW GRANTS TO ROLE AUDITOR")}
+    created_at = {row["name"]: row["created_on"] for row in installation.emulator.sql("SHOW TABLES IN SCHEMA D.SINGLE")}
     (claim_name,) = _claim_names(tenant, first.lower())
     keys = resource_key(path, tenant.namespace, first.lower()), resource_key(CLAIM.path, claim_name)
     templates = [etcd.get(each) for each in keys]
 
     def copy(table: str) -> Iterator[tuple[str, Any]]:
+        renamed = (each.replace(first, table).replace(first.lower(), table.lower()) for each in templates)
         resource, claim = (
-            orjson.loads(each.replace(first, table).replace(first.lower(), table.lower())) for each in templates
+            orjson.loads(each.replace(f'"{created_at[first]}"', f'"{created_at[table]}"')) for each in renamed
         )
         resource["metadata"]["uid"] = claim["spec"]["holder"]["uid"] = str(uuid.uuid4())
         created_on = datetime.fromtimestamp(granted_at[f"D.SINGLE.{table}"] / 1000, UTC)
@@ -95,7 +97,20 @@ def _seed_single_grants(installation: Installation, tenant: Tenant, count: int) 
         etcd.put({key: orjson.dumps(value).decode() for key, value in entries})
 
 
-def run(*, tables: int = 5_000, earlier: int = 100, singles: int = 1_000, record: RecordOption = False) -> None:
+def _declare_single_grants(tenant: Tenant, count: int) -> set[tuple[str, str]]:
+    """Apply a resource with SELECT for each of the first tables, and return the grants. They are not resynced."""
+    credentials = {"secretRef": {"name": "default", "key": "password"}}
+    tenant.apply_provider(USER, "daily", resyncInterval="24h", credentials=credentials)
+    tables = {f"kept-{number}": f"D.BULK.{_table(number)}" for number in range(count)}
+    spec = {"providerRef": {"name": "daily"}, "accountRole": "READER", "privileges": ["SELECT"]}
+    for name, table in tables.items():
+        tenant.apply(KIND, name, spec={**spec, "onSchemaObject": {"objectType": "TABLE", "objectName": table}})
+    for name in tables:
+        poll_until(partial(_is_ready, tenant, name), "the grants that must stay")
+    return {("SELECT", each) for each in tables.values()}
+
+
+def run(*, tables: int = 5_000, kept: int = 100, singles: int = 1_000, record: RecordOption = False) -> None:
     """Measure a grant on all tables from creation to deletion, and a resync of many single grants."""
     metrics: dict[str, float] = {}
     with Installation.open() as installation:
@@ -105,9 +120,7 @@ def run(*, tables: int = 5_000, earlier: int = 100, singles: int = 1_000, record
         emulator.sql(f"GRANT MANAGE GRANTS ON ACCOUNT TO ROLE {ROLE}")
         _create_tables(emulator, "D.BULK", tables)
         _create_tables(emulator, "D.SINGLE", singles)
-        baseline = {("SELECT", f"D.BULK.{_table(number)}") for number in range(earlier)}
-        for _, name in baseline:
-            emulator.sql(f"GRANT SELECT ON TABLE {name} TO ROLE READER")
+        declared = _declare_single_grants(tenant, kept)
         tenant.apply_provider(USER, rateLimit=None, resyncInterval="10s")
         tenant.wait_ready("ProviderConfig", "default")
         emulator.fault(".*", "delay", times=None, seconds=STATEMENT_SECONDS, user=USER)
@@ -129,8 +142,8 @@ def run(*, tables: int = 5_000, earlier: int = 100, singles: int = 1_000, record
         tenant.delete(KIND, "all")
         poll_until(lambda: tenant.get(KIND, "all") is None, "the deletion")
         metrics["seconds_revoke_all"] = time.monotonic() - started
-        if difference := held() ^ baseline:
-            raise RuntimeError(f"{len(difference)} grants differ from the earlier ones, such as {min(difference)}")
+        if difference := held() ^ declared:
+            raise RuntimeError(f"{len(difference)} grants differ from the declared ones, such as {min(difference)}")
 
         tenant.apply_provider(USER, rateLimit=None, resyncInterval="30s")
         tenant.wait_ready("ProviderConfig", "default")

@@ -283,6 +283,9 @@ spec:
                   enabled: {type: boolean}
                   readOnlyEnabled: {default: false, type: boolean}
                   readWriteEnabled: {default: false, type: boolean}
+                  uids:
+                    items: {type: string}
+                    type: array
                 required: [enabled]
                 type: object
                 x-kubernetes-map-type: atomic
@@ -375,6 +378,17 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
               readyInstances: {format: int64, type: integer}
+              reservedRoles:
+                properties:
+                  namespaces:
+                    additionalProperties: {type: string}
+                    type: object
+                  poolerUids:
+                    items: {type: string}
+                    type: array
+                required: [namespaces, poolerUids]
+                type: object
+                x-kubernetes-map-type: atomic
               resources:
                 properties:
                   configMapRef:

@@ -217,6 +217,14 @@ spec:
                               type: object
                           type: object
                       type: object
+                    sessionsOnRotation:
+                      default: Keep
+                      enum: [Keep, Terminate]
+                      type: string
+                    tablePrivileges:
+                      default: Enforce
+                      enum: [Enforce, GrantOnce]
+                      type: string
                     tablespace: {maxLength: 1024, minLength: 1, type: string}
                     template:
                       maxLength: 1024
@@ -310,6 +318,9 @@ spec:
                       additionalProperties:
                         items: {type: string}
                         type: array
+                      type: object
+                    passwordVersions:
+                      additionalProperties: {type: string}
                       type: object
                     ready: {type: boolean}
                     revoking:

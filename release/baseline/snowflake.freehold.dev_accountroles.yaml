@@ -93,6 +93,16 @@ spec:
                   name: {default: default, maxLength: 253, minLength: 1, type: string}
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 type: object
+              undeclared:
+                default: {}
+                properties:
+                  members:
+                    enum: [Ignore, Report, Revoke]
+                    type: string
+                  privileges:
+                    enum: [Ignore, Report, Revoke]
+                    type: string
+                type: object
               useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
             required: [name]
             type: object

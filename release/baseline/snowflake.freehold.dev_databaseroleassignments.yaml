@@ -75,13 +75,21 @@ spec:
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 required: [name]
                 type: object
+              toUser: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              toUserRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
               useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               withGrantOption: {type: boolean}
             type: object
             x-kubernetes-validations:
             - {rule: '(has(self.databaseRole) ? 1 : 0) + (has(self.databaseRoleRef) ? 1 : 0) == 1'}
-            - {rule: '(has(self.toRole) ? 1 : 0) + (has(self.toRoleRef) ? 1 : 0) + (has(self.toDatabaseRole) ? 1 : 0) + (has(self.toDatabaseRoleRef) ? 1 : 0) + (has(self.toShare) ? 1 : 0) + (has(self.toShareRef) ? 1 : 0) == 1'}
+            - {rule: '(has(self.toRole) ? 1 : 0) + (has(self.toRoleRef) ? 1 : 0) + (has(self.toDatabaseRole) ? 1 : 0) + (has(self.toDatabaseRoleRef) ? 1 : 0) + (has(self.toUser) ? 1 : 0) + (has(self.toUserRef) ? 1 : 0) + (has(self.toShare) ? 1 : 0) + (has(self.toShareRef) ? 1 : 0) == 1'}
             - {rule: '!has(self.withGrantOption) || !(has(self.toShare) || has(self.toShareRef))'}
+            - {rule: '!has(self.withGrantOption) || !(has(self.toUser) || has(self.toUserRef))'}
           status:
             default: {observedGeneration: -1}
             properties:

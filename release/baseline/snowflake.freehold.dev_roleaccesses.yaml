@@ -145,10 +145,6 @@ spec:
                   - {rule: '(has(self.level) ? 1 : 0) + (has(self.privileges) ? 1 : 0) == 1'}
                 maxItems: 1000
                 type: array
-              undeclared:
-                default: Report
-                enum: [Ignore, Report, Revoke]
-                type: string
               useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               warehouses:
                 items:

@@ -67,4 +67,4 @@ def _override_timing() -> None:
     patch("freehold_controllers.snowflake.managed.update.graph_lock", lambda *_: nullcontext()).start()
     patch.object(PointerFollower, "_follow", _in_background(PointerFollower._follow)).start()
     # A few tables are then enough for both ON ALL and single statements.
-    patch("freehold.snowflake.planner.scope_grants.MAX_SINGLE_STATEMENTS", 1).start()
+    patch("freehold.snowflake.planner.grants.statements.MAX_SINGLE_STATEMENTS", 1).start()

@@ -232,15 +232,19 @@ async def _acquire_existing(
         return await _succeed(store, existing, holder, requested.spec, requester, dry_run=dry_run)
     elif state is Liveness.UNKNOWN:
         return HolderUnknown(existing, f"cannot determine whether {existing.spec.holder} still manages it")
-    if not dry_run:
-        if differs_in_spelling(existing.spec, requested.spec):
-            # Without delete permission, take it as is. Controllers have that permission and acquire again before
-            # acting.
-            with suppress(Forbidden):
-                await store.delete(existing)
-                return None
-        existing = await store.replace(existing, take_over(existing, requested.spec, store.now()))
-    return Acquired(existing, AcquireMode.TAKEN)
+    if dry_run:
+        return Acquired(existing, AcquireMode.TAKEN)
+    return await _take(store, existing, requested.spec)
+
+
+async def _take(store: ClaimStore, existing: Claim, requested: ClaimSpec) -> Acquired | None:
+    """Give a claim to the requested holder. Return None if it was deleted to be recreated in another spelling."""
+    if differs_in_spelling(existing.spec, requested):
+        # Without delete permission, take it as is. Controllers have that permission and acquire again before acting.
+        with suppress(Forbidden):
+            await store.delete(existing)
+            return None
+    return Acquired(await store.replace(existing, take_over(existing, requested, store.now())), AcquireMode.TAKEN)
 
 
 async def _succeed(

@@ -18,6 +18,8 @@ ACCOUNT_ID = 0
 PUBLIC = "PUBLIC"
 OWNED_SINCE = "OWNED SINCE"
 """Property with the time of the last transfer of ownership, for the types that record it."""
+SEARCH_OPTIMIZATION = "SEARCH OPTIMIZATION"
+"""Table property that holds the optimized targets and the start time."""
 ROLE_KINDS = frozenset({"ROLE", "DATABASE ROLE"})
 """Kinds that can be grantees, in addition to users and shares."""
 

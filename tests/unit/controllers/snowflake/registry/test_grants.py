@@ -114,7 +114,7 @@ async def test_exception_may_name_an_object_of_another_cluster(production: Clust
     assert (await other.settle(), other.errors) == (['GRANT USAGE ON SCHEMA "D"."P" TO ROLE "READER"'], {})
 
 
-PATTERNS = {
+PATTERNS: dict[str, tuple[str, dict[str, object]]] = {
     "all": (
         "GrantPrivilegesToAccountRole",
         {

@@ -16,14 +16,11 @@ from freehold_devstack.snowflake.catalog.model import (
     Statement,
     StatementForm,
 )
-from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.catalog.store import SEARCH_OPTIMIZATION, CatalogObject
 from freehold_devstack.snowflake.objects.relations.columns import RelationColumn, columns_of, find_column
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, Parser
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text
-
-SEARCH_OPTIMIZATION = "SEARCH OPTIMIZATION"
-"""Table property that holds the optimized targets and the start time."""
 
 _METHODS = ("EQUALITY", "FULL_TEXT", "GEO", "SUBSTRING")
 _ALL_COLUMNS = "*"

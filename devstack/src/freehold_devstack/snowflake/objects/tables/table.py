@@ -23,7 +23,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     SCHEMA_NAME,
     simulated_size,
 )
-from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.catalog.store import SEARCH_OPTIMIZATION, CatalogObject
 from freehold_devstack.snowflake.objects.databases.database import check_retention
 from freehold_devstack.snowflake.objects.relations import (
     clustering,
@@ -166,8 +166,6 @@ def _row_count(context: Context, table: CatalogObject) -> int:
     return simulated_size(context, table, "rows")
 
 
-_SEARCH = search_optimization.SEARCH_OPTIMIZATION
-
 _COLUMNS = (
     CREATED_ON,
     NAME,
@@ -183,12 +181,14 @@ _COLUMNS = (
     ShowColumn(timestamp("dropped_on"), lambda _, obj: obj.dropped_on, history=True),
     ShowColumn(text("automatic_clustering"), clustering.automatic_clustering),
     ShowColumn(text("change_tracking"), _flag_getter("CHANGE_TRACKING", "ON", "OFF")),
-    ShowColumn(text("search_optimization"), _flag_getter(_SEARCH, "ON", "OFF"), feature=_SEARCH),
-    ShowColumn(number("search_optimization_progress"), search_optimization.progress, feature=_SEARCH),
+    ShowColumn(
+        text("search_optimization"), _flag_getter(SEARCH_OPTIMIZATION, "ON", "OFF"), feature=SEARCH_OPTIMIZATION
+    ),
+    ShowColumn(number("search_optimization_progress"), search_optimization.progress, feature=SEARCH_OPTIMIZATION),
     ShowColumn(
         number("search_optimization_bytes"),
-        lambda context, obj: simulated_size(context, obj, "index") if obj.properties.get(_SEARCH) else 0,
-        feature=_SEARCH,
+        lambda context, obj: simulated_size(context, obj, "index") if obj.properties.get(SEARCH_OPTIMIZATION) else 0,
+        feature=SEARCH_OPTIMIZATION,
     ),
     _subtype_flag("EXTERNAL"),
     ShowColumn(text("enable_schema_evolution"), _flag_getter("ENABLE_SCHEMA_EVOLUTION", "Y", "N")),

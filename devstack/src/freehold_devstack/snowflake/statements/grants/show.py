@@ -11,8 +11,7 @@ from operator import itemgetter
 
 from freehold_devstack.snowflake.catalog.access import INHERITED, OWNERSHIP, is_system_database
 from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm, TypeRegistry
-from freehold_devstack.snowflake.catalog.store import OWNED_SINCE, ROLE_KINDS, CatalogObject, Grant
-from freehold_devstack.snowflake.objects.relations import search_optimization
+from freehold_devstack.snowflake.catalog.store import OWNED_SINCE, ROLE_KINDS, SEARCH_OPTIMIZATION, CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, format_name
 from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, text, timestamp
@@ -278,7 +277,7 @@ def _show_grants_to(context: Context, grantee: CatalogObject) -> ResultSet:
 
 
 def _has_search_access_path(row: _GrantRow) -> bool:
-    return row.grant.privilege == "SELECT" and bool(search_optimization.targets(row.obj))
+    return row.grant.privilege == "SELECT" and bool(row.obj.properties.get(SEARCH_OPTIMIZATION))
 
 
 def _search_access_path_cells(row: _GrantRow) -> dict[str, Scalar]:

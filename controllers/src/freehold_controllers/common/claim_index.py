@@ -116,10 +116,6 @@ class ClaimIndex:
         """Return the names for `ClaimStore.list_by_grantee`, or None if they are unknown."""
         return self._select(*(("grantee", grant.grantee_hash, is_bulk) for is_bulk in {True, bulk_only}))
 
-    def select_pointers(self) -> list[str] | None:
-        """Return the names for `ClaimStore.list_pointers`, or None if they are unknown."""
-        return self._select(_POINTERS)
-
     def select_inside(self, container: Identity) -> list[str] | None:
         """Return the names for `ClaimStore.list_inside`, or None if they are unknown, as during a rename."""
         return None if _POINTERS in self._by_selector else self._select(("inside", container.account, *container.parts))
@@ -148,9 +144,8 @@ class ClaimIndex:
         return follower.objects if follower else ()
 
     def identities_of(self, holder: Holder) -> Iterator[Identity]:
-        """Yield the identities of the bindings that a resource holds."""
-        bindings = [claims for (_, container), claims in self._by_container.items() if not container]
-        return (claims[name][0] for name in self.held_by(holder) for claims in bindings if name in claims)
+        """Yield the identities of the claims that `held_by` names."""
+        return (self._identities[name] for name in self.held_by(holder))
 
     @property
     def holders(self) -> Mapping[_HolderKey, Mapping[str, bool]]:

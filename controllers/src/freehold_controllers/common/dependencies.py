@@ -109,11 +109,12 @@ class DependencyTracker:
         dependents: Collection[Key] = self._by_dependency[changed.key].dependents
         if before is not None and after is not None and relevant_state(before) == relevant_state(after):
             dependents = self._status_watchers.intersection(dependents) if before.status != after.status else ()
-        creator = _holder_key(after) if before is None and after is not None and after.kind == CLAIM.kind else None
+        creator = holder_key(after) if before is None and after is not None and after.kind == CLAIM.kind else None
         return tuple((key, Priority.RETRY) for key in dependents if key != creator)
 
 
-def _holder_key(claim: Object) -> Key:
+def holder_key(claim: Object) -> Key:
+    """Return the key of the resource that holds a stored claim, without parsing its spec."""
     """Return the key of a claim's holder, which need not be enqueued for the creation of its own claim."""
     holder = claim.spec["holder"]
     return Key(holder["kind"], holder["namespace"], holder["name"])

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
 
 from freehold.api.annotations import FINALIZER
-from freehold.kube.conditions import get_conditions
+from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key, Object
 from freehold_controllers.common.status import READY
 
@@ -26,7 +26,7 @@ class UnreadyIndex:
             self._remove_terminating(resource.key)
         if after is not None and after.deleting and FINALIZER in after.finalizers:
             self._add_terminating(after.key, after.spec.get("useRole"))
-        if after is not None and not after.deleting and not _is_ready(after):
+        if after is not None and not after.deleting and not is_current(after, READY):
             self._keys[after.kind, after.namespace].add(after.key)
         elif (resource := after or before) and (keys := self._keys.get((resource.kind, resource.namespace))):
             keys.discard(resource.key)
@@ -60,8 +60,3 @@ class UnreadyIndex:
         if not keys:
             self._terminating.pop(key.namespace, None)
             self._by_role.pop(key.namespace, None)
-
-
-def _is_ready(resource: Object) -> bool:
-    ready = (each for each in get_conditions(resource) if each.type == READY)
-    return any(each.status == "True" and each.observed_generation == resource.generation for each in ready)

@@ -8,7 +8,7 @@ it therefore has all claims that existed before that write. Without this proof, 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from freehold.base.identity import Identity
@@ -69,15 +69,9 @@ class CurrentClaims:
 
         `removed` is a result of `read`, whose held claims have since been deleted, released or transferred.
         """
-        is_current = await self._await_change([each for each in removed if each.spec.held])
+        held = [each for each in removed if each.spec.held]
+        is_current = await self._await_cache(lambda: not all(map(self._is_cached, held)))
         return is_current and self._cached_names(holder) <= {each.name for each in removed}
-
-    async def _await_change(self, claims: Collection[Claim]) -> bool:
-        """Wait until the cache shows that one of the claims has changed or is deleted. Return False on a timeout.
-
-        The cache must have had the version of each claim.
-        """
-        return await self._await_cache(lambda: not all(map(self._is_cached, claims)))
 
     async def select(self, own: ClaimHandle, find: Callable[[], Sequence[str] | None]) -> list[Claim] | None:
         """Return the claims that `find` names in the index, as of one moment during this call.
@@ -136,10 +130,6 @@ class CachedClaimLister:
         current = self.current
         found = await current.select(self.own, lambda: current.index.select_by_grantee(grant, bulk_only=bulk_only))
         return await current.store.list_by_grantee(grant, bulk_only=bulk_only) if found is None else found
-
-    async def list_pointers(self) -> Sequence[Claim]:
-        found = await self.current.select(self.own, self.current.index.select_pointers)
-        return await self.current.store.list_pointers() if found is None else found
 
     async def list_inside(self, container: Identity) -> Sequence[Claim]:
         if not container.is_container:

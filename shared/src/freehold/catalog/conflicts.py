@@ -27,26 +27,33 @@ class OwnerDetail(StrEnum):
 
 
 def describe(outcome: TransferPending | ClaimConflict | HolderUnknown, requester: Holder, detail: OwnerDetail) -> str:
-    """Return the message for a claim that was not acquired."""
-    about = (outcome.claim, requester, detail)
+    """Return the message for a claim that `requester` has not acquired."""
+    claim = outcome.claim
+    subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
     match outcome:
         case TransferPending(after=Succession.REMOVAL):
-            return _move_pending_message(*about)
-        case TransferPending(claim=claim) if claim.spec.reservation or claim.spec.holder.kind != requester.kind:
-            subject, owner = _format_object(claim, requester), _format_owner(*about)
+            moves = "It moves to this resource, without a REVOKE, once it is removed there."
+            return f"{subject} is owned by {owner}. {moves}"
+        case TransferPending() if claim.spec.reservation or claim.spec.holder.kind != requester.kind:
             return f"{subject} is owned by {owner}. This resource waits until that one is deleted."
         case TransferPending():
-            return transfer_pending_message(*about)
+            return f"{subject} will be transferred from {owner} when that resource is deleted. Nothing will be dropped."
         case ClaimConflict(offered=True):
-            return _offered_message(*about)
+            # The owner has addressed this namespace, which needs the name in order to decide.
+            source = "NAMESPACE" if detail is OwnerDetail.NONE else claim.spec.holder.namespace
+            return (
+                f"{subject} is offered to this namespace by {owner}. To accept it as it is, with all grants on it, "
+                f"annotate this resource or its Namespace with {TRANSFER_FROM_ANNOTATION}={source}. Otherwise choose "
+                "another name."
+            )
         case ClaimConflict(denial=BindDenial() as denial):
-            return _released_message(*about, denial)
-        case ClaimConflict(claim=claim) if claim.spec.pointer:
-            subject = _format_object(claim, requester)
+            remedy = _released_remedy(claim, requester, denial)
+            return f"{subject} was kept when {owner} was deleted, and its claim is Released. {remedy}"
+        case ClaimConflict() if claim.spec.pointer:
             return f"{subject} was renamed, and its old name is reserved until all claims have followed. Retry later."
         case HolderUnknown():
-            return holder_unknown_message(*about)
-    return conflict_message(*about)
+            return f"{subject} is claimed by {owner}. Freehold cannot determine whether that resource still manages it."
+    return conflict_message(claim, requester, detail)
 
 
 def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
@@ -74,31 +81,9 @@ def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> st
     return f"{message} To transfer the object, {action} with {annotation} before deleting it."
 
 
-def transfer_pending_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
-    """Return the message for a transfer target that waits for the current owner to be deleted."""
-    subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
-    return f"{subject} will be transferred from {owner} when that resource is deleted. Nothing will be dropped."
-
-
-def _offered_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
-    subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
-    # The owner has addressed this namespace, which needs the name in order to decide.
-    source = "NAMESPACE" if detail is OwnerDetail.NONE else claim.spec.holder.namespace
-    return (
-        f"{subject} is offered to this namespace by {owner}. To accept it as it is, with all grants on it, annotate "
-        f"this resource or its Namespace with {TRANSFER_FROM_ANNOTATION}={source}. Otherwise choose another name."
-    )
-
-
-def _move_pending_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
-    subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
-    return f"{subject} is owned by {owner}. It moves to this resource, without a REVOKE, once it is removed there."
-
-
-def _released_message(claim: Claim, requester: Holder, detail: OwnerDetail, denial: BindDenial) -> str:
-    subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
+def _released_remedy(claim: Claim, requester: Holder, denial: BindDenial) -> str:
     release = f"`freehold claims release {claim.name}`"
-    remedy = {
+    return {
         BindDenial.KIND: f"Use kind {claim.spec.holder.kind}, or ask your Freehold administrator to run {release}.",
         BindDenial.NAMESPACE: (
             f"Ask your Freehold administrator to run `freehold claims transfer {claim.name} --to-namespace "
@@ -109,13 +94,6 @@ def _released_message(claim: Claim, requester: Holder, detail: OwnerDetail, deni
             "spec.managementPolicies.adoptionPolicy to adopt."
         ),
     }[denial]
-    return f"{subject} was kept when {owner} was deleted, and its claim is Released. {remedy}"
-
-
-def holder_unknown_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
-    """Return the message for a claim whose holder's liveness is unknown."""
-    subject, owner = _format_object(claim, requester), _format_owner(claim, requester, detail)
-    return f"{subject} is claimed by {owner}. Freehold cannot determine whether that resource still manages it."
 
 
 def _format_object(claim: Claim, requester: Holder) -> str:

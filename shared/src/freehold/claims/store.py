@@ -69,9 +69,6 @@ class ClaimLister(Protocol):
     async def list_by_grantee(self, grant: Identity, *, bulk_only: bool = False) -> Sequence[Claim]:
         """See `ClaimStore.list_by_grantee`."""
 
-    async def list_pointers(self) -> Sequence[Claim]:
-        """See `ClaimStore.list_pointers`."""
-
     async def list_inside(self, container: Identity) -> Sequence[Claim]:
         """See `ClaimStore.list_inside`."""
 
@@ -159,10 +156,6 @@ class ClaimStore:
         """Return the claims on privileges of a grant's grantee, or only those on all or future objects."""
         pages = self.pages(label_selector=f"{BULK_GRANTEE_LABEL if bulk_only else GRANTEE_LABEL}={grant.grantee_hash}")
         return tuple([claim async for page in pages for claim in page])
-
-    async def list_pointers(self) -> list[Claim]:
-        """Return the claims on the old names of renamed objects."""
-        return await self.list_by_phase("Renamed")
 
     async def list_inside(self, container: Identity) -> list[Claim]:
         """Return the claims on the objects in a database or schema. This lists all claims.

@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from freehold.base.identity import Identity, Name
-from freehold.catalog.conflicts import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
+from freehold.catalog.conflicts import OwnerDetail, conflict_message, describe
+from freehold.claims.acquire import ClaimConflict, HolderUnknown, TransferPending
 from freehold.claims.model import Claim, Holder, new_claim
 from freehold.snowflake.sql.bindings import grant, object_part
 
@@ -31,18 +32,17 @@ def claim(kind: str = "Table") -> Claim:
     ],
 )
 @pytest.mark.parametrize(
-    ("format_message", "verb"),
+    ("outcome", "verb"),
     [
-        (conflict_message, "is owned by"),
-        (holder_unknown_message, "is claimed by"),
-        (transfer_pending_message, "will be transferred from"),
+        (ClaimConflict(claim()), "is owned by"),
+        (HolderUnknown(claim(), ""), "is claimed by"),
+        (TransferPending(claim()), "will be transferred from"),
     ],
 )
 def test_message_names_object_and_reveals_owner_by_detail_level(
-    format_message: object, verb: str, detail: OwnerDetail, namespace: str, owner: str
+    outcome: ClaimConflict | HolderUnknown | TransferPending, verb: str, detail: OwnerDetail, namespace: str, owner: str
 ) -> None:
-    assert callable(format_message)
-    message = format_message(claim(), holder(namespace, "mine"), detail)
+    message = describe(outcome, holder(namespace, "mine"), detail)
     assert message.startswith(f'Table "D"."S"."T" in account ACME.PROD {verb} {owner}')
     assert ("orders" in message) is ("orders" in owner)
     assert "\n" not in message

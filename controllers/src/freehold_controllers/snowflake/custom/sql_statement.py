@@ -364,7 +364,7 @@ class SQLStatementReconciler(CustomReconciler):
         effect: ObservedEffect | None,
         drift: str,
     ) -> None:
-        if script_record(handle.spec).progress is not None and not self._deps.read_only:
+        if script_record(handle.spec).progress is not None:
             await handle.record_progress(None)
         if not drift:
             self._attempted.pop(ctx.key, None)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Mapping
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -18,6 +18,7 @@ from freehold.api.common import ProviderReference
 from freehold.api.model import format_validation_error
 from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
+from freehold.base.context import use_value
 from freehold.base.identity import Identity, Name, digest
 from freehold.base.large_inputs import without_blocking
 from freehold.base.locks import LocalLocks, Locks
@@ -35,7 +36,7 @@ from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.observer.grant_planner import Listings
 from freehold.snowflake.observer.lockout import account_logins
@@ -47,7 +48,7 @@ from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.context import CommonDependencies
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
-from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, SYNCED
+from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, SYNCED, parse_status
 from freehold_controllers.common.unready import UnreadyIndex
 from freehold_controllers.snowflake.current_claims import CachedClaimLister, CurrentClaims
 from freehold_controllers.snowflake.managed.connector import Connector, VerifiedLogin
@@ -110,6 +111,11 @@ class ManagedResource:
         return reference.namespace or self.object.namespace, reference.name
 
     @property
+    def tracked(self) -> Mapping[str, str] | None:
+        """The status.trackedParameters as of the start of the reconcile."""
+        return parse_status(SnowflakeStatus, self.object).tracked_parameters
+
+    @property
     def holder(self) -> Holder:
         """The resource as a claim holder."""
         return Holder.of(self.kind.resource.path, self.object)
@@ -167,14 +173,9 @@ def provider_name(resource: Object) -> str:
 _reads: ContextVar[dict[Key, Object | None]] = ContextVar("freehold_reads")
 
 
-@contextmanager
-def recording_reads(reads: dict[Key, Object | None]) -> Iterator[None]:
+def recording_reads(reads: dict[Key, Object | None]) -> AbstractContextManager[None]:
     """Add the dependencies that the current task reads to `reads`. The first, and thus oldest, version is kept."""
-    token = _reads.set(reads)
-    try:
-        yield
-    finally:
-        _reads.reset(token)
+    return use_value(_reads, reads)
 
 
 def record_read(key: Key, found: Object | None) -> None:

@@ -17,7 +17,7 @@ from __future__ import annotations
 
 import logging
 from collections import Counter
-from collections.abc import AsyncIterator, Collection, Sequence
+from collections.abc import AsyncIterator, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext, suppress
 from dataclasses import replace
 from datetime import datetime
@@ -39,7 +39,6 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.spec import SnowflakeStatus
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import preflight, retained
 from freehold.snowflake.observer.preflight import list_blocking_objects
@@ -47,10 +46,8 @@ from freehold.snowflake.planner import decide_deletion, state
 from freehold.snowflake.planner.decide_deletion import (
     allowed_drops,
     blocked_in_use,
-    blocked_revoke_ineffective,
     check_children,
     check_drop_limit,
-    format_grantors,
     hourly_drop_limit,
     recent_drops,
     retention_reason,
@@ -59,7 +56,6 @@ from freehold.snowflake.planner.state import Absence, Disable, ReconcileInput, R
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
-from freehold_controllers.common.status import parse_status
 from freehold_controllers.snowflake.managed import status, undeclared, update
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
@@ -89,7 +85,7 @@ async def find_drop_blocker(
         if blocked := decide_deletion.check_foreign_claims(inputs, foreign):
             return blocked
     async with _content_lock(deps, managed):
-        tracked = _tracked_fields(managed)
+        tracked = managed.tracked or {}
         blocked = await preflight.find_drop_blocker(client, inputs, tracked, force=managed.force_destroy)
     if blocked is None and managed.kind.is_role and not managed.force_destroy:
         return await undeclared.find_drop_blocker(deps, managed, inputs.target.parts)
@@ -203,7 +199,7 @@ async def remove_blocking_references(
     deps: Dependencies, managed: ManagedResource, client: ExternalClient, identity: Identity
 ) -> None:
     """Remove the references of an object whose DROP is blocked to objects whose resources are being deleted too."""
-    references, tracked = managed.kind.drop.references, _tracked_fields(managed)
+    references, tracked = managed.kind.drop.references, managed.tracked or {}
     if references is None or _drop_cap_blocker(deps, managed):
         return
     for parts, statement in references.removals(
@@ -316,7 +312,9 @@ async def drop(
         SnowflakeError: The DROP failed and the intent was cleared, or its outcome is unknown and the intent remains.
     """
     # Reserve first, so that a capped drop leaves no intent. A reservation left by a crash is harmless.
-    reserved_at = await _reserve_drop(deps, managed)
+    reserved_at = None
+    if managed.kind.holds_data:
+        reserved_at, _ = await reserve_drops(deps, managed, 1, required=True)
     # After a crash, the intent shows that Freehold may have dropped the object.
     await handle.record_intent(statement)
     # Nothing is in flight yet, so a retry after a failed read need not wait.
@@ -335,7 +333,7 @@ async def drop(
     # If the response is lost, the in-flight period starts no earlier than now.
     deps.in_flight.begin(handle.uid, "DROP")
     try:
-        for step in (await preflight.plan_detach(client, _tracked_fields(managed))).steps:
+        for step in (await preflight.plan_detach(client, managed.tracked or {})).steps:
             await client.run_step(step)
         async with _prepared_for_drop(managed, client, handle):
             with client.explain_owner_errors(observed):
@@ -356,15 +354,11 @@ async def drop(
     deps.in_flight.finish(handle.uid, "DROP")
     after = await client.observe_after_drop(handle.spec.ownership)
     if after is not None and client.is_same_instance(after, observed):
-        # REVOKE succeeds without effect on privileges that another role granted.
         await _cancel_drop(deps, managed, handle, reserved_at, after)
-        raise ReconcileError.of(blocked_revoke_ineffective(client.target, client.role, after))
+        message = f"{client.target} still exists, although Snowflake accepted its removal. Remove it manually."
+        raise ReconcileError(Reason.DELETE_BLOCKED, message)
     reason = Reason.REVOKED if client.kind.is_grant else Reason.DROPPED
-    outcome = (
-        f"returned to role {client.role}"
-        if client.kind.reverts_on_delete(managed.spec)
-        else f"{client.kind.removal_verb}{format_grantors(observed)}"
-    )
+    outcome = f"returned to role {client.role}" if client.kind.reverts_on_delete(managed.spec) else "dropped"
     deps.record_event(managed.object, reason, f"{client.target} was {outcome}")
     status.warn_dangling_references(deps, managed, client.target)
     if managed.force_destroy:
@@ -375,13 +369,7 @@ async def drop(
 
 async def plan_drop(managed: ManagedResource, client: ExternalClient, observed: Observation) -> list[Sql]:
     """Return the statements that would drop the object, in order."""
-    return await preflight.plan_drop(
-        client, managed.spec, observed, _tracked_fields(managed), force=managed.force_destroy
-    )
-
-
-def _tracked_fields(managed: ManagedResource) -> Collection[str]:
-    return parse_status(SnowflakeStatus, managed.object).tracked_parameters or {}
+    return await preflight.plan_drop(client, managed.spec, observed, managed.tracked or {}, force=managed.force_destroy)
 
 
 @asynccontextmanager
@@ -435,13 +423,6 @@ async def _cancel_drop(
 def _drop_cap_blocker(deps: Dependencies, managed: ManagedResource) -> Blocked | None:
     config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
     return check_drop_limit(config, deps.now) if managed.kind.holds_data and config else None
-
-
-async def _reserve_drop(deps: Dependencies, managed: ManagedResource) -> datetime | None:
-    """Count a DROP against the cap before it is sent. Return the recorded time, or None if no cap applies."""
-    if not managed.kind.holds_data:
-        return None
-    return (await reserve_drops(deps, managed, 1, required=True))[0]
 
 
 async def reserve_drops(

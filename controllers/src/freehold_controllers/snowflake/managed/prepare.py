@@ -58,7 +58,6 @@ class PreparedResource:
     deps: Dependencies
     managed: ManagedResource
     login: VerifiedLogin
-    subject: SnowflakeSubject
     resolved: Resolved
     spec_hash: str
     detail_queries: frozenset[str]

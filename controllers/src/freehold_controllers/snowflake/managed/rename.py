@@ -37,7 +37,7 @@ from freehold.claims.renames import (
     renamed_claim,
 )
 from freehold.claims.reverts import find_revert, had_name, is_name_owned
-from freehold.kube.conditions import STALLED, get_conditions
+from freehold.kube.conditions import STALLED, is_current
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import SnowflakeError, before_write
 from freehold.snowflake.kinds.registry import KINDS
@@ -491,12 +491,9 @@ def _pending_name(deps: Dependencies, claim: ClaimSpec) -> str | None:
     """Return the `spec.name` of a claim's cached holder, unless the holder is stalled."""
     cache = deps.reflectors.get(claim.holder.kind)
     resource = cache.store.get((claim.holder.namespace, claim.holder.name)) if cache else None
-    if resource is None or resource.deleting:
+    if resource is None or resource.deleting or is_current(resource, STALLED):
         return None
-    current = (each for each in get_conditions(resource) if each.observed_generation == resource.generation)
-    return (
-        None if any(each.type == STALLED and each.status == "True" for each in current) else resource.spec.get("name")
-    )
+    return resource.spec.get("name")
 
 
 async def check_not_renaming(

@@ -8,7 +8,6 @@ control privileges" in the Snowflake documentation.
 from __future__ import annotations
 
 import asyncio
-import re
 from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import aclosing, contextmanager, suppress
 from dataclasses import replace
@@ -110,7 +109,6 @@ def _as_unreadable(observation: Observation, error: SnowflakeError) -> Observati
 
 
 _ROWS_PER_YIELD = 100
-_WORD = re.compile(r"[\w$]+")
 _POOL_CAPACITY = 64
 _SESSION_IDLE_SECONDS = 600.0
 

@@ -66,7 +66,6 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
     """Decide the next action for a resource. `observed` is None if Snowflake has not been queried yet."""
     if blocked := check_paused(subject.spec):
         return blocked
-    proof = subject.claim.ownership if subject.claim else None
     if subject.in_flight == "DROP":
         return blocked_in_flight(subject)
     if observed is None:
@@ -78,10 +77,10 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
     if isinstance(observed, NameTaken):
         return _block_name_taken(subject)
     if isinstance(observed, Absence):
-        return _decide_missing(subject, observed) if proof else Create()
+        return _decide_missing(subject, observed) if subject.ownership else Create()
     if not observed.has_created_on:
         return _block_unreadable(subject, observed)
-    if matches_ownership(proof, subject.kind, observed):
+    if matches_ownership(subject.ownership, subject.kind, observed):
         if subject.claim and subject.claim.lifecycle.intent:
             # The object still exists and no statement is in flight.
             return ClearIntent()
@@ -262,17 +261,15 @@ def is_applied_but_unhealthy(subject: ReconcileInput, observed: Observation) -> 
     health = subject.kind.health
     if health is None or observed.details is None or observed.unreadable or observed.broken:
         return False
-    proof = subject.claim.ownership if subject.claim else None
-    ours = observed.has_created_on and matches_ownership(proof, subject.kind, observed)
+    ours = observed.has_created_on and matches_ownership(subject.ownership, subject.kind, observed)
     return ours and isinstance(health.check(observed), Pending | Broken) and not _compute_diffs(subject, observed)
 
 
 def find_drift(subject: ReconcileInput, observed: ObservedState | None) -> tuple[FieldDiff, ...]:
     """Return the external changes to an object that we own."""
-    proof = subject.claim.ownership if subject.claim else None
     if not isinstance(observed, Observation) or observed.unreadable or not observed.has_created_on:
         return ()
-    if not matches_ownership(proof, subject.kind, observed):
+    if not matches_ownership(subject.ownership, subject.kind, observed):
         return ()
     diffs = _compute_diffs(subject, observed)
     return tuple(each for each in diffs if not is_spec_change(subject, each))
@@ -350,8 +347,7 @@ def _force_new_pending(subject: ReconcileInput) -> bool:
 
 
 def _force_new_applied(subject: ReconcileInput) -> bool:
-    proof = subject.claim.ownership if subject.claim else None
-    return proof is not None and proof.force_new == subject.spec_hash
+    return subject.ownership is not None and subject.ownership.force_new == subject.spec_hash
 
 
 def _decide_recreate(
@@ -392,13 +388,11 @@ def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordO
             f"{subject} is owned by {owner}, not by {subject.role}. A future OWNERSHIP grant may have applied to it, "
             f"or another user created it. Run GRANT OWNERSHIP on it to role {subject.role}, or use another name.",
         )
-    replaced = subject.claim is not None and subject.claim.ownership is not None
+    replaced = subject.ownership is not None
     if (
         _should_adopt(subject, observed)
         or _is_already_ours(subject, observed)
-        or _is_retained_binding(subject, observed)
-        or _is_taken_over_binding(subject, observed)
-        or (replaced and subject.kind.value_names_columns and _has_declared_value(subject, observed))
+        or (_may_be_our_binding(subject) and _has_declared_value(subject, observed))
     ):
         if observed.unreadable:
             return _block_unreadable(subject, observed)
@@ -516,24 +510,19 @@ def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Bloc
 def _is_already_ours(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True if the binding currently points to our role, which may therefore replace it."""
     policies = subject.spec.management_policies
-    if subject.claim and subject.claim.ownership and policies.drift_policy == "detect-only":
+    if subject.ownership and policies.drift_policy == "detect-only":
         # It was transferred back to us externally, which is drift.
         return False
     return subject.kind.is_already_ours(observed.row, subject.role)
 
 
-def _is_retained_binding(subject: ReconcileInput, observed: Observation) -> bool:
-    """Return True if a protective binding, which leaves no claim when it is kept, is set exactly as declared."""
-    if not subject.on_own_object or (subject.claim and subject.claim.ownership):
-        return False
-    return _has_declared_value(subject, observed)
-
-
-def _is_taken_over_binding(subject: ReconcileInput, observed: Observation) -> bool:
-    """Return True if the installation that this one has taken over from may have set the binding."""
-    if subject.takeover is None or subject.target.binding is None or (subject.claim and subject.claim.ownership):
-        return False
-    return _has_declared_value(subject, observed)
+def _may_be_our_binding(subject: ReconcileInput) -> bool:
+    """Return True if a binding that no proof matches is ours, provided that it is set exactly as declared."""
+    if subject.ownership:
+        # The value changes when a column is renamed.
+        return subject.kind.value_names_columns
+    # A protective binding leaves no claim when it is kept. After a takeover, the other installation may have set it.
+    return subject.on_own_object or (subject.takeover is not None and subject.target.binding is not None)
 
 
 def _has_declared_value(subject: ReconcileInput, observed: Observation) -> bool:
@@ -546,7 +535,7 @@ def _has_declared_value(subject: ReconcileInput, observed: Observation) -> bool:
 def _should_adopt(subject: ReconcileInput, observed: Observation | None = None) -> bool:
     # A built-in object is adopted only once, and only if our own CREATE of its container made it. An object that is
     # newer than the container's proof was created by another user, alone or with a new container.
-    owned = subject.claim is not None and subject.claim.ownership is not None
+    owned = subject.ownership is not None
     # In the database of another namespace, it may already have contents that the adopter could grant on.
     container, claim = subject.container, subject.claim
     is_foreign = container and claim and container.holder.namespace != claim.holder.namespace

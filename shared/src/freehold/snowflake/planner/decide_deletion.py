@@ -258,21 +258,6 @@ def drop_blocker(
     return None
 
 
-def blocked_revoke_ineffective(target: Target, role: str, observed: Observation) -> Blocked:
-    """Return the blocker for a grant that still exists after our role revoked it."""
-    return Blocked(
-        Reason.DELETE_BLOCKED,
-        f"{target} still exists after REVOKE{format_grantors(observed)}. Role {role} can revoke only its own grants. "
-        "Revoke it as the grantor or as a role with MANAGE GRANTS.",
-    )
-
-
-def format_grantors(observed: Observation) -> str:
-    """Return a message suffix that lists the grantors, or an empty string."""
-    grantors = observed.row.get("granted_by")
-    return f", granted by {grantors}" if grantors else ""
-
-
 def retention_reason(subject: ReconcileInput) -> str | None:
     """Return the reason the object must be neither dropped nor recreated, or None.
 

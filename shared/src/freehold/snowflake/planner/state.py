@@ -121,6 +121,11 @@ class ReconcileInput:
     def __str__(self) -> str:
         return str(self.target)
 
+    @property
+    def ownership(self) -> OwnershipProof | None:
+        """The proof of ownership in the claim, or None if the resource owns nothing yet."""
+        return self.claim.ownership if self.claim else None
+
 
 @dataclass(frozen=True, slots=True)
 class Observe:

@@ -52,6 +52,7 @@ from freehold.snowflake.planner.state import (
     proof_after_redefinition,
 )
 from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.dependencies import holder_key
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed import drop, rename
 from freehold_controllers.snowflake.managed.claims import read_container_claim
@@ -317,8 +318,7 @@ def _watch_sources(ctx: ReconcileContext, identity: Identity, sources: Iterable[
     """Enqueue the resource when the resource of an object changes that can break its own."""
     for parts in sources:
         if claim := ctx.deps.reflectors[CLAIM.kind].store.get(("", replace(identity, name=Name(parts)).hash)):
-            holder = claim.spec["holder"]
-            ctx.deps.tracker.track(ctx.writer.resource.key, Key(holder["kind"], holder["namespace"], holder["name"]))
+            ctx.deps.tracker.track(ctx.writer.resource.key, holder_key(claim))
 
 
 async def _probe_fails(ctx: ReconcileContext, client: ExternalClient, inputs: ReconcileInput) -> bool:
@@ -357,15 +357,14 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     unconfirmed = bool(health and health.queries) and not is_current(ctx.writer.resource, "Ready")
     ctx.observed_deep = (bool(inputs.changed) and not is_row_edit(inputs)) or ctx.depth == "deep" or unconfirmed
     depth: Depth = "deep" if ctx.observed_deep else "shallow"
-    proof = inputs.claim.ownership if inputs.claim else None
-    state = await client.observe_or_absence(depth, proof, not_before=ctx.not_before)
+    state = await client.observe_or_absence(depth, inputs.ownership, not_before=ctx.not_before)
     if not isinstance(state, Observation):
         return state
     if depth == "shallow" and await _needs_deep(ctx, client, inputs, state):
         ctx.observed_deep = True
-        return await client.observe_or_absence("deep", proof)
+        return await client.observe_or_absence("deep", inputs.ownership)
     if state.cached and not isinstance(await _decide(inputs, state), InSync):
-        return await client.observe_or_absence(depth, proof)
+        return await client.observe_or_absence(depth, inputs.ownership)
     return state
 
 

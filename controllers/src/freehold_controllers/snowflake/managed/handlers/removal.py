@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass, replace
 from datetime import timedelta
@@ -11,13 +11,11 @@ from freehold.admission.permissions import uses_same_login
 from freehold.api.reasons import Blocked, Reason
 from freehold.claims.model import Claim, ClaimSpec, Holder
 from freehold.kube.objects import Object
-from freehold.snowflake.model.spec import SnowflakeStatus
 from freehold.snowflake.planner.state import ReconcileInput, Release, TransferClaim
 from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
-from freehold_controllers.common.status import parse_status
 from freehold_controllers.snowflake.managed import drop, prepare
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
@@ -73,7 +71,7 @@ class RemovedClaim:
             await drop.delete_released_claims(deps, handle)
         # Release the claim before the finalizer. After a crash, the next reconcile finds no claim and continues.
         if keeps_claim(self.inputs, decision):
-            await handle.mark_released(managed.object.uid, _tracked_fields(managed))
+            await handle.mark_released(managed.object.uid, managed.tracked)
         else:
             await handle.release()
 
@@ -82,7 +80,7 @@ class RemovedClaim:
         # A target that is deleted before its first reconcile would otherwise leak the object.
         await finalizers.add(deps.kube, path, await deps.kube.get(path, target.name, target.namespace), deps.manager)
         # After a crash, the next reconcile finds that the claim has another holder.
-        await self.handle.transfer(target, _tracked_fields(managed))
+        await self.handle.transfer(target, managed.tracked)
         message = f"{self.inputs} was kept in Snowflake and transferred to {target}"
         deps.record_event(managed.object, Reason.CLAIM_TRANSFERRED, message)
 
@@ -113,10 +111,6 @@ async def removing(deps: Dependencies, resource: Object, claim: Claim, waits: li
 def keeps_claim(inputs: ReconcileInput, decision: Release) -> bool:
     """Return True if the claim becomes Released. A binding or an abandoned object leaves no claim."""
     return decision.retained and not inputs.abandoned and inputs.target.binding is None
-
-
-def _tracked_fields(managed: ManagedResource) -> Mapping[str, str] | None:
-    return parse_status(SnowflakeStatus, managed.object).tracked_parameters
 
 
 async def _check_drop_permission(deps: Dependencies, managed: ManagedResource, claim: ClaimSpec) -> None:

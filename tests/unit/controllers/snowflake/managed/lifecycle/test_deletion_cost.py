@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from freehold.api.annotations import FINALIZER
+from freehold.base.identity import Identity, Name
 from freehold.claims.model import CLAIM
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import Key, Object
@@ -224,17 +225,17 @@ async def test_force_destroy_lists_the_claims_during_a_rename() -> None:
     for each in rig.claims:
         index.on_change(None, each)
     (pointer,) = index.renames
-    assert index.select_pointers() == [pointer.hash]
     assert index.select_inside(pointer.with_name("NEW")) is None
     assert not await rig.reconcile(rig.delete(key))
 
 
 def test_index_selects_nothing_while_a_claim_is_unreadable() -> None:
     index, claim = ClaimIndex(KINDS), Object({"metadata": {"name": "c"}, "spec": {}})
+    database = Identity("account", "DATABASE", Name(("D",)))
     index.on_change(None, claim)
-    assert index.select_pointers() is None
+    assert index.select_inside(database) is None
     index.on_change(claim, None)
-    assert index.select_pointers() == []
+    assert index.select_inside(database) == []
 
 
 async def test_read_only_mode_writes_no_claim() -> None:

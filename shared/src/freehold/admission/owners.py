@@ -16,6 +16,7 @@ from freehold.api.text import Verb
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Identity
 from freehold.catalog.registry import KindDisabled
+from freehold.claims.acquire import belongs_to
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.claims.rules import transfer_target
 from freehold.claims.succession import namespace_target
@@ -139,11 +140,7 @@ class OwnerLookup:
         return claims
 
     async def _is_own(self, claim: ClaimSpec) -> bool:
-        """Return True if a claim is of the namespace, and not of an earlier one with the same name."""
-        if claim.holder.namespace != self._namespace or claim.released is None:
-            return claim.holder.namespace == self._namespace
-        current = await self._once(NAMESPACES, "", self._namespace)
-        return claim.released.is_from(current.uid if current else "")
+        return await belongs_to(self._once, claim, self._namespace)
 
     async def _expected_owner(self, claim: ClaimSpec) -> Owner:
         """Return the owner of an object once its holder has been reconciled, or has transferred it."""

@@ -18,6 +18,7 @@ from freehold.claims.rules import Liveness, is_collectable, liveness, take_over,
 from freehold.claims.store import ClaimStore, HolderState
 from freehold.claims.succession import BindDenial, Requester, Succession
 from freehold.kube.errors import AlreadyExists, ApiError, Conflict, Forbidden, NotFound
+from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import NAMESPACES
 
 
@@ -27,11 +28,11 @@ async def check_liveness(store: ClaimStore, claim: Claim) -> Liveness:
     return liveness(claim, store.now(), holder_exists=holder.exists, still_resolves=holder.resolves)
 
 
-async def belongs_to(store: ClaimStore, claim: ClaimSpec, namespace: str) -> bool:
+async def belongs_to(get: ResourceGetter, claim: ClaimSpec, namespace: str) -> bool:
     """Return True if a claim is of this namespace, and not of an earlier one with the same name."""
     if claim.holder.namespace != namespace or claim.released is None:
         return claim.holder.namespace == namespace
-    current = await store.get(NAMESPACES, "", namespace)
+    current = await get(NAMESPACES, "", namespace)
     return claim.released.is_from(current.uid if current else "")
 
 

@@ -54,7 +54,7 @@ class DatabaseClaims:
         for claim in await self._deps.store.list_by_holder(self.holder, released=True):
             account = claim.spec.identity.account
             if not (account.key == self._account.key if self._account else account.name == cluster_name):
-                if await belongs_to(self._deps.store, claim.spec, self.holder.namespace):
+                if await belongs_to(self._deps.store.get, claim.spec, self.holder.namespace):
                     self._other_cluster_claims.append(claim)
             elif claim.spec.released is None:
                 self.held.setdefault(_catalog_key(claim), ClaimHandle(self._deps.store, claim))

@@ -55,6 +55,7 @@ from freehold.snowflake.planner.decide_deletion import (
 from freehold.snowflake.planner.state import Absence, Disable, ReconcileInput, Release
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.common.dependencies import holder_key
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed import status, undeclared, update
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
@@ -208,8 +209,8 @@ async def remove_blocking_references(
         claim = await deps.store.get(CLAIM.path, "", replace(identity, name=Name(parts)).hash)
         if claim is None or parts == identity.parts:
             continue
-        holder = claim.spec["holder"]
-        resource = await deps.store.get(managed.kind.resource.path, holder["namespace"], holder["name"])
+        holder = holder_key(claim)
+        resource = await deps.store.get(managed.kind.resource.path, holder.namespace, holder.name)
         if resource is not None and resource.deleting:
             await client.execute(statement)
 

@@ -44,7 +44,7 @@ async def is_on_own_object(store: ClaimStore, kind: Kind, claim: ClaimSpec) -> b
     owner = await store.read(protected.hash) if protected else None
     if owner is None or owner.spec.proof is None:
         return False
-    return await belongs_to(store, owner.spec, claim.holder.namespace)
+    return await belongs_to(store.get, owner.spec, claim.holder.namespace)
 
 
 async def foreign_claims_inside(
@@ -53,7 +53,7 @@ async def foreign_claims_inside(
     """Return the claims of other namespaces that block the DROP of a claimed database or schema."""
     claims = await (lister or store).list_inside(container.identity.identity)
     inside = [each.spec for each in claims if each.spec.protects_container]
-    return [each for each in inside if not await belongs_to(store, each, container.holder.namespace)]
+    return [each for each in inside if not await belongs_to(store.get, each, container.holder.namespace)]
 
 
 async def retained_blockers(observer: Observer, account: str, read: ClaimReader) -> list[str]:

@@ -313,9 +313,7 @@ async def drop(
         SnowflakeError: The DROP failed and the intent was cleared, or its outcome is unknown and the intent remains.
     """
     # Reserve first, so that a capped drop leaves no intent. A reservation left by a crash is harmless.
-    reserved_at = None
-    if managed.kind.holds_data:
-        reserved_at, _ = await reserve_drops(deps, managed, 1, required=True)
+    reserved_at = await _reserve_drop(deps, managed)
     # After a crash, the intent shows that Freehold may have dropped the object.
     await handle.record_intent(statement)
     # Nothing is in flight yet, so a retry after a failed read need not wait.
@@ -424,6 +422,13 @@ async def _cancel_drop(
 def _drop_cap_blocker(deps: Dependencies, managed: ManagedResource) -> Blocked | None:
     config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
     return check_drop_limit(config, deps.now) if managed.kind.holds_data and config else None
+
+
+async def _reserve_drop(deps: Dependencies, managed: ManagedResource) -> datetime | None:
+    """Count a DROP against the cap before it is sent. Return the recorded time, or None if no cap applies."""
+    if not managed.kind.holds_data:
+        return None
+    return (await reserve_drops(deps, managed, 1, required=True))[0]
 
 
 async def reserve_drops(

@@ -28,17 +28,24 @@ from freehold.cli.claim_search import (
     search_claims,
     with_liveness,
 )
-from freehold.cli.cluster import ListCache, run_in_cluster
+from freehold.cli.cluster import run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE
 from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
 from freehold.cli.kinds import is_named, parse_kind
 from freehold.cli.manifest_files import ManifestError
 from freehold.cli.manifests import load_manifests, manifest_namespace, set_namespaces
-from freehold.cli.options import LivenessFilter, OriginFilter, OutputFormat, PhaseFilter
+from freehold.cli.options import (
+    ClaimListOptions,
+    OriginFilter,
+    OutputFormat,
+    TransferOptions,
+)
 from freehold.kube.client import KubeClient
 from freehold.kube.environment import context_namespace
 from freehold.kube.errors import Conflict, Forbidden, NotFound
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, Object
+from freehold.kube.snapshot import ClusterSnapshot
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
@@ -46,43 +53,33 @@ _CLAIM_NAME_PATTERN = re.compile(rf"[a-z2-7]{{{HASH_LENGTH}}}")
 _NAMESPACE_PATTERN = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
 
 
-def list_claims(
-    *,
-    kind: str | None,
-    namespace: str | None,
-    account: str | None,
-    origin: OriginFilter | None,
-    phase: PhaseFilter | None,
-    liveness: list[LivenessFilter] | None,
-    output: OutputFormat,
-    context: str | None,
-) -> None:
+def list_claims(options: ClaimListOptions) -> None:
     """Print the claims that match all filters."""
-    holder_kind = parse_kind(kind).name if kind else None
+    holder_kind = parse_kind(options.kind).name if options.kind else None
 
     def matches(spec: ClaimSpec) -> bool:
         actual_origin = spec.proof.origin if spec.proof else OriginFilter.NONE
         return (
             holder_kind in (None, spec.holder.kind)
-            and namespace in (None, spec.holder.namespace)
-            and is_in_account(spec.identity, account)
-            and origin in (None, actual_origin)
-            and phase in (None, spec.phase)
+            and options.namespace in (None, spec.holder.namespace)
+            and is_in_account(spec.identity, options.account)
+            and options.origin in (None, actual_origin)
+            and options.phase in (None, spec.phase)
         )
 
     async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:
-        store = claim_store(kube, ListCache(kube).get)
+        store = claim_store(kube, live_getter(ClusterSnapshot(kube)))
         claims = await search_claims(store, matches)
-        if liveness:
-            selected = {Liveness(each.value) for each in liveness}
+        if options.liveness:
+            selected = {Liveness(each.value) for each in options.liveness}
             entries = [each for each in await with_liveness(store, claims) if each.liveness in selected]
         else:
             entries = [ClaimEntry(claim) for claim in claims]
         return entries, store.now()
 
-    entries, now = run_in_cluster(fetch, context)
-    print_claims(entries, now, output)
-    if not entries and output is OutputFormat.TABLE:
+    entries, now = run_in_cluster(fetch, options.context)
+    print_claims(entries, now, options.output)
+    if not entries and options.output is OutputFormat.TABLE:
         console.err.print("No claims found.")
 
 
@@ -155,21 +152,15 @@ def release_claim(
     console.out.print(f"released {fqn}", markup=False)
 
 
-def transfer_claims(
-    *,
-    to_namespace: str,
-    claim: str | None,
-    from_namespace: str | None,
-    account: str | None,
-    namespace_class: str | None,
-    context: str | None,
-) -> None:
+def transfer_claims(options: TransferOptions) -> None:
     """Set the target namespace of one Released claim, or of all claims of a namespace."""
-    if (claim is None) == (from_namespace is None) or (from_namespace and (account or namespace_class)):
+    from_namespace, to_namespace = options.from_namespace, options.to_namespace
+    has_filter = options.account or options.namespace_class
+    if (options.claim is None) == (from_namespace is None) or (from_namespace and has_filter):
         raise console.fail("specify either CLAIM, or --from-namespace without --account and --class", EXIT_USAGE)
     if not _NAMESPACE_PATTERN.fullmatch(to_namespace) or to_namespace == from_namespace:
         raise console.fail(f"--to-namespace: {to_namespace!r} is not the name of another namespace", EXIT_USAGE)
-    query = _parse_claim_argument(claim, account, namespace_class) if claim else ""
+    query = _parse_claim_argument(options.claim, options.account, options.namespace_class) if options.claim else ""
 
     async def run(kube: KubeClient) -> None:
         store = claim_store(kube)
@@ -192,7 +183,7 @@ def transfer_claims(
             )
 
     try:
-        run_in_cluster(run, context, reraise=Conflict)
+        run_in_cluster(run, options.context, reraise=Conflict)
     except Conflict as error:
         raise console.fail("a claim was modified concurrently and was not transferred; retry") from error
 

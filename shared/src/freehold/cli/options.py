@@ -12,6 +12,7 @@ from typing import Annotated
 
 import typer
 
+from freehold.snowflake.planner.role_options import AbsenceProof, TenantObject
 from freehold.snowflake.provider.hosts import DEFAULT_ALLOWED_HOSTS
 
 DEFAULT_ROLE = "FREEHOLD"
@@ -168,4 +169,169 @@ class VerifyOptions:
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask for confirmation.")] = False
     provider_config: Annotated[
         str | None, typer.Option(metavar="[NAMESPACE/]NAME", help="Log in with this ProviderConfig of the cluster.")
+    ] = None
+
+
+@dataclass(frozen=True)
+class AccessOptions:
+    """The options of `freehold access`."""
+
+    output: Annotated[AccessFormat, typer.Option("--output", "-o", help="Output format.")] = AccessFormat.TREE
+    expand: Annotated[
+        bool,
+        typer.Option("--all", help="List every object, and for a table also the grants on its database and schema."),
+    ] = False
+    provider_config: Annotated[
+        str | None, typer.Option(metavar="[NAMESPACE/]NAME", help="Log in with this ProviderConfig.")
+    ] = None
+    namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the ProviderConfig.")] = None
+
+
+@dataclass(frozen=True)
+class PlanOptions:
+    """The options of `freehold plan`."""
+
+    files: Annotated[
+        list[Path] | None,
+        typer.Option(
+            "--filename",
+            "-f",
+            metavar="<path>",
+            help="File or directory of manifests. Use - for standard input. Can be repeated.",
+        ),
+    ] = None
+    kustomizations: Annotated[
+        list[Path] | None,
+        typer.Option(
+            "--kustomize", "-k", metavar="<directory>", help="Directory with a kustomization.yaml. Can be repeated."
+        ),
+    ] = None
+    recursive: Annotated[
+        bool, typer.Option("--recursive", "-R", help="Also read the subdirectories of --filename.")
+    ] = False
+    namespace: NamespaceOption = None
+    output: Annotated[PlanFormat, typer.Option("--output", "-o", help="Output format.")] = PlanFormat.TEXT
+    prune: Annotated[
+        bool,
+        typer.Option(
+            "--prune", help="Also plan the deletion of resources in the manifests' namespaces that have no manifest."
+        ),
+    ] = False
+    selector: Annotated[
+        str | None,
+        typer.Option(
+            "--selector", "-l", help="Label selector for --prune. Without --namespace, it covers all namespaces."
+        ),
+    ] = None
+    offline: Annotated[
+        bool,
+        typer.Option(
+            "--offline", help="Print the SQL that creates all objects, without connecting to a cluster or account."
+        ),
+    ] = False
+    allowed_hosts: AllowedHostsOption = DEFAULT_ALLOWED_HOSTS
+    context: ContextOption = None
+
+
+@dataclass(frozen=True)
+class RoleScriptOptions:
+    """The options of `freehold role-script`."""
+
+    role: Annotated[str, typer.Option(help="Name of the role. Case-sensitive.")] = DEFAULT_ROLE
+    user: Annotated[str | None, typer.Option(help="User that Freehold logs in as. Case-sensitive.")] = None
+    absence: Annotated[
+        AbsenceProof | None,
+        typer.Option(
+            help="Privilege used to verify that an object does not exist. The script explains the trade-offs. "
+            "Defaults to resolve-all, or to none with --tenant."
+        ),
+    ] = None
+    kind: Annotated[
+        list[str] | None, typer.Option(metavar="KIND", help="Kind to manage. Defaults to all. Can be repeated.")
+    ] = None
+    database: Annotated[
+        list[str] | None,
+        typer.Option(metavar="DATABASE", help="Another role's database to create schemas in. Can be repeated."),
+    ] = None
+    schema: Annotated[
+        list[str] | None,
+        typer.Option(metavar="DATABASE.SCHEMA", help="Another role's schema to create objects in. Can be repeated."),
+    ] = None
+    warehouse: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="WAREHOUSE", help="Warehouse that the ProviderConfig uses. Can be repeated with --tenant."
+        ),
+    ] = None
+    tenant: Annotated[
+        bool, typer.Option("--tenant", help="Limit the role to the given databases, schemas and warehouses.")
+    ] = False
+    create: Annotated[
+        list[TenantObject] | None,
+        typer.Option(
+            metavar=f"<{'|'.join(TenantObject)}>",
+            help="With --tenant, a type of object that the team creates itself. Can be repeated.",
+        ),
+    ] = None
+    registry: Annotated[
+        str | None,
+        typer.Option(metavar="DATABASE.SCHEMA", help="Print only the SQL that creates this schema as the registry."),
+    ] = None
+    registry_role: Annotated[str, typer.Option(help="Role of the registry. Case-sensitive.")] = "FREEHOLD_REGISTRY"
+
+
+@dataclass(frozen=True)
+class ClaimListOptions:
+    """The options of `freehold claims list`."""
+
+    kind: Annotated[str | None, typer.Option(help="Filter by the holder's kind or its short name.")] = None
+    namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Filter by the holder's namespace.")] = None
+    account: AccountOption = None
+    origin: Annotated[OriginFilter | None, typer.Option(help="Filter by how the holder came to own the object.")] = None
+    phase: Annotated[
+        PhaseFilter | None,
+        typer.Option(case_sensitive=False, help="Filter by phase. A Released claim has no resource."),
+    ] = None
+    liveness: Annotated[
+        list[LivenessFilter] | None,
+        typer.Option(
+            metavar="<live|free|unknown>",
+            help="Filter by liveness: live, free or unknown. Reads every holder. Can be repeated.",
+        ),
+    ] = None
+    output: OutputOption = OutputFormat.TABLE
+    context: ContextOption = None
+
+
+@dataclass(frozen=True)
+class TransferOptions:
+    """The options of `freehold claims transfer`."""
+
+    to_namespace: Annotated[str, typer.Option(help="Namespace whose resources may take over the objects.")]
+    claim: Annotated[
+        str | None, typer.Argument(metavar="[CLAIM]", help="Name of a Released claim or of its object.")
+    ] = None
+    from_namespace: Annotated[
+        str | None, typer.Option(help="Transfer everything that this namespace owns, instead of one claim.")
+    ] = None
+    account: AccountOption = None
+    namespace_class: ClassOption = None
+    context: ContextOption = None
+
+
+@dataclass(frozen=True)
+class ManifestOptions:
+    """The options of every importer."""
+
+    out: Annotated[Path, typer.Option("--out", metavar="DIR", help="Folder to write the manifests to.")] = Path(
+        "manifests"
+    )
+    force: Annotated[
+        bool, typer.Option("--force", help="Replace the files of an earlier import, and others of the same name.")
+    ] = False
+    observe: Annotated[bool, typer.Option("--observe", help="Observe the objects instead of adopting them.")] = False
+    namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the manifests.")] = None
+    provider_config: Annotated[
+        str | None,
+        typer.Option("--provider-config", metavar="[NAMESPACE/]NAME", help="ProviderConfig that the manifests use."),
     ] = None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from freehold.base.identifiers import InvalidName, qualified, split, split_in_database, validate_name
 from freehold.cli import console
 from freehold.cli.kinds import parse_kind
-from freehold.cli.options import DEFAULT_ROLE
+from freehold.cli.options import DEFAULT_ROLE, RoleScriptOptions
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script as script
 from freehold.snowflake.planner.role_options import AbsenceProof, TenantObject
@@ -18,43 +18,31 @@ def _parse_registry(schema: str, role: str) -> RegistrySpec:
     return RegistrySpec.model_validate({"database": database, "schema": name, "role": validate_name(role)})
 
 
-def print_role_script(
-    *,
-    role: str,
-    user: str | None,
-    absence: AbsenceProof | None,
-    kind: list[str] | None,
-    database: list[str] | None,
-    schema: list[str] | None,
-    warehouse: list[str] | None,
-    tenant: bool,
-    create: list[TenantObject] | None,
-    registry: str | None,
-    registry_role: str,
-) -> None:
+def print_role_script(options: RoleScriptOptions) -> None:
     """Print the script, or exit with 2 if the options contradict each other."""
     try:
-        role_name = validate_name(role)
-        databases = [split(each)[0] for each in database or ()]
-        schemas = [split_in_database(qualified(split(each))) for each in schema or ()]
-        warehouses = [split(each)[0] for each in warehouse or ()]
-        setup = list(render_setup(_parse_registry(registry, registry_role), user)) if registry else []
+        role_name = validate_name(options.role)
+        databases = [split(each)[0] for each in options.database or ()]
+        schemas = [split_in_database(qualified(split(each))) for each in options.schema or ()]
+        warehouses = [split(each)[0] for each in options.warehouse or ()]
+        registry = _parse_registry(options.registry, options.registry_role) if options.registry else None
+        setup = list(render_setup(registry, options.user)) if registry else []
     except InvalidName as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
-    kinds = [parse_kind(each) for each in kind] if kind else list(KINDS.values())
+    kinds = [parse_kind(each) for each in options.kind] if options.kind else list(KINDS.values())
     paths = [(outer, inner) for outer, inner in schemas]
-    if tenant and registry:
+    if options.tenant and registry:
         raise console.fail("--registry cannot be used with --tenant, which must not have its role", console.EXIT_USAGE)
-    if create and not tenant:
+    if options.create and not options.tenant:
         raise console.fail("--create can be used only with --tenant", console.EXIT_USAGE)
     if setup:
         # The role of an existing installation must not gain the privileges of all kinds.
         console.out.print("\n".join(setup), markup=False)
         return
-    if tenant:
-        creates = create or ()
+    if options.tenant:
+        creates = options.create or ()
         # RESOLVE ALL would show the objects of other teams, with the SQL of their tasks and views.
-        absence = absence or AbsenceProof.NONE
+        absence = options.absence or AbsenceProof.NONE
         _check_tenant_options(
             role_name, absence, has_container=bool(databases or paths or TenantObject.DATABASE in creates)
         )
@@ -65,11 +53,11 @@ def print_role_script(
     elif len(warehouses) > 1:
         raise console.fail("--warehouse can be repeated only with --tenant", console.EXIT_USAGE)
     else:
-        absence = absence or AbsenceProof.RESOLVE_ALL
+        absence = options.absence or AbsenceProof.RESOLVE_ALL
         statements = script.required_grants(
             kinds, role_name, absence, databases=databases, schemas=paths, warehouse=next(iter(warehouses), None)
         )
-    for line in (*script.render_script(statements, role_name, absence, user), *script.system_role_notes(kinds)):
+    for line in (*script.render_script(statements, role_name, absence, options.user), *script.system_role_notes(kinds)):
         console.out.print(line, markup=False)
 
 

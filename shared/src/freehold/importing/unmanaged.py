@@ -1,4 +1,4 @@
-"""The objects, attachments and grants of an account that no claim covers."""
+"""The objects, attachments and grants of an account that no claim selects."""
 
 from __future__ import annotations
 

@@ -123,7 +123,7 @@ async def _read_sources(login: Login) -> _Sources:
         reason = "no cluster with Freehold was found; check --context"
     except Forbidden:
         reason = "you may not list claims; ask for the ClusterRole freehold-claims-view"
-    console.warning(f"the resources that give the grants are not shown, because {reason}")
+    console.warning(f"the resources that select the grants are not shown, because {reason}")
     return _Sources(None)
 
 

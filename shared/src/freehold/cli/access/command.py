@@ -9,7 +9,7 @@ import typer
 from freehold.base.identifiers import InvalidName, split
 from freehold.cli import console
 from freehold.cli.login.run import run_with_login
-from freehold.cli.options import AccessFormat, LoginOptions, Subject
+from freehold.cli.options import AccessFormat, AccessOptions, LoginOptions, Subject
 
 if TYPE_CHECKING:
     from freehold.cli.access.answer import Answer
@@ -23,16 +23,7 @@ _FORMS = {
 }
 
 
-def show_access(
-    *,
-    subject: Subject,
-    name: str,
-    login: LoginOptions,
-    output: AccessFormat,
-    expand: bool,
-    provider_config: str | None,
-    namespace: str | None,
-) -> None:
+def show_access(subject: Subject, name: str, login: LoginOptions, options: AccessOptions) -> None:
     """Print the answer. Exit with 1 if it is incomplete."""
     parts = _parse_name(subject, name)
 
@@ -40,11 +31,11 @@ def show_access(
         from freehold.cli.access import answer  # noqa: PLC0415  # It needs the driver, an optional dependency.
 
         if subject is Subject.TABLE:
-            return await answer.for_table(session, parts, expand=expand)
-        return await answer.for_principal(session, parts, is_user=subject is Subject.USER, expand=expand)
+            return await answer.for_table(session, parts, expand=options.expand)
+        return await answer.for_principal(session, parts, is_user=subject is Subject.USER, expand=options.expand)
 
-    result = run_with_login(ask, login, provider_config=provider_config, namespace=namespace)
-    if output is AccessFormat.JSON:
+    result = run_with_login(ask, login, provider_config=options.provider_config, namespace=options.namespace)
+    if options.output is AccessFormat.JSON:
         console.print_json(result.document)
     else:
         result.tree.print()

@@ -7,17 +7,17 @@ from typing import Annotated
 
 import typer
 
+from freehold.base.option_groups import with_option_groups
 from freehold.cli.options import (
     AccountOption,
     AllowedHostsOption,
+    ClaimListOptions,
     ClassOption,
     ContextOption,
-    LivenessFilter,
     NamespaceOption,
-    OriginFilter,
     OutputFormat,
     OutputOption,
-    PhaseFilter,
+    TransferOptions,
 )
 from freehold.snowflake.provider.hosts import DEFAULT_ALLOWED_HOSTS
 
@@ -56,42 +56,12 @@ def takeover(
 
 
 @app.command("list")
-def list_(
-    kind: Annotated[str | None, typer.Option(help="Filter by the holder's kind or its short name.")] = None,
-    namespace: Annotated[
-        str | None, typer.Option("--namespace", "-n", help="Filter by the holder's namespace.")
-    ] = None,
-    account: AccountOption = None,
-    origin: Annotated[
-        OriginFilter | None, typer.Option(help="Filter by how the holder came to own the object.")
-    ] = None,
-    phase: Annotated[
-        PhaseFilter | None,
-        typer.Option(case_sensitive=False, help="Filter by phase. A Released claim has no resource."),
-    ] = None,
-    liveness: Annotated[
-        list[LivenessFilter] | None,
-        typer.Option(
-            metavar="<live|free|unknown>",
-            help="Filter by liveness: live, free or unknown. Reads every holder. Can be repeated.",
-        ),
-    ] = None,
-    output: OutputOption = OutputFormat.TABLE,
-    context: ContextOption = None,
-) -> None:
+@with_option_groups
+def list_(options: ClaimListOptions) -> None:
     """List claims, showing which resource owns which object."""
     from freehold.cli.claims import list_claims
 
-    list_claims(
-        kind=kind,
-        namespace=namespace,
-        account=account,
-        origin=origin,
-        phase=phase,
-        liveness=liveness,
-        output=output,
-        context=context,
-    )
+    list_claims(options)
 
 
 @app.command()
@@ -146,26 +116,9 @@ def release(
 
 
 @app.command()
-def transfer(
-    to_namespace: Annotated[str, typer.Option(help="Namespace whose resources may take over the objects.")],
-    claim: Annotated[
-        str | None, typer.Argument(metavar="[CLAIM]", help="Name of a Released claim or of its object.")
-    ] = None,
-    from_namespace: Annotated[
-        str | None, typer.Option(help="Transfer everything that this namespace owns, instead of one claim.")
-    ] = None,
-    account: AccountOption = None,
-    namespace_class: ClassOption = None,
-    context: ContextOption = None,
-) -> None:
+@with_option_groups
+def transfer(options: TransferOptions) -> None:
     """Let another namespace take over a retained object, or all objects of a namespace. No SQL is sent."""
     from freehold.cli.claims import transfer_claims
 
-    transfer_claims(
-        to_namespace=to_namespace,
-        claim=claim,
-        from_namespace=from_namespace,
-        account=account,
-        namespace_class=namespace_class,
-        context=context,
-    )
+    transfer_claims(options)

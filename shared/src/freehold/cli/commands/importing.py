@@ -9,22 +9,9 @@ from typing import Annotated
 import typer
 
 from freehold.base.option_groups import with_option_groups
-from freehold.cli.options import LoginOptions, OutputFormat, SelectionOptions
+from freehold.cli.options import LoginOptions, ManifestOptions, OutputFormat, SelectionOptions
 
 app = typer.Typer(name="import", rich_markup_mode=None)
-
-DEFAULT_OUT = Path("manifests")
-
-OutOption = Annotated[Path, typer.Option("--out", metavar="DIR", help="Folder to write the manifests to.")]
-ForceOption = Annotated[
-    bool, typer.Option("--force", help="Replace the files of an earlier import, and others of the same name.")
-]
-ObserveOption = Annotated[bool, typer.Option("--observe", help="Observe the objects instead of adopting them.")]
-NamespaceOption = Annotated[str | None, typer.Option("--namespace", "-n", help="Namespace of the manifests.")]
-ProviderConfigOption = Annotated[
-    str | None,
-    typer.Option("--provider-config", metavar="[NAMESPACE/]NAME", help="ProviderConfig that the manifests use."),
-]
 
 
 @app.callback(invoke_without_command=True)
@@ -33,17 +20,13 @@ def import_account(
     *,
     ctx: typer.Context,
     selected: SelectionOptions,
-    out: OutOption = DEFAULT_OUT,
-    force: ForceOption = False,
-    observe: ObserveOption = False,
+    options: ManifestOptions,
     unmanaged: Annotated[
-        bool, typer.Option("--unmanaged", help="Only list the objects, attachments and grants that no claim covers.")
+        bool, typer.Option("--unmanaged", help="Only list the objects, attachments and grants that no claim selects.")
     ] = False,
     output_format: Annotated[
         OutputFormat, typer.Option("--output", "-o", help="Output format of --unmanaged.")
     ] = OutputFormat.TABLE,
-    namespace: NamespaceOption = None,
-    provider_config: ProviderConfigOption = None,
     login_options: LoginOptions,
 ) -> None:
     """Write manifests that adopt existing objects.
@@ -68,29 +51,17 @@ def import_account(
         _reject_given(
             ctx, ("out", "force", "observe"), "has no effect with --unmanaged, which writes no files; remove it"
         )
-        list_unmanaged(selected, login_options, output_format, namespace=namespace, provider_config=provider_config)
+        list_unmanaged(selected, login_options, options, output_format)
         return
     _reject_given(ctx, ("output_format",), "is the format of --unmanaged; use --out to choose the folder")
-    import_from_account(
-        selected,
-        login_options,
-        out=out,
-        force=force,
-        observe=observe,
-        namespace=namespace,
-        provider_config=provider_config,
-    )
+    import_from_account(selected, login_options, options)
 
 
 @app.command()
+@with_option_groups
 def permifrost(
     file: Annotated[Path, typer.Argument(metavar="FILE", help="The Permifrost file, such as roles.yml.")],
-    *,
-    out: OutOption = DEFAULT_OUT,
-    force: ForceOption = False,
-    observe: ObserveOption = False,
-    namespace: NamespaceOption = None,
-    provider_config: ProviderConfigOption = None,
+    options: ManifestOptions,
 ) -> None:
     """Convert a Permifrost file to roles, users, RoleAccess and GrantOwnership.
 
@@ -99,12 +70,11 @@ def permifrost(
     """
     from freehold.cli.importing.permifrost import import_permifrost
 
-    import_permifrost(
-        file=file, out=out, force=force, observe=observe, namespace=namespace, provider_config=provider_config
-    )
+    import_permifrost(file, options)
 
 
 @app.command()
+@with_option_groups
 def terraform(
     state: Annotated[
         Path,
@@ -112,12 +82,7 @@ def terraform(
             metavar="STATE", help="A state file, or the output of `terraform show -json`. Use - for standard input."
         ),
     ],
-    *,
-    out: OutOption = DEFAULT_OUT,
-    force: ForceOption = False,
-    observe: ObserveOption = False,
-    namespace: NamespaceOption = None,
-    provider_config: ProviderConfigOption = None,
+    options: ManifestOptions,
     addresses: Annotated[
         bool,
         typer.Option(
@@ -132,15 +97,7 @@ def terraform(
     """
     from freehold.cli.importing.terraform import import_terraform
 
-    import_terraform(
-        state=state,
-        out=out,
-        force=force,
-        observe=observe,
-        namespace=namespace,
-        provider_config=provider_config,
-        addresses=addresses,
-    )
+    import_terraform(state, options, addresses=addresses)
 
 
 def _reject_given(ctx: typer.Context, names: Container[str], reason: str) -> None:

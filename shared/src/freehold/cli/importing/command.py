@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 from freehold.cli import console
 from freehold.cli.importing.output import Installation, Output
 from freehold.cli.login.run import run_with_login
-from freehold.cli.options import LoginOptions, OutputFormat, SelectionOptions
+from freehold.cli.options import LoginOptions, ManifestOptions, OutputFormat, SelectionOptions
 from freehold.importing.result import ImportResult
 from freehold.importing.selection import InvalidSelection, Selection
 from freehold.snowflake.kinds.registry import KINDS
@@ -17,37 +16,24 @@ if TYPE_CHECKING:
     from freehold.cli.login.session import Login
 
 
-def import_from_account(
-    selected: SelectionOptions,
-    login_options: LoginOptions,
-    *,
-    out: Path,
-    force: bool,
-    observe: bool,
-    namespace: str | None,
-    provider_config: str | None,
-) -> None:
+def import_from_account(selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions) -> None:
     """Read the selected part of the account and write its manifests."""
     selection = _parse_selection(selected)
-    output = Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
+    output = Output(options)
 
     async def read(login: Login) -> tuple[ImportResult, Installation]:
         from freehold.cli.importing import account  # noqa: PLC0415  # It needs the optional Snowflake driver.
 
         return await account.import_account(login, selection)
 
-    output.finish(*run_with_login(read, login_options, provider_config=provider_config, namespace=namespace))
+    found = run_with_login(read, login_options, provider_config=options.provider_config, namespace=options.namespace)
+    output.finish(*found)
 
 
 def list_unmanaged(
-    selected: SelectionOptions,
-    login_options: LoginOptions,
-    output: OutputFormat,
-    *,
-    namespace: str | None,
-    provider_config: str | None,
+    selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions, output: OutputFormat
 ) -> None:
-    """Print the selected objects, attachments and grants that no claim covers."""
+    """Print the selected objects, attachments and grants that no claim selects."""
     selection = _parse_selection(selected)
 
     async def report(login: Login) -> None:
@@ -55,7 +41,7 @@ def list_unmanaged(
 
         await report_unmanaged(login, selection, output)
 
-    run_with_login(report, login_options, provider_config=provider_config, namespace=namespace)
+    run_with_login(report, login_options, provider_config=options.provider_config, namespace=options.namespace)
 
 
 def _parse_selection(selected: SelectionOptions) -> Selection:

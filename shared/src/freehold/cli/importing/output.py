@@ -2,7 +2,7 @@
 
 A command builds an `Output` before it reads its input, so that a bad option fails early, and ends with `finish`:
 
-    output = Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
+    output = Output(options)
     output.finish(read_input())
 """
 
@@ -13,7 +13,7 @@ import shlex
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import KW_ONLY, dataclass
+from dataclasses import dataclass
 from itertools import accumulate
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -24,6 +24,7 @@ from freehold.base.text import format_names, pluralize
 from freehold.cli import console
 from freehold.cli.importing.folder import FolderError, check_folder, displaced_files, write_folder
 from freehold.cli.manifest_files import ManifestError, build_kustomization, read_path
+from freehold.cli.options import ManifestOptions
 from freehold.importing.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
 from freehold.importing.result import ImportResult
 from freehold.kube.objects import Key
@@ -56,42 +57,39 @@ class Installation:
 class Output:
     """The destination of an import. Creating it exits with 2 if an option is invalid or the folder is in use."""
 
-    out: Path
-    _: KW_ONLY
-    force: bool = False
-    observe: bool = False
-    namespace: str | None = None
-    provider_config: str | None = None
+    options: ManifestOptions
 
     def __post_init__(self) -> None:
-        check_names(self.namespace, self.provider_config)
-        with _reporting_errors(self.out):
-            check_folder(self.out, force=self.force)
+        check_names(self.options.namespace, self.options.provider_config)
+        with _reporting_errors(self.options.out):
+            check_folder(self.options.out, force=self.options.force)
 
     def finish(self, result: ImportResult, installation: Installation | None = None) -> None:
         """Write the folder and print the summary. Exits with 1 if anything could not be converted."""
-        installation = installation or Installation()
-        folder = render_folder(result, RenderOptions(self.namespace, self.provider_config, self.observe))
+        installation, options = installation or Installation(), self.options
+        folder = render_folder(result, RenderOptions(options.namespace, options.provider_config, options.observe))
         if folder.files:
-            with _reporting_errors(self.out):
+            with _reporting_errors(options.out):
                 self._keep_manifests(installation.applied, folder.files)
-                edited = write_folder(self.out, folder.files, force=self.force)
+                edited = write_folder(options.out, folder.files, force=options.force)
             for path in edited:
-                console.warning(f"{self.out / path} was edited, so it is kept, but {KUSTOMIZATION} no longer lists it")
-        _print_summary(folder, self.out, installation)
+                console.warning(
+                    f"{options.out / path} was edited, so it is kept, but {KUSTOMIZATION} no longer lists it"
+                )
+        _print_summary(folder, options.out, installation)
         exit_on_failures(folder.result)
 
     def _keep_manifests(self, applied: Collection[Key], paths: Collection[str]) -> None:
         """Raise FolderError if writing `paths` would lose the manifest of an applied resource."""
-        names, lost = {(each.kind, each.name) for each in applied}, set[str]()
-        for file in displaced_files(self.out, paths) if names else ():
+        out, names, lost = self.options.out, {(each.kind, each.name) for each in applied}, set[str]()
+        for file in displaced_files(out, paths) if names else ():
             with suppress(ManifestError, LookupError, TypeError):  # not a manifest
-                documents = build_kustomization(self.out) if file == self.out / KUSTOMIZATION else read_path(file)
+                documents = build_kustomization(out) if file == out / KUSTOMIZATION else read_path(file)
                 found = ((each["kind"], each["metadata"]["name"]) for _, each in documents)
                 lost.update(" ".join(each) for each in found if each in names)
         if lost:
             raise FolderError(
-                f"--force would remove the manifests of applied resources from {self.out}, because claimed objects are "
+                f"--force would remove the manifests of applied resources from {out}, because claimed objects are "
                 f"not imported again: {format_names(sorted(lost))}; choose another --out for the new objects"
             )
 

@@ -9,15 +9,14 @@ import yaml
 from freehold.cli import console
 from freehold.cli.importing.output import Output
 from freehold.cli.manifest_files import ManifestError, check_aliases
+from freehold.cli.options import ManifestOptions
 from freehold.importing.permifrost.convert import convert
 from freehold.importing.permifrost.file import InvalidFile
 
 
-def import_permifrost(
-    *, file: Path, out: Path, force: bool, observe: bool, namespace: str | None, provider_config: str | None
-) -> None:
+def import_permifrost(file: Path, options: ManifestOptions) -> None:
     """Write the manifests of a Permifrost file."""
-    output = Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
+    output = Output(options)
     try:
         document = _load(file, {})
         check_aliases(str(file), [document])

@@ -10,22 +10,14 @@ import typer
 from freehold.base.text import format_names
 from freehold.cli import console
 from freehold.cli.importing import output
+from freehold.cli.options import ManifestOptions
 from freehold.importing.manifests import RenderOptions, render_folder
 from freehold.importing.terraform.convert import Conversion, convert_state
 from freehold.importing.terraform.resource_types import PREFIX
 from freehold.importing.terraform.state import StateError, read_state
 
 
-def import_terraform(
-    *,
-    state: Path,
-    out: Path,
-    force: bool,
-    observe: bool,
-    namespace: str | None,
-    provider_config: str | None,
-    addresses: bool,
-) -> None:
+def import_terraform(state: Path, options: ManifestOptions, *, addresses: bool) -> None:
     """Write the manifests of a state, or print the addresses of its converted resources."""
     if addresses:
         conversion = _convert(state)
@@ -34,7 +26,7 @@ def import_terraform(
             typer.echo(console.escape_unprintable(each))
         output.exit_on_failures(written)
         return
-    destination = output.Output(out, force=force, observe=observe, namespace=namespace, provider_config=provider_config)
+    destination = output.Output(options)
     destination.finish(_convert(state).result)
 
 

@@ -1,4 +1,4 @@
-"""`freehold import --unmanaged`: report the objects, attachments and grants that no claim covers."""
+"""`freehold import --unmanaged`: report the objects, attachments and grants that no claim selects."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from freehold.importing.unmanaged import Unmanaged, find_unmanaged
 async def report_unmanaged(login: Login, selection: Selection, output: OutputFormat) -> None:
     """Print the report. Exit with 1 if a part of the account could not be read."""
     if login.cluster is None:
-        console.warning("no cluster with Freehold was found, so no claim covers any grant; check --context")
+        console.warning("no cluster with Freehold was found, so no claim selects any grant; check --context")
     async with open_scope(login, selection, await read_claims(login)) as scope:
         found = await find_unmanaged(scope)
     if output is OutputFormat.JSON:
@@ -39,7 +39,7 @@ async def report_unmanaged(login: Login, selection: Selection, output: OutputFor
     attached = f", {pluralize(len(found.attachments), 'attachment')}" if found.attachments else ""
     counts = f"{pluralize(len(found.objects), 'object')}{attached} and {pluralize(len(found.grants), 'grant')}"
     has_any = found.objects or found.attachments or found.grants
-    console.err.print(f"No claim covers {counts}." if has_any else "Nothing is unmanaged.")
+    console.err.print(f"No claim selects {counts}." if has_any else "Nothing is unmanaged.")
     for each in found.incomplete:
         console.error(f"the report is incomplete: {each}")
     if found.incomplete:

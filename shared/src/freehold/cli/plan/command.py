@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Generator, Mapping, Sequence
-from pathlib import Path
 from typing import Any, TypeVar
 
 import typer
@@ -29,7 +28,7 @@ from freehold.cli.manifests import (
     select_manifests,
     set_namespaces,
 )
-from freehold.cli.options import PlanFormat
+from freehold.cli.options import PlanFormat, PlanOptions
 from freehold.cli.plan.manifests import BUILT_IN_TYPES, RESOURCES_BY_KIND, check_manifest
 from freehold.cli.plan.markdown import format_markdown
 from freehold.cli.plan.output import PlanAction, PlanEntry, format_statement, print_text
@@ -150,46 +149,35 @@ _PARTIAL_PRUNE = (
 )
 
 
-def plan_manifests(
-    *,
-    files: list[Path] | None,
-    kustomizations: list[Path] | None,
-    recursive: bool,
-    namespace: str | None,
-    output: PlanFormat,
-    prune: bool,
-    selector: str | None,
-    offline: bool,
-    allowed_hosts: str,
-    context: str | None,
-) -> None:
+def plan_manifests(options: PlanOptions) -> None:
     """Read the manifests, print their plan and exit."""
-    if not (files or kustomizations):
+    if not (options.files or options.kustomizations):
         raise console.fail("no manifests given; use --filename or --kustomize")
-    if (selector and not prune) or (prune and offline):
+    if (options.selector and not options.prune) or (options.prune and options.offline):
         raise console.fail("--selector requires --prune, which cannot be used with --offline")
     try:
-        documents = [each for path in files or () for each in read_path(path, recursive=recursive)]
-        documents += (each for directory in kustomizations or () for each in build_kustomization(directory))
+        documents = [each for path in options.files or () for each in read_path(path, recursive=options.recursive)]
+        documents += (each for directory in options.kustomizations or () for each in build_kustomization(directory))
         manifests = select_manifests(documents, *_READ_TYPES)
-        set_namespaces(manifests, namespace or context_namespace(context), enforce=bool(namespace))
+        namespace = options.namespace or context_namespace(options.context)
+        set_namespaces(manifests, namespace, enforce=bool(options.namespace))
         manifests = _without_repetitions(manifests)
     except (ManifestError, OSError, RecursionError) as error:
         raise console.fail(str(error)) from error
-    if not (documents or selector or (prune and namespace)):
+    if not (documents or options.selector or (options.prune and options.namespace)):
         raise console.fail("no manifests found; check the paths, or add --recursive")
     warnings = [] if can_evaluate_cel() else [_NO_CEL]
-    if prune and not (namespace or selector):
+    if options.prune and not (options.namespace or options.selector):
         warnings.append(_PARTIAL_PRUNE)
-    _warn_of_omissions(manifests, warnings, offline=offline)
-    if offline:
+    _warn_of_omissions(manifests, warnings, offline=options.offline)
+    if options.offline:
         entries = plan_offline(manifests)
     else:
         from freehold.cli.plan.online import plan_online  # noqa: PLC0415  # An offline plan needs no Kubernetes client.
 
-        entries = plan_online(manifests, context, allowed_hosts, prune=prune, selector=selector, namespace=namespace)
-    _print_plan(entries, warnings, output, offline=offline)
-    raise typer.Exit(_exit_code(entries, offline=offline))
+        entries = plan_online(manifests, options)
+    _print_plan(entries, warnings, options.output, offline=options.offline)
+    raise typer.Exit(_exit_code(entries, offline=options.offline))
 
 
 def _exit_code(entries: Sequence[PlanEntry], *, offline: bool) -> int:

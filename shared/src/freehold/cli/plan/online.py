@@ -11,6 +11,7 @@ from freehold.cli import console
 from freehold.cli.cluster import run_in_cluster
 from freehold.cli.console import EXIT_FAILURE
 from freehold.cli.manifests import manifest_key
+from freehold.cli.options import PlanOptions
 from freehold.cli.plan import postgres
 from freehold.cli.plan.manifests import RESOURCES_BY_KIND, check_manifest, plan_unread_kind
 from freehold.cli.plan.output import PlanEntry
@@ -27,19 +28,11 @@ _Planner = Callable[[KubeClient, Sequence[Mapping[str, Any]], set[Key]], Awaitab
 """Plans the valid manifests, given the keys of the rejected ones."""
 
 
-def plan_online(
-    manifests: Sequence[Mapping[str, Any]],
-    context: str | None,
-    allowed_hosts: str,
-    *,
-    prune: bool,
-    selector: str | None,
-    namespace: str | None,
-) -> list[PlanEntry]:
+def plan_online(manifests: Sequence[Mapping[str, Any]], options: PlanOptions) -> list[PlanEntry]:
     """Return the plan in a kubeconfig context. Exit with 1 if the cluster cannot be read."""
-    needs_account = prune or any(each["kind"] in (*KINDS, PROVIDER_CONFIG.kind) for each in manifests)
-    planner = _snowflake_planner(allowed_hosts, prune, selector, namespace) if needs_account else None
-    return run_in_cluster(partial(_plan_in_cluster, manifests, planner), context, exit_code=EXIT_FAILURE)
+    needs_account = options.prune or any(each["kind"] in (*KINDS, PROVIDER_CONFIG.kind) for each in manifests)
+    planner = _snowflake_planner(options) if needs_account else None
+    return run_in_cluster(partial(_plan_in_cluster, manifests, planner), options.context, exit_code=EXIT_FAILURE)
 
 
 async def _plan_in_cluster(
@@ -63,7 +56,7 @@ async def _plan_in_cluster(
     return [*entries, *await postgres.plan_postgres(kube, [each for each in valid if each["kind"] in POSTGRES_KINDS])]
 
 
-def _snowflake_planner(allowed_hosts: str, prune: bool, selector: str | None, namespace: str | None) -> _Planner:
+def _snowflake_planner(options: PlanOptions) -> _Planner:
     try:
         # The Snowflake driver is an optional dependency of the CLI.
         from freehold.cli.plan import session  # noqa: PLC0415
@@ -71,7 +64,6 @@ def _snowflake_planner(allowed_hosts: str, prune: bool, selector: str | None, na
         raise console.fail(
             "the Snowflake driver is not installed; run `pip install 'freehold[snowflake]'` or use --offline"
         ) from error
-    policy = LoginPolicy.from_option(allowed_hosts)
-    return lambda kube, manifests, rejected: session.plan_snowflake(
-        kube, manifests, policy, prune=prune, selector=selector, namespace=namespace, rejected=rejected
-    )
+    policy = LoginPolicy.from_option(options.allowed_hosts)
+    plan = partial(session.plan_snowflake, prune=options.prune, selector=options.selector, namespace=options.namespace)
+    return lambda kube, manifests, rejected: plan(kube, manifests, policy, rejected=rejected)

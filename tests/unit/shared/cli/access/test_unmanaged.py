@@ -74,7 +74,7 @@ def test_table_has_one_row_for_each_grantee_and_object() -> None:
         granted_account("GRANT INSERT ON TABLE D.S.T1 TO ROLE READER"), "import", "--unmanaged", "--role=reader"
     )
     assert "ROLE READER INSERT, SELECT TABLE D.S.T1" in [" ".join(each.split()) for each in result.stdout.splitlines()]
-    assert "No claim covers 1 object and 11 grants." in result.stderr
+    assert "No claim selects 1 object and 11 grants." in result.stderr
 
 
 @pytest.mark.slow

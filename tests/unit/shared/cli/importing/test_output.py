@@ -12,6 +12,7 @@ import typer
 
 from freehold.cli.importing.folder import CHECKSUMS, FolderError, write_folder
 from freehold.cli.importing.output import Output
+from freehold.cli.options import ManifestOptions
 from freehold.importing.result import ImportedResource, ImportResult, Skipped
 
 FIRST = {"a.yaml": "1", "roles/b.yaml": "1", "roles/c.yaml": "1"}
@@ -97,7 +98,7 @@ def test_an_interrupt_waits_until_the_folder_is_complete(tmp_path: Path, monkeyp
 def test_bad_options_fail_before_the_input_is_read(tmp_path: Path, out: str, options: dict[str, Any]) -> None:
     (tmp_path / "file").touch()
     with pytest.raises(typer.Exit) as raised:
-        Output(tmp_path / out, force=True, **options)
+        Output(ManifestOptions(tmp_path / out, force=True, **options))
     assert raised.value.exit_code == 2
 
 
@@ -111,7 +112,7 @@ def test_the_summary_has_all_counts_and_failures_set_the_exit_code(
         ("users",),
     )
     with pytest.raises(typer.Exit) as raised:
-        Output(tmp_path).finish(result)
+        Output(ManifestOptions(tmp_path)).finish(result)
     printed = capsys.readouterr()
     words = " ".join(printed.out.split())
     for each in (
@@ -128,5 +129,5 @@ def test_the_summary_has_all_counts_and_failures_set_the_exit_code(
 
 def test_examples_of_skipped_objects_fit_in_a_line(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     skipped = tuple(Skipped(f"APPLY POLICY {n} ON ACCOUNT TO ROLE ACCOUNTADMIN", "built-in grant") for n in range(9))
-    Output(tmp_path).finish(ImportResult(skipped=skipped))
+    Output(ManifestOptions(tmp_path)).finish(ImportResult(skipped=skipped))
     assert max(map(len, capsys.readouterr().out.splitlines())) <= 120

@@ -117,6 +117,13 @@ class Codec:
         return ()
 
 
+class ParsedCodec(Codec):
+    """Base codec of a field whose `observe` function returns the value in the form in which it is compared."""
+
+    def read(self, raw: object) -> Any:
+        return raw
+
+
 class OptionalString(Codec):
     """A string that Snowflake returns as empty while it is unset."""
 

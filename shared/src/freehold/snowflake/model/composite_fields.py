@@ -23,7 +23,7 @@ from freehold.api.text import Names, NamesByKey
 from freehold.base import sql
 from freehold.base.identifiers import split
 from freehold.base.sql import Sql
-from freehold.snowflake.model.codecs import Boolean, CanonicalSql, Choice, Codec, Number
+from freehold.snowflake.model.codecs import Boolean, CanonicalSql, Choice, Codec, Number, ParsedCodec
 from freehold.snowflake.model.observation import (
     PARSE_ERRORS,
     UNKNOWN,
@@ -46,7 +46,7 @@ from freehold.snowflake.model.property import (
 from freehold.snowflake.sql import lexer
 
 
-class PropertyGroup(Codec):
+class PropertyGroup(ParsedCodec):
     """Codec for a parenthesized group of properties.
 
     Canonical values are mappings keyed by SQL keyword. Only properties that the spec sets are compared. The model's
@@ -67,9 +67,6 @@ class PropertyGroup(Codec):
         )
         assignments = (self._fields[keyword].property.assignment(part) for keyword, part in values.items())
         return sql.sql("({all})", all=sql.join(assignments))
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: Mapping[str, object], /) -> object:
         values: dict[str, object] = {}

@@ -12,7 +12,7 @@ from freehold.base import sql
 from freehold.base.identifiers import needs_quotes
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import handlers
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import ParsedCodec
 from freehold.snowflake.model.fields import Options, diffed, prop, ref
 from freehold.snowflake.model.observation import (
     DESCRIBE_QUERY,
@@ -107,12 +107,9 @@ def _state_change(suspend: bool) -> Sql:
     return sql.keywords("SUSPEND" if suspend else "RESUME")
 
 
-class _FlagsCodec(Codec):
+class _FlagsCodec(ParsedCodec):
     def canonical(self, value: Any) -> object:
         return value if isinstance(value, tuple) else (value,)
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: tuple[bool, ...], /) -> object:
         return all(observed) if len(set(observed)) == 1 else None

@@ -24,7 +24,7 @@ from freehold.snowflake.model.capabilities import (
     ShowOptions,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Choice, Codec, Number
+from freehold.snowflake.model.codecs import Choice, Codec, Number, ParsedCodec
 from freehold.snowflake.model.fields import object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
@@ -57,7 +57,7 @@ class Trigger(Model):
         return f"{self.action} at {self.threshold}%"
 
 
-class _TriggersCodec(Codec):
+class _TriggersCodec(ParsedCodec):
     def render(self, value: Sequence[Trigger]) -> Sql:
         return sql.join(
             sql.sql(
@@ -70,9 +70,6 @@ class _TriggersCodec(Codec):
 
     def canonical(self, value: Sequence[Trigger]) -> tuple[Trigger, ...]:
         return tuple(sorted(set(value), key=lambda each: (each.threshold, each.action)))
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: Sequence[Trigger], /) -> object:
         return [each.model_dump(by_alias=True) for each in observed]

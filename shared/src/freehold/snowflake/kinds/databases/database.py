@@ -35,7 +35,7 @@ from freehold.snowflake.model.capabilities import (
     ObjectType,
     ShowOptions,
 )
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import ParsedCodec
 from freehold.snowflake.model.fields import action, comment, custom, keyword, object_name
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, Unknown
@@ -66,15 +66,12 @@ ReplicationAccounts = tuple[frozenset[str], frozenset[str]]
 """Accounts (ORG.ACCOUNT) with replication enabled, and the subset with failover enabled."""
 
 
-class ReplicationCodec(Codec):
+class ReplicationCodec(ParsedCodec):
     """Codec for replication settings, compared as two case-insensitive sets of accounts."""
 
     def canonical(self, value: Replication) -> ReplicationAccounts:
         targets = [(t.account_identifier.upper(), t.with_failover) for t in value.enable_to_accounts]
         return frozenset(a for a, _ in targets), frozenset(a for a, failover in targets if failover)
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: ReplicationAccounts, /) -> object:
         replicated, failover = observed

@@ -15,7 +15,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.policy_references import policy_references_query
 from freehold.snowflake.model.capabilities import BindingSearch, FoundBinding
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import ParsedCodec
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Row
@@ -79,14 +79,11 @@ def references_query(binding: Binding | None) -> Sql:
     return column_policies.references_query(Target("VIEW" if target.object_type == "VIEW" else "TABLE", target.parts))
 
 
-class ColumnsCodec(Codec):
+class ColumnsCodec(ParsedCodec):
     """Codec for the columns that are passed to a policy, in argument order."""
 
     def canonical(self, value: Any) -> tuple[str, ...]:
         return tuple(value)
-
-    def read(self, raw: object) -> object:
-        return raw
 
 
 def duplicate_errors(field: str, columns: Iterable[str]) -> Iterator[str]:

@@ -24,7 +24,7 @@ from freehold.snowflake.model.capabilities import (
     ObjectType,
     ShowOptions,
 )
-from freehold.snowflake.model.codecs import Choice, Codec
+from freehold.snowflake.model.codecs import Choice, Codec, ParsedCodec
 from freehold.snowflake.model.fields import comment, diffed, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
@@ -160,12 +160,9 @@ def _diff_on_conflict(spec: Any, observed: str | None, _tracked: Collection[str]
         yield ItemDiff("", spec.on_conflict, observed, actions=(_propagation_action(spec),))
 
 
-class _PoliciesCodec(Codec):
+class _PoliciesCodec(ParsedCodec):
     def canonical(self, value: Sequence[str]) -> frozenset[AttachedPolicy]:
         return frozenset(AttachedPolicy(split_exact(each)) for each in value)
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def parts(self, value: Sequence[str], /) -> Iterator[tuple[str, str]]:
         # Track each policy by name to distinguish it from policies that others attached.

@@ -22,7 +22,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.model.capabilities import DESCRIBE
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import ParsedCodec
 from freehold.snowflake.model.fields import attribute
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, FieldReader, Observation
 from freehold.snowflake.model.property import AlterAction, Change, ItemDiff
@@ -220,14 +220,11 @@ def _spec_value(location: Location) -> dict[str, object]:
     return {"name": location.name, **values, **credentials}
 
 
-class LocationsCodec(Codec):
+class LocationsCodec(ParsedCodec):
     """Codec for the ordered locations of a volume."""
 
     def canonical(self, value: Sequence[StorageLocation]) -> tuple[Location, ...]:
         return tuple(map(_canonical, value))
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: Sequence[Location], /) -> object:
         return list(map(_spec_value, observed))

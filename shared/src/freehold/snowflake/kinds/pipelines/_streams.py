@@ -24,7 +24,7 @@ from freehold.snowflake.model.capabilities import (
     StatusOptions,
     manifest_names,
 )
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import Codec, ParsedCodec
 from freehold.snowflake.model.fields import Options, checked, clause, comment, name_in_schema, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
@@ -65,16 +65,13 @@ def _time_travel_clause(point: TimeTravelPoint) -> Sql:
     return sql.sql("{mode} ({moment})", mode=sql.keywords(point.mode), moment=moment)
 
 
-class _SourceCodec(Codec):
+class _SourceCodec(ParsedCodec):
     """Codec for the exact name parts of the source. A desired part of None matches any value."""
 
     def matches(self, desired: tuple[str | None, ...], observed: tuple[str, ...]) -> bool:
         return all(
             desired_part in (None, observed_part) for desired_part, observed_part in zip(desired, observed, strict=True)
         )
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: tuple[str, ...], /) -> object:
         return observed[-1]

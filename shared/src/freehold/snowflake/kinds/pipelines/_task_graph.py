@@ -22,7 +22,7 @@ from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.sql import Sql
 from freehold.snowflake.model.capabilities import Query
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import Codec, ParsedCodec
 from freehold.snowflake.model.fields import custom, diffed, ref
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, Row, UnrecognizedRow
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff, Target
@@ -189,10 +189,7 @@ class Predecessor(Model):
     """Name of the task in Snowflake. Case-sensitive. It must be in the same schema."""
 
 
-class _TaskNameCodec(Codec):
-    def read(self, raw: object) -> object:
-        return raw
-
+class _TaskNameCodec(ParsedCodec):
     def spec_value(self, observed: Any, /) -> object:
         return observed[-1]
 

@@ -14,7 +14,7 @@ from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, printed_forms, qualified, qualified_as_needed, split_exact, unquote
 from freehold.base.sql import Sql
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import Codec, ParsedCodec
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Target
 
@@ -110,14 +110,11 @@ class WorkloadIdentity(Model):
         return WorkloadIdentityCodec().render(self).text
 
 
-class WorkloadIdentityCodec(Codec):
+class WorkloadIdentityCodec(ParsedCodec):
     """Codec for a workload identity. Only fields set in the spec are compared, and an ARN is compared by its parts."""
 
     def render(self, value: WorkloadIdentity) -> Sql:
         return sql.sql("({all})", all=sql.join(_identity_options(value)))
-
-    def read(self, raw: object) -> Any:
-        return raw
 
     def matches(self, desired: WorkloadIdentity, observed: Any) -> bool:
         if not isinstance(observed, Mapping):

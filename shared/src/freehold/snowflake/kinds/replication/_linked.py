@@ -21,7 +21,7 @@ from freehold.snowflake.kinds.replication.names import (
     replica_clause,
 )
 from freehold.snowflake.model.capabilities import Failover
-from freehold.snowflake.model.codecs import Boolean, Codec
+from freehold.snowflake.model.codecs import Boolean, ParsedCodec
 from freehold.snowflake.model.fields import diffed, prop
 from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation, Row, region_without_group
 from freehold.snowflake.model.property import KEEP, AlterAction, ClausePosition, ItemDiff, Phase, any_change
@@ -70,10 +70,7 @@ as_replica_of = partial(
 # --- Failover ---
 
 
-class _RoleCodec(Codec):
-    def read(self, raw: object) -> object:
-        return raw
-
+class _RoleCodec(ParsedCodec):
     def spec_value(self, _observed: Any, /) -> object:
         return None
 
@@ -137,7 +134,7 @@ class _Accounts(frozenset[str]):
     source = ""
 
 
-class AccountsCodec(Codec):
+class AccountsCodec(ParsedCodec):
     """A case-insensitive set of accounts."""
 
     def render(self, value: Any) -> Sql:
@@ -145,9 +142,6 @@ class AccountsCodec(Codec):
 
     def canonical(self, value: Any) -> frozenset[str]:
         return frozenset(each.upper() for each in value)
-
-    def read(self, raw: object) -> object:
-        return raw
 
 
 def observe_accounts(column: str) -> FieldReader:

@@ -46,7 +46,7 @@ from freehold.snowflake.model.capabilities import (
     StatusOptions,
     Unverifiable,
 )
-from freehold.snowflake.model.codecs import Codec, Identifier, ScheduleCodec, StringSet
+from freehold.snowflake.model.codecs import Identifier, ParsedCodec, ScheduleCodec, StringSet
 from freehold.snowflake.model.fields import comment, diffed, keyword_clause, object_name, prop, ref, suspended
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row
@@ -128,7 +128,7 @@ def _dropped(subject: str) -> str:
 # --- Members ---
 
 
-class _MembersCodec(Codec):
+class _MembersCodec(ParsedCodec):
     """A set of exact names."""
 
     def render(self, value: Any) -> Sql:
@@ -136,9 +136,6 @@ class _MembersCodec(Codec):
 
     def canonical(self, value: Any) -> frozenset[str]:
         return frozenset(value)
-
-    def read(self, raw: object) -> object:
-        return raw
 
 
 def _members_query(plural: str) -> Query:

@@ -41,7 +41,7 @@ from freehold.snowflake.model.capabilities import (
     StepRewriter,
     manifest_names,
 )
-from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Comment
+from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Comment, ParsedCodec
 from freehold.snowflake.model.fields import (
     Options,
     alter_secure,
@@ -103,14 +103,11 @@ class ObservedArguments:
         return self.signature
 
 
-class ArgumentsCodec(Codec):
+class ArgumentsCodec(ParsedCodec):
     """Codec for an argument list. Snowflake reports whether an argument has a default, but not its value."""
 
     def canonical(self, value: Sequence[Argument]) -> tuple[tuple[str, str, str | None], ...]:
         return tuple((each.name, datatypes.parse_observed(each.type).signature, _default(each)) for each in value)
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def matches(self, desired: Any, observed: Any) -> bool:
         if not isinstance(observed, ObservedArguments) or observed.optional != tuple(

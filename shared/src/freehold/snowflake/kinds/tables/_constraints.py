@@ -27,7 +27,7 @@ from freehold.base.identity import Binding, digest
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables.table_columns import expression_hash
 from freehold.snowflake.model.capabilities import DetailListing, Query, Reservation
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import ParsedCodec
 from freehold.snowflake.model.fields import checked, name_in_schema, ref
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import AlterAction, Change, IgnoredError, ItemDiff, Phase, Target
@@ -163,14 +163,11 @@ def _spec_value(key: CanonicalConstraint) -> dict[str, object]:
     return {**name, "type": key.type, "columns": list(key.columns), **target}
 
 
-class ConstraintsCodec(Codec):
+class ConstraintsCodec(ParsedCodec):
     """Codec for the constraints of a table. The canonical value holds only the keys, like the observed one."""
 
     def canonical(self, value: Sequence[Constraint]) -> tuple[CanonicalConstraint, ...]:
         return tuple(canonical_constraint(each) for each in value if each.type != CHECK)
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def parts(self, value: Sequence[Constraint], /) -> Iterator[tuple[str, str]]:
         return ((str(canonical_constraint(each)), each.name or "") for each in value)

@@ -10,7 +10,7 @@ from freehold.base import sql
 from freehold.base.identifiers import needs_quotes, quote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.tables import table_columns
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import ParsedCodec
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import AlterAction, ItemDiff, Phase, Target
 from freehold.snowflake.sql import lexer
@@ -38,14 +38,11 @@ def check(text: str) -> None:
         raise lexer.InvalidBody("* is not supported, because Snowflake expands it; list each column")
 
 
-class SearchTargetsCodec(Codec):
+class SearchTargetsCodec(ParsedCodec):
     """Codec for a set of METHOD(target) entries in any spelling. An empty list means the whole table."""
 
     def canonical(self, value: Iterable[str]) -> frozenset[str]:
         return frozenset(_normalize(each) for each in value)
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def parts(self, value: Sequence[str], /) -> Iterable[tuple[str, bool]]:
         # DESCRIBE lists columns for the whole table too, so track whether the spec listed specific targets.

@@ -40,7 +40,7 @@ from freehold.snowflake.kinds.tables.table_columns import (
     policy_clause,
 )
 from freehold.snowflake.model.capabilities import Query
-from freehold.snowflake.model.codecs import Codec, ScheduleCodec
+from freehold.snowflake.model.codecs import Codec, ParsedCodec, ScheduleCodec
 from freehold.snowflake.model.fields import Options, attribute, checked, custom, diffed, items
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, Unknown
 from freehold.snowflake.model.property import (
@@ -82,7 +82,7 @@ class ViewColumn(ColumnWithPolicies):
         return sql.identifier(self.name)
 
 
-class ViewColumnsCodec(Codec):
+class ViewColumnsCodec(ParsedCodec):
     """Codec for view columns. If a spec has none, CREATE OR ALTER would only remove their comments."""
 
     def canonical(self, value: Sequence[ViewColumn]) -> tuple[ObservedColumn, ...]:
@@ -90,9 +90,6 @@ class ViewColumnsCodec(Codec):
         return tuple(
             ObservedColumn(each.name, _PLACEHOLDER_TYPE, comment=each.comment or "", printed=False) for each in value
         )
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def after_create_or_alter(
         self, value: Sequence[ViewColumn] | None, observed: Sequence[ObservedColumn], /

@@ -35,10 +35,10 @@ from freehold.snowflake.model.capabilities import (
 )
 from freehold.snowflake.model.codecs import (
     Choice,
-    Codec,
     Comment,
     IntegrationLiteral,
     OptionalString,
+    ParsedCodec,
 )
 from freehold.snowflake.model.fields import (
     Options,
@@ -104,14 +104,11 @@ def _definition(declared: ExternalColumn) -> Sql:
     )
 
 
-class _ColumnsCodec(Codec):
+class _ColumnsCodec(ParsedCodec):
     def canonical(self, value: Sequence[ExternalColumn]) -> tuple[ObservedColumn, ...]:
         return tuple(
             ObservedColumn(each.name, datatypes.parse_observed(each.type), not each.not_null) for each in value
         )
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: Sequence[ObservedColumn], /) -> object:
         return [
@@ -194,7 +191,7 @@ def _is_same_name(parts: Sequence[str], printed: str) -> bool:
     return f".{'.'.join(parts)}".replace('"', "").endswith("." + printed.replace('"', ""))
 
 
-class _LocationCodec(Codec):
+class _LocationCodec(ParsedCodec):
     """Codec for a location. SHOW prints the stage, and a URL that ends with the path."""
 
     def render(self, value: Any) -> Sql:
@@ -204,9 +201,6 @@ class _LocationCodec(Codec):
 
     def canonical(self, value: Any) -> str:
         return format_stage_path(_parse_location(value))
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def matches(self, desired: str, observed: tuple[str, str]) -> bool:
         (stage, path), (name, url) = _parse_location(desired), observed

@@ -34,7 +34,7 @@ from freehold.snowflake.kinds.common.column_policies import (
     ProjectionPolicyUse,
 )
 from freehold.snowflake.model.capabilities import DetailListing
-from freehold.snowflake.model.codecs import Codec
+from freehold.snowflake.model.codecs import Codec, ParsedCodec
 from freehold.snowflake.model.fields import attribute, checked, ref
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, RequiredCells, Row, Unknown
 from freehold.snowflake.model.property import KEEP, Change, Target
@@ -268,7 +268,7 @@ def _definition_values(column: ObservedColumn) -> dict[str, object]:
     return nullable | {key: value for key, value in values.items() if value is not None}
 
 
-class ColumnsCodec(Codec):
+class ColumnsCodec(ParsedCodec):
     """Codec for the columns of a table."""
 
     def canonical(self, value: Sequence[TableColumn]) -> tuple[ObservedColumn, ...]:
@@ -285,9 +285,6 @@ class ColumnsCodec(Codec):
             )
             for each in value
         )
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: Sequence[ObservedColumn], /) -> object:
         return [

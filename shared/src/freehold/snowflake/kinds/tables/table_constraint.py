@@ -29,7 +29,7 @@ from freehold.snowflake.model.capabilities import (
     Prerequisite,
     Reservation,
 )
-from freehold.snowflake.model.codecs import Boolean, Codec, Comment
+from freehold.snowflake.model.codecs import Boolean, Codec, Comment, ParsedCodec
 from freehold.snowflake.model.fields import (
     attribute,
     diffed,
@@ -118,7 +118,7 @@ class _KeyColumnsCodec(Codec):
         return tuple(orjson.loads(str(raw)))
 
 
-class _ForeignKeyCodec(Codec):
+class _ForeignKeyCodec(ParsedCodec):
     def canonical(self, value: Any) -> _ForeignKeyTarget:
         table = split_exact(value.references_table_name) if value.references_table_name else ()
         rules = (value.on_update or _NO_ACTION, value.on_delete or _NO_ACTION)
@@ -129,9 +129,6 @@ class _ForeignKeyCodec(Codec):
 
     def named_object(self, canonical: _ForeignKeyTarget, /) -> tuple[str, tuple[str, ...]] | None:
         return ("TABLE", canonical.table) if canonical.table else None
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: _ForeignKeyTarget, /) -> object:
         rules = {"onUpdate": observed.on_update, "onDelete": observed.on_delete}
@@ -153,14 +150,11 @@ def _observe_rely(observation: Observation) -> object:
     return Boolean().read(observation.row.get("rely"))
 
 
-class _PropertiesCodec(Codec):
+class _PropertiesCodec(ParsedCodec):
     """Codec for constraint properties. Only `rely` is compared."""
 
     def canonical(self, value: Any) -> Any:
         return value.rely if isinstance(value, ConstraintProperties) else None
-
-    def read(self, raw: object) -> object:
-        return raw
 
     def spec_value(self, observed: bool, /) -> object:
         return {"rely": True} if observed else None

@@ -318,6 +318,8 @@ def _removal_cell(prop: Property) -> str:
         return "value is kept"
     if (change := Change.RECREATE if prop.always_recreates else prop.change) in _CHANGE_LABELS:
         return _CHANGE_LABELS[change]
+    if prop.sql == "WITH GRANT OPTION":
+        return "REVOKE GRANT OPTION FOR"
     if prop.alter or prop.diff:
         return "dedicated statement"
     if prop.reset.null or prop.reset.from_spec:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
-from freehold.base.identity import Binding, Name
+from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.grant_rows import show_grants_on, show_grants_to
 from freehold.snowflake.kinds.tables._constraints import CanonicalConstraint
@@ -48,7 +48,7 @@ def queries_and_drop(kind: Kind, target: Target) -> Iterator[Sql]:
 def of_grant_rule(rule: Binding, *, grant_option: bool) -> Iterator[Sql]:
     """Yield the queries and statements of the grant engine for a rule, in an account of which nothing is known."""
     grantee, selectors = parse_rule(rule)
-    yield show_grants_to((f"TO {grantee.type}", Name(grantee.parts)))
+    yield show_grants_to(grantee.part)
     for each in selectors:
         if each.is_pattern and each.prefix:
             yield ObjectScope(SECURABLES[each.type], each.prefix).query()

@@ -28,7 +28,7 @@ from freehold.cli.claim_search import (
     search_claims,
     with_liveness,
 )
-from freehold.cli.cluster import run_in_cluster
+from freehold.cli.cluster import ListCache, run_in_cluster
 from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE
 from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
 from freehold.cli.kinds import is_named, parse_kind
@@ -43,9 +43,7 @@ from freehold.cli.options import (
 from freehold.kube.client import KubeClient
 from freehold.kube.environment import context_namespace
 from freehold.kube.errors import Conflict, Forbidden, NotFound
-from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, Object
-from freehold.kube.snapshot import ClusterSnapshot
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 
@@ -68,7 +66,7 @@ def list_claims(options: ClaimListOptions) -> None:
         )
 
     async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:
-        store = claim_store(kube, live_getter(ClusterSnapshot(kube)))
+        store = claim_store(kube, ListCache(kube).get)
         claims = await search_claims(store, matches)
         if options.liveness:
             selected = {Liveness(each.value) for each in options.liveness}

@@ -8,10 +8,12 @@ from typing import Any, TypeVar
 
 from pydantic import ValidationError
 
+from freehold.api.resource import ResourceType
 from freehold.cli import console
 from freehold.kube.client import KubeClient
 from freehold.kube.configuration import ConfigException
 from freehold.kube.errors import ApiError, Forbidden, NotServed, Unauthorized
+from freehold.kube.objects import Object
 
 T = TypeVar("T")
 
@@ -51,3 +53,24 @@ def run_in_cluster(
         raise console.fail(
             "cannot read claims written by a newer Freehold; use the CLI version that matches the cluster", exit_code
         ) from error
+
+
+class ListCache:
+    """Serves GETs from one LIST per resource type and namespace.
+
+    The lists are taken at different times. Use the results for display only, never for decisions.
+    """
+
+    def __init__(self, kube: KubeClient) -> None:
+        self._kube = kube
+        self._lists: dict[tuple[ResourceType, str], asyncio.Task[dict[str, Object]]] = {}
+
+    async def get(self, path: ResourceType, namespace: str, name: str) -> Object | None:
+        """Return a resource, or None if it does not exist. Implements `ResourceGetter`."""
+        key = path, namespace
+        if key not in self._lists:
+            self._lists[key] = asyncio.create_task(self._list(*key))
+        return (await self._lists[key]).get(name)
+
+    async def _list(self, path: ResourceType, namespace: str) -> dict[str, Object]:
+        return {each.name: each for each in await self._kube.list_all(path, namespace)}

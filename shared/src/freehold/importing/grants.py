@@ -22,9 +22,9 @@ from freehold.importing.inventory import Inventory, is_system_database, kind_of
 from freehold.importing.reader import TAG, AccountReader, Progress
 from freehold.importing.result import ImportResult, Skipped
 from freehold.importing.selection import Selection
+from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS
-from freehold.snowflake.kinds.principals.account_role import SYSTEM_ROLES
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
 _INCOMPLETE_NOTE = "The role may have more grants, because they could not all be read. Do not set undeclared to Revoke."

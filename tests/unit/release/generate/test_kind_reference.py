@@ -30,6 +30,7 @@ def test_reference_is_one_row() -> None:
     [
         ("Warehouse", "comment", "UNSET"),
         ("Warehouse", "autoSuspend", "SET to 600"),
+        ("AccountRoleAssignment", "withGrantOption", "REVOKE GRANT OPTION FOR"),
         ("Warehouse", "warehouseSize", "value is kept"),
         ("MaskingPolicy", "body", "value is kept"),
         ("ExternalStage", "endpoint", "requires `freehold.dev/force-new`"),

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from itertools import chain
 
 from freehold.admission.grant_rules import ClusterRules, declared_rule, name_filter, rule_of
 from freehold.api.reasons import Reason
@@ -16,7 +17,7 @@ from freehold.claims.model import ClaimSpec, GrantRecord, Proof
 from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.databases.database import DatabaseSpec
-from freehold.snowflake.kinds.grants.access_entries import Inventory, Selector
+from freehold.snowflake.kinds.grants.access_entries import Selector
 from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import NO_TIMESTAMP
@@ -28,7 +29,7 @@ from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import reports
 from freehold.snowflake.planner.grants.decision import Action, Decision, Step, next_steps
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantRow, ListingKey
-from freehold.snowflake.planner.grants.rule import GrantRule, parse_rule
+from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.statements import build_statements
 from freehold.snowflake.planner.grants.undeclared import check_drop, format_note
 
@@ -50,27 +51,6 @@ class _PlannedCluster(ClusterRules):
 
     async def with_holder(self, rule: GrantRule) -> GrantRule:
         return replace(rule, declared=False) if rule.holder in self.pruned else await super().with_holder(rule)
-
-
-@dataclass(frozen=True)
-class _PlannedReader(GrantReader):
-    """Reads the grantees and objects with the `declared` names as if they existed."""
-
-    declared: Collection[Name] = ()
-
-    async def read(
-        self,
-        grantee: Grantee,
-        selectors: Collection[Selector],
-        inventory: Inventory,
-        *,
-        whole: bool = False,
-        futures: bool = False,
-        options: bool = False,
-    ) -> GranteeGrants:
-        listed = await super().read(grantee, selectors, inventory, whole=whole, futures=futures, options=options)
-        absent = (each for each in listed.unreadable if Name(each or grantee.parts) not in self.declared)
-        return replace(listed, unreadable=frozenset(absent))
 
 
 @dataclass
@@ -110,13 +90,22 @@ class GrantPlans:
         return {Name(each.parts) for names in self._objects.values() for each in names}
 
     @cached_property
+    def _declared(self) -> Mapping[Grantee, list[tuple[str, GrantRule]]]:
+        """The rules in the manifests, which may have no claims yet, each with its account."""
+        found: dict[Grantee, list[tuple[str, GrantRule]]] = {}
+        for identity, keys in self.resources.items():
+            if isinstance(identity.name, Binding) and KINDS[min(keys).kind].is_grant_rule:
+                rule = GrantRule(identity.name, min(keys))
+                found.setdefault(rule.grantee, []).append((identity.account, rule))
+        return found
+
+    @cached_property
     def _database_futures(self) -> set[tuple[str, Key, Selector]]:
         """The selectors by which the manifests declare future grants on databases, with their account and resource."""
         return {
-            (identity.account, min(keys), each)
-            for identity, keys in self.resources.items()
-            if isinstance(identity.name, Binding) and KINDS[min(keys).kind].is_grant_rule
-            for each in parse_rule(identity.name)[1]
+            (account, rule.holder, each)
+            for account, rule in chain.from_iterable(self._declared.values())
+            for each in rule.selectors
             if 1 in each.future_depths or (each.on_container and len(each.parts) == 1)
         }
 
@@ -183,7 +172,7 @@ class GrantPlans:
         listed = await reader.read_role(Grantee.role(observer.target.parts), spec, actions, own)
         grantees = {grantee for grantee, _ in listed.candidates}
         rules = await cluster.list_rules(grantees, only_bulk=False)
-        rules += [rule for each in grantees for rule in self._declared.get(each, ())]
+        rules += [rule for each in grantees for _, rule in self._declared.get(each, ())]
         planner = GrantPlanner(reader, self._listings.objects, self.not_before)
         found = await planner.find_undeclared(listed, rules, cluster)
         may_name = await name_filter(cluster.resource, spec, cluster.get, cluster.policy)
@@ -199,23 +188,12 @@ class GrantPlans:
             notes.append("each REVOKE waits ten minutes, and counts against deletion.maxPerHour")
         return replace(entry, notes=(*entry.notes, *filter(None, notes)))
 
-    @cached_property
-    def _declared(self) -> Mapping[Grantee, list[GrantRule]]:
-        """The rules in the manifests, which may have no claims yet."""
-        found: dict[Grantee, list[GrantRule]] = {}
-        for identity, keys in self.resources.items():
-            kind = KINDS[min(keys).kind]
-            if isinstance(identity.name, Binding) and kind.is_grant_rule:
-                rule = GrantRule(identity.name, min(keys))
-                found.setdefault(rule.grantee, []).append(rule)
-        return found
-
     async def _decide(self, cluster: ClusterRules, observer: Observer, rules: Sequence[GrantRule]) -> GrantPlan:
         known = vars(replace(cluster, own=[each.binding for each in rules]))
         planned = _PlannedCluster(**known, applied=self._applied, pruned=self.pruned)
-        reader = _PlannedReader(observer, self._listings.grants, self.not_before, declared=self._names)
+        reader = GrantReader(observer, self._listings.grants, self.not_before)
         proof = Proof(origin="created", role=observer.role, time=NO_TIMESTAMP, provider=observer.settings.provider)
-        planner = GrantPlanner(reader, self._listings.objects, self.not_before, self._objects)
+        planner = GrantPlanner(reader, self._listings.objects, self.not_before, self._objects, self._names)
         return await planner.plan(rules, planned, proof)
 
     def _send(self, plan: GrantPlan, steps: set[Step], *, force: bool = False) -> tuple[str, ...]:

@@ -94,6 +94,7 @@ from freehold.snowflake.planner.state import (
 )
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.declaration import declarations
+from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.sql.query_tag import QueryTag
 
 T = TypeVar("T")
@@ -436,7 +437,7 @@ class SnowflakePlanner:
             if isinstance(identity.name, Binding):
                 is_claimed = not spec.management_policies.observe_only
                 claims[identity.name] = await self._dry_run_claim(identity, resolved, resource) if is_claimed else None
-        cluster = self._cluster(resource, identities[0].account)
+        cluster = self._cluster(resource, identities[0].account, resolved.provider)
         return await self.grants.plan(cluster, observer, claims, takeover=takeover is not None)
 
     async def _with_undeclared(
@@ -449,11 +450,15 @@ class SnowflakePlanner:
         provider = (await self._resolve(observer.kind, resource.namespace, spec)).provider
         own = [Grantee("USER", (each,)) for each in login.users]
         own += [Grantee("ROLE", (each,)) for each in (login.role, provider.role) if each]
-        return await self.grants.with_undeclared(entry, self._cluster(resource, identity.account), observer, own, spec)
+        cluster = self._cluster(resource, identity.account, provider)
+        return await self.grants.with_undeclared(entry, cluster, observer, own, spec)
 
-    def _cluster(self, resource: Object, account: str) -> ClusterRules:
+    def _cluster(self, resource: Object, account: str, provider: Provider) -> ClusterRules:
+        async def markers() -> RegistryState | None:
+            return (await self.registries.view(self.snowflake, self.logins, provider)).state
+
         policy = replace(ANY_INSTALLATION, registries=lambda: declarations(self.logins.configs, None))
-        return ClusterRules(claim_store(self.kube, self.get), self.get, policy, account, resource)
+        return ClusterRules(claim_store(self.kube, self.get), self.get, policy, account, resource, markers=markers)
 
     async def _check_registry(
         self, resource: Object, spec: SnowflakeSpec, resolved: Resolved, notes: list[str]
@@ -585,7 +590,7 @@ class SnowflakePlanner:
         if rules:
             identity = rules[0].identity.identity
             observer = self._observer(resource, login, kind.target_for(identity.name))
-            cluster = self._cluster(resource, identity.account)
+            cluster = self._cluster(resource, identity.account, resolved.provider)
             if entry := await self.grants.plan_removal(cluster, observer, rules, force=force):
                 yield entry
 

@@ -9,7 +9,6 @@ from collections.abc import Iterable, Sequence
 
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed
-from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.importing.access.held import HeldGrant, Principal, parse_held, parse_holder, parse_member
 from freehold.importing.inventory import is_rejection
@@ -17,7 +16,7 @@ from freehold.importing.reader import AccountReader
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.reads.user_grantees import with_exact_users
-from freehold.snowflake.kinds.common.grant_rows import show_grants_on, show_grants_to
+from freehold.snowflake.kinds.common.grant_rows import show_grants_of, show_grants_on, show_grants_to
 from freehold.snowflake.kinds.grants.access_grants import Grant, parse_future_row
 from freehold.snowflake.model.observation import Row
 
@@ -49,19 +48,17 @@ class GrantReader:
 
     async def grants_to(self, grantee: Principal) -> list[HeldGrant]:
         """Return the privileges, roles and future grants of a grantee."""
-        to = (f"TO {grantee.type}", Name(grantee.parts))
-        rows = await self._read(show_grants_to(to), f"grants to {grantee}", grantee)
+        rows = await self._read(show_grants_to(grantee.part), f"grants to {grantee}", grantee)
         if len(rows or ()) == SHOW_ROW_LIMIT:
             self.cut.add(grantee)
         if rows is not None and grantee.is_role:
-            query = sql.sql("SHOW FUTURE GRANTS TO {role}", role=sql.name_sql(Binding(grantee.part)))
+            query = show_grants_to(grantee.part, future=True)
             rows = (*rows, *(await self._read(query, f"future grants to {grantee}", grantee) or ()))
         return merge(parse_held(grantee, row) for row in rows or ())
 
     async def members_of(self, role: Principal) -> list[HeldGrant]:
         """Return the grants of a role to users, roles and shares."""
-        query = sql.sql("SHOW GRANTS OF {role}", role=sql.name_sql(Binding(role.part)))
-        rows = await self._read(query, f"members of {role}", role)
+        rows = await self._read(show_grants_of(role.part), f"members of {role}", role)
         return merge(parse_member(role, row) for row in await with_exact_users(rows or (), self._reader.query))
 
     async def grants_on(self, securable: Grant) -> list[HeldGrant]:

@@ -12,7 +12,7 @@ from freehold.importing.account.claimed import Claimed
 from freehold.importing.inventory import Inventory, ListedObject, ListedType, is_system_database
 from freehold.importing.reader import AccountReader, Progress
 from freehold.importing.selection import Selection
-from freehold.snowflake.kinds.principals.account_role import SYSTEM_ROLES
+from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
 

@@ -15,8 +15,8 @@ from freehold.importing.permifrost.names import principal_name
 from freehold.importing.permifrost.ownership import convert_ownership
 from freehold.importing.permifrost.privileges import Item, convert_privileges
 from freehold.importing.result import ImportedResource, ImportResult, role_group
+from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.role_access import MAX_ENTRIES
-from freehold.snowflake.kinds.principals.account_role import SYSTEM_ROLES
 
 S = TypeVar("S", bound=Settings)
 

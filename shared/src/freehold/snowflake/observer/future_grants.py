@@ -7,8 +7,6 @@ from collections.abc import Collection, Iterable, Sequence
 from functools import partial
 
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identity import Name
-from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
 from freehold.snowflake.kinds.common.grant_rows import is_granted_to, show_grants_on
 from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee, parse_future_row
@@ -74,12 +72,7 @@ async def _read_existing(
     """Return the object type and the container of the future grants of all roles in some containers."""
 
     async def read(container: Parts) -> set[tuple[str, Parts]]:
-        try:
-            rows = await observer.list_rows(show_grants_on(Grant("", "TABLE", container, True).securable), math.inf)
-        except SnowflakeError as error:
-            if error.number not in NOT_VISIBLE_NUMBERS:
-                raise
-            return set()
+        rows = await observer.list_if_visible(show_grants_on(Grant("", "TABLE", container, True).securable), math.inf)
         parsed = [parse_future_row(row) for row in rows if not any(_is_row_of(each, row) for each in revoked)]
         # A row that is not recognized may be a future grant on the database of any type.
         types = SECURABLES if None in parsed and not container[1:] else [each.type for each in parsed if each]
@@ -91,5 +84,4 @@ async def _read_existing(
 
 def _is_row_of(held: Held, row: Row) -> bool:
     grantee, grant = held
-    to = f"TO {grantee.type}", Name(grantee.parts)
-    return parse_future_row(row) == grant and is_granted_to(to, {**row, "granted_to": row["grant_to"]})
+    return parse_future_row(row) == grant and is_granted_to(*grantee, {**row, "granted_to": row["grant_to"]})

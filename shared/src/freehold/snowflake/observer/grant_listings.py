@@ -4,18 +4,15 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Collection, Hashable, Iterable, Mapping, MutableMapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, MutableMapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 
-from freehold.base import sql
-from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identifiers import InvalidName, printed_forms, split
-from freehold.base.identity import Binding, Name
+from freehold.base.identifiers import InvalidName, printed_forms
+from freehold.base.identity import Name
 from freehold.base.sql import Sql
-from freehold.snowflake.client.client import inherited_roles
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError, unrecognized_row_error
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
@@ -25,6 +22,7 @@ from freehold.snowflake.kinds.common.grant_rows import (
     is_system_grant,
     matches_future_type,
     normalize_type,
+    show_grants_of,
     show_grants_on,
     show_grants_to,
 )
@@ -37,11 +35,12 @@ from freehold.snowflake.kinds.grants.access_grants import (
     parse_grant_row,
     parse_grantee,
     parse_row,
+    role_part,
 )
 from freehold.snowflake.model.observation import Row, UnrecognizedRow, has_grant_option, select_rows
 from freehold.snowflake.model.spec import RoleSpec
 from freehold.snowflake.observer.object_listings import Demand, SharedReads, is_unusable, read_complete
-from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.observer.observer import Observer, granted_roles
 from freehold.snowflake.planner.grants.listings import GranteeGrants, GrantRow
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.undeclared import RoleGrants
@@ -49,9 +48,6 @@ from freehold.snowflake.planner.grants.undeclared import RoleGrants
 _MAX_CACHED_ROWS = 50_000
 _MIN_OBJECTS = 3
 """The number of objects from which the listing of their grantee is cheaper than a query for each."""
-
-_UNUSABLE_SECONDS = 6 * 3600.0
-"""Time for which a listing that timed out or was refused is not sent again."""
 
 _UNREADABLE = GranteeGrants(complete=False, unreadable=frozenset({()}))
 
@@ -79,11 +75,7 @@ def _count_rows(by_grantee: _RowsByGrantee | None) -> int:
 
 @dataclass(frozen=True)
 class GrantListings:
-    """The listings of grants that the rules of a process share.
-
-    Attributes:
-        unusable: By login and statement, the monotonic time until which a listing is not sent, and the reason.
-    """
+    """The listings of grants that the rules of a process share."""
 
     by_grantee: SharedReads[GranteeGrants] = field(
         default_factory=lambda: SharedReads(lambda each: len(each.rows) + 1, _MAX_CACHED_ROWS)
@@ -92,7 +84,6 @@ class GrantListings:
         default_factory=lambda: SharedReads(_count_rows, _MAX_CACHED_ROWS // 10)
     )
     demand: Demand = field(default_factory=Demand)
-    unusable: dict[Hashable, tuple[float, str]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -163,9 +154,9 @@ class GrantReader:
 
     async def read_listing(self, grantee: Grantee, *, futures: bool) -> GranteeGrants:
         """Return the grantee's own listing, with its future grants if asked. It may be unreadable or not complete."""
-        queries = [show_grants_to((f"TO {grantee.type}", Name(grantee.parts)))]
+        queries = [show_grants_to(grantee.part)]
         if futures:
-            queries.append(sql.sql("SHOW FUTURE GRANTS TO {it}", it=sql.name_sql(Binding(grantee.part))))
+            queries.append(show_grants_to(grantee.part, future=True))
 
         async def read(query: Sql) -> GranteeGrants:
             key = self.observer.settings, query.text
@@ -182,11 +173,15 @@ class GrantReader:
 
     async def _list(self, grantee: Grantee, query: Sql) -> GranteeGrants:
         try:
-            listed, problem = await self._query_unless_unusable(query)
+            listed = await self.observer.query(query)
         except SnowflakeError as error:
-            if error.error_class is not ErrorClass.MISSING:
+            if error.error_class is ErrorClass.MISSING:
+                return _UNREADABLE
+            if not is_unusable(error):
                 raise
-            return _UNREADABLE
+            outcome = "was refused" if error.outcome_known else "timed out"
+            return GranteeGrants(complete=False, problem=f"{query} {outcome}")
+        problem = f"{query} reached its limit of {SHOW_ROW_LIMIT} rows" if len(listed) == SHOW_ROW_LIMIT else ""
         grants, unknown = defaultdict[Grant, list[Row]](list), list[Row]()
         for row in listed:
             if grant := parse_row(row):
@@ -217,7 +212,7 @@ class GrantReader:
 
     async def _list_members(self, role: Grantee) -> tuple[list[Row], str]:
         """Return the rows of SHOW GRANTS OF, and the reason if they are not all."""
-        query = sql.sql("SHOW GRANTS OF {role}", role=sql.name_sql(Binding(role.part)))
+        query = show_grants_of(role.part)
         key = self.observer.settings, query.text
         read = partial(self._query_object, partial(read_complete, self.observer, query))
         try:
@@ -230,21 +225,6 @@ class GrantReader:
             return [], f"role {self.observer.role} cannot list them"
         # The row of a share is also there under its name without the account.
         return [row for name, rows in by_grantee.items() for row in rows if name == (row.get("grantee_name") or "")], ""
-
-    async def _query_unless_unusable(self, query: Sql) -> tuple[Sequence[Row], str]:
-        """Return the rows of a grantee's listing, and the reason if they are not all."""
-        key, unusable = (self.observer.settings, query.text), self.shared.unusable
-        if key in unusable and monotonic() < unusable[key][0]:
-            return (), unusable[key][1]
-        try:
-            rows = await self.observer.query(query)
-        except SnowflakeError as error:
-            if error.error_class is ErrorClass.MISSING or not is_unusable(error):
-                raise
-            problem = f"{query} was refused" if error.outcome_known else f"{query} timed out"
-            unusable[key] = monotonic() + _UNUSABLE_SECONDS, problem
-            return (), problem
-        return rows, f"{query} reached its limit of {SHOW_ROW_LIMIT} rows" if len(rows) == SHOW_ROW_LIMIT else ""
 
     async def _add_objects(
         self, listed: GranteeGrants, grantee: Grantee, targets: Collection[Grant], *, options: bool
@@ -272,12 +252,10 @@ class GrantReader:
         query = show_grants_on(target.securable)
         lists_members = target.is_membership and not (options and grantee.type in ROLE_TYPES)
         if lists_members:
-            query = sql.sql("SHOW GRANTS OF {role}", role=sql.name_sql(Binding(target.securable)))
+            query = show_grants_of(target.securable)
         key = self.observer.settings, query.text
-        listing = show_grants_to((f"TO {grantee.type}", Name(grantee.parts)))
-        is_usable = (self.observer.settings, listing.text) not in self.shared.unusable
-        if self.confirms and is_usable and not (target.future or target.is_membership):
-            by_grantee = await self._query_object(partial(self._confirm, query, listing, target))
+        if self.confirms and not (target.future or target.is_membership):
+            by_grantee = await self._query_object(partial(self._confirm, query, show_grants_to(grantee.part), target))
         else:
             read = partial(self._query_object, partial(read_complete, self.observer, query))
             by_grantee = await self.shared.by_object.get(key, self.not_before, read)
@@ -289,11 +267,7 @@ class GrantReader:
 
         def is_own(row: Row) -> bool:
             is_of_type = not target.future or matches_future_type(target.type, row)
-            return (
-                is_of_type
-                and is_granted_to((f"TO {grantee.type}", Name(grantee.parts)), row)
-                and bool(row["privilege"])
-            )
+            return is_of_type and is_granted_to(*grantee, row) and bool(row["privilege"])
 
         grants = defaultdict[Grant, list[Row]](list)
         try:
@@ -385,11 +359,8 @@ async def read_grantable(observer: Observer, rule: GrantRule, role: str) -> froz
     # The list grows as inherited roles are found.
     for each in roles:
         try:
-            rows = await observer.query(
-                show_grants_to(("TO ROLE" if len(each.parts) == 1 else "TO DATABASE ROLE", each))
-            )
-            inherited = [Name((name,)) for name in inherited_roles(rows)]
-            inherited += [Name(split(str(row["name"]))) for row in rows if _is_database_role_in(database, row)]
+            rows = await observer.query(show_grants_to(role_part(each.parts)))
+            inherited = granted_roles(rows, database)
         except InvalidName:
             return None
         except SnowflakeError as error:
@@ -405,9 +376,3 @@ async def read_grantable(observer: Observer, rule: GrantRule, role: str) -> froz
             if row["privilege"] == "OWNERSHIP" or (row["privilege"] in shown and has_grant_option(row))
         }
     return frozenset(names)
-
-
-def _is_database_role_in(database: str, row: Row) -> bool:
-    prefixes = tuple(f"{each}." for each in printed_forms(database))
-    is_role = normalize_type(row["granted_on"]) == "DATABASE ROLE" and row["privilege"] == "USAGE"
-    return is_role and str(row["name"]).startswith(prefixes)

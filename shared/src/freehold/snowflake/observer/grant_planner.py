@@ -65,12 +65,14 @@ class GrantPlanner:
         not_before: Listings of objects that were read after this monotonic time are acceptable.
         searched: The listings in which earlier plans have looked for objects. A REVOKE removes the only other trace.
         planned: The objects that are about to be created, by listing.
+        planned_names: Their names. Their grants are read as if they existed.
     """
 
     reader: GrantReader
     listings: ObjectListings
     not_before: float
     planned: Mapping[ListingKey, Collection[Name]] = field(default_factory=dict)
+    planned_names: Collection[Name] = ()
     searched: set[ListingKey] = field(default_factory=set)
 
     async def plan(
@@ -179,9 +181,12 @@ class GrantPlanner:
         async def read(grantee: Grantee) -> GranteeGrants:
             own, whole = selectors[grantee], grantee in searching
             futures = revokes and grantee.type in ROLE_TYPES and any(each.is_pattern for each in own)
-            return await self.reader.read(
+            listed = await self.reader.read(
                 grantee, own, objects.inventory, whole=whole, futures=futures, options=options
             )
+            if planned := {each for each in listed.unreadable if Name(each or grantee.parts) in self.planned_names}:
+                return replace(listed, unreadable=listed.unreadable - planned)
+            return listed
 
         return dict(zip(selectors, await run_concurrently([partial(read, each) for each in selectors]), strict=True))
 

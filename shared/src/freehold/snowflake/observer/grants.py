@@ -16,7 +16,6 @@ from freehold.claims.acquire import check_liveness
 from freehold.claims.model import Claim, ClaimSpec, Holder
 from freehold.claims.rules import Liveness
 from freehold.claims.store import ClaimStore
-from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
 from freehold.snowflake.kinds.common.grant_rows import matches_securable, show_grants_on
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import query_names
@@ -149,14 +148,7 @@ async def overriding_schemas(observer: Observer, not_before: float, max_age: flo
     if future is None or future[0] == "SCHEMAS":
         return ()
     plural, database = future
-
-    async def list_if_visible(query: Sql) -> Sequence[Row]:
-        try:
-            return await observer.list_rows(query, not_before, max_age)
-        except SnowflakeError as error:
-            if error.number not in NOT_VISIBLE_NUMBERS:
-                raise
-        return ()
+    list_if_visible = partial(observer.list_if_visible, not_before=not_before, max_age=max_age)
 
     async def overrides(schema: str) -> bool:
         securable = bindings.future_in(plural, bindings.object_part("SCHEMA", database, schema))

@@ -18,7 +18,13 @@ from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, TruncatedResult
+from freehold.snowflake.client.errors import (
+    NOT_VISIBLE_NUMBERS,
+    STATEMENT_TIMED_OUT,
+    LoginFailed,
+    SnowflakeError,
+    TruncatedResult,
+)
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.kinds.grants.access_grants import container_part, depth_of
@@ -31,9 +37,6 @@ from freehold.snowflake.planner.grants.listings import Listing, ListingKey, mill
 from freehold.snowflake.sql.securables import SECURABLES
 
 T = TypeVar("T")
-
-TIMED_OUT = 630
-"""The error number of a statement that has reached its timeout."""
 
 _MAX_AGE_SECONDS = 900.0
 """Older results are evicted, because no reconcile would accept them."""
@@ -184,7 +187,7 @@ def is_unusable(error: SnowflakeError | InvalidName) -> bool:
     if isinstance(error, InvalidName | TruncatedResult):
         return True
     is_answer = error.outcome_known and error.error_class not in (ErrorClass.SESSION, ErrorClass.THROTTLED)
-    return not isinstance(error, LoginFailed) and (is_answer or error.number == TIMED_OUT)
+    return not isinstance(error, LoginFailed) and (is_answer or error.number == STATEMENT_TIMED_OUT)
 
 
 async def list_objects(observer: Observer, scope: ObjectScope, not_before: float = math.inf) -> dict[Name, Row]:

@@ -18,9 +18,10 @@ from freehold.base.sql import Sql
 from freehold.claims.model import OwnershipProof
 from freehold.snowflake.client.client import SnowflakeClient, inherited_roles
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import ListingTimedOut, SnowflakeError
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, ListingTimedOut, SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.kinds.common.grant_rows import matches_future_type, normalize_type
+from freehold.snowflake.kinds.common.grant_rows import matches_future_type, normalize_type, show_grants_to
+from freehold.snowflake.kinds.grants.access_grants import role_part
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
@@ -206,6 +207,15 @@ class Observer:
         """Return the rows of a SHOW with a `name` column, read after `not_before` or in the last `max_age` seconds."""
         return await self.snowflake.list_rows(self.settings, query, not_before, max_age)
 
+    async def list_if_visible(self, query: Sql, not_before: float, max_age: float = 0) -> Sequence[Row]:
+        """Like `list_rows`, but return no rows if the container is absent or invisible."""
+        try:
+            return await self.list_rows(query, not_before, max_age)
+        except SnowflakeError as error:
+            if error.number not in NOT_VISIBLE_NUMBERS:
+                raise
+        return ()
+
     async def can_see_all(self) -> bool:
         """Return True if the role can see every object in the account, so that invisible means absent."""
         return await self.snowflake.can_see_all_objects(self.settings, self.tag)
@@ -269,9 +279,25 @@ def _role_name(observer: Observer, role_type: object, shown: object) -> Name:
     """Parse the owner of the target. A database role is in the target's database, which only some accounts print."""
     if normalize_type(role_type) != "DATABASE ROLE":
         return Name((unquote(str(shown)),))
-    database, name = observer.target.parts[0], str(shown)
+    return _database_role(observer.target.parts[0], str(shown))
+
+
+def _database_role(database: str, name: str) -> Name:
     prefix = next((f"{each}." for each in printed_forms(database) if name.startswith(f"{each}.")), "")
     return Name((database, unquote(name.removeprefix(prefix))))
+
+
+def granted_roles(rows: Sequence[Row], database: str | None) -> list[Name]:
+    """Return the account roles in the rows of SHOW GRANTS TO, and the database roles of one database."""
+    roles = [Name((each,)) for each in sorted(inherited_roles(rows))]
+    if database is None:
+        return roles
+    prefixes = tuple(f"{each}." for each in printed_forms(database))
+    for row in rows:
+        is_role = (row["privilege"], normalize_type(row["granted_on"])) == ("USAGE", "DATABASE ROLE")
+        if is_role and str(row["name"]).startswith(prefixes):
+            roles.append(_database_role(database, str(row["name"])))
+    return roles
 
 
 async def inherits_role(observer: Observer, role: Name) -> bool:
@@ -284,22 +310,13 @@ async def inherits_role(observer: Observer, role: Name) -> bool:
     seen, timeouts = set(pending), list[ListingTimedOut]()
     while pending and role not in seen:
         grantee = pending.pop(0)
-        of = sql.keywords("ROLE" if len(grantee.parts) == 1 else "DATABASE ROLE")
-        query = sql.sql("SHOW GRANTS TO {of} {name}", of=of, name=sql.name_sql(grantee))
         try:
-            rows = await _query_if_visible(observer, query)
+            rows = await _query_if_visible(observer, show_grants_to(role_part(grantee.parts)))
         except ListingTimedOut as error:
             timeouts.append(error)
             continue
-        granted = [Name((each,)) for each in sorted(inherited_roles(rows))]
         # A database role can hold only database roles of its own database.
-        granted += [
-            _role_name(observer, row["granted_on"], row["name"])
-            for row in rows
-            if len(role.parts) > 1
-            and (row["privilege"], normalize_type(row["granted_on"])) == ("USAGE", "DATABASE ROLE")
-            and str(row["name"]).startswith(tuple(f"{each}." for each in printed_forms(role.parts[0])))
-        ]
+        granted = granted_roles(rows, role.parts[0] if role.parts[1:] else None)
         pending += [each for each in granted if each not in seen]
         seen.update(granted)
     if timeouts and role not in seen:

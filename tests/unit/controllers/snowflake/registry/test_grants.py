@@ -152,6 +152,9 @@ async def test_match_that_another_cluster_owns_is_neither_granted_nor_revoked(
         production.sql("GRANT SELECT ON TABLE D.S.N TO ROLE READER", "R")
     before, other, (kind, spec) = readable(), production.other(), PATTERNS[pattern]
     key = other.apply(kind, "x", {**spec, **ADOPT})
+    (entry,) = await other.plan({key: other.stored(key)["spec"]})
+    assert any("another installation owns them" in each for each in entry.notes)
+    assert not any('"D"."S"."N"' in each for each in entry.statements)
     await other.settle()
     assert (readable(), other.errors) == (before | {"D.P.N"}, {})
     assert "another installation owns them" in str(other.stored(key)["status"]["conditions"])

@@ -24,7 +24,7 @@ async def with_exact_users(rows: Sequence[Row], query: Callable[[Sql], Awaitable
 
     async def holds(user: str, row: Row) -> bool:
         try:
-            return _granted(row) in map(_granted, await query(show_grants_to(("TO USER", Name((user,))))))
+            return _granted(row) in map(_granted, await query(show_grants_to(("USER", Name((user,))))))
         except SnowflakeError as error:
             if error.number not in NOT_VISIBLE_NUMBERS:
                 raise

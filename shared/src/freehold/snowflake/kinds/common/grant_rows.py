@@ -10,9 +10,8 @@ from freehold.snowflake.model.observation import Row, parse_argument_types
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
 
-_SYSTEM_ROLES = frozenset(
-    {"ACCOUNTADMIN", "GLOBALORGADMIN", "ORGADMIN", "PUBLIC", "SECURITYADMIN", "SYSADMIN", "USERADMIN"}
-)
+SYSTEM_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "GLOBALORGADMIN", "SECURITYADMIN", "USERADMIN", "SYSADMIN", "PUBLIC")
+"""Roles that every account has. Source: "System-defined roles" in the Snowflake documentation."""
 
 _SEARCH_OPTIMIZATION_SUFFIX = 'IDX_MV_"'
 """End of the view's quoted name. It is not documented; the source is SnowDDL's `abc_role_resolver.py`."""
@@ -50,7 +49,7 @@ def is_system_grant(grantee_type: str, grantee: Name, row: Row) -> bool:
     if object_type == "DATABASE" or (dot and database not in printed_forms("SNOWFLAKE")):
         # The system roles have no initial grant on a database, or in another one than SNOWFLAKE.
         return False
-    return grantee_type == "ROLE" and grantee.parts[0] in _SYSTEM_ROLES
+    return grantee_type == "ROLE" and grantee.parts[0] in SYSTEM_ROLES
 
 
 def parse_shown_routine(shown: str) -> Name | None:
@@ -76,20 +75,24 @@ def show_grants_on(securable: BindingPart) -> Sql:
     return sql.sql("SHOW FUTURE GRANTS IN {of}" if future else "SHOW GRANTS ON {of}", of=subject)
 
 
-def show_grants_to(grantee: BindingPart) -> Sql:
-    """Build the SHOW GRANTS statement for the end of a grant, such as `TO ROLE "R"`."""
-    return sql.sql("SHOW GRANTS {to}", to=sql.name_sql(Binding(grantee)))
+def show_grants_to(grantee: BindingPart, *, future: bool = False) -> Sql:
+    """Build the SHOW GRANTS or SHOW FUTURE GRANTS statement for a grantee, such as `ROLE "R"`."""
+    return sql.sql("SHOW FUTURE GRANTS TO {it}" if future else "SHOW GRANTS TO {it}", it=sql.name_sql(Binding(grantee)))
 
 
-def is_granted_to(grantee: BindingPart, row: Row) -> bool:
-    """Return whether a row of SHOW GRANTS ON is a grant to the grantee, which starts at TO, on that very object."""
-    match grantee:
-        case (str(to), Name(parts)) if to == f"TO {normalize_type(row['granted_to'])}":
-            # Only some accounts qualify a database role. Snowflake prefixes a share with its account.
-            shown = str(row["grantee_name"])
-            names = {shown, shown.partition(".")[2] if to == "TO SHARE" else shown}
-            return not is_inherited(row) and not names.isdisjoint((*printed_forms(*parts), *printed_forms(parts[-1])))
-    return False
+def show_grants_of(role: BindingPart) -> Sql:
+    """Build the statement that lists the members of a role."""
+    return sql.sql("SHOW GRANTS OF {role}", role=sql.name_sql(Binding(role)))
+
+
+def is_granted_to(grantee_type: str, parts: tuple[str, ...], row: Row) -> bool:
+    """Return whether a row of SHOW GRANTS ON is a grant to a grantee on that very object."""
+    if normalize_type(row["granted_to"]) != grantee_type:
+        return False
+    # Only some accounts qualify a database role. Snowflake prefixes a share with its account.
+    shown = str(row["grantee_name"])
+    names = {shown, shown.partition(".")[2] if grantee_type == "SHARE" else shown}
+    return not is_inherited(row) and not names.isdisjoint((*printed_forms(*parts), *printed_forms(parts[-1])))
 
 
 def matches_securable(securable: BindingPart, row: Row) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from freehold.api.common import OwnName
 from freehold.api.resource import Domain, Rule
 from freehold.api.text import Text
+from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
 from freehold.snowflake.model.capabilities import (
     Adoption,
@@ -19,9 +20,6 @@ from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec, RoleSpec
-
-SYSTEM_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "GLOBALORGADMIN", "SECURITYADMIN", "USERADMIN", "SYSADMIN", "PUBLIC")
-"""Roles that every account has. Source: "System-defined roles" in the Snowflake documentation."""
 
 
 class AccountRoleSpec(RoleSpec, RenamableSpec, ObjectSpec):

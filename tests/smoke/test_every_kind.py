@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -93,7 +93,10 @@ def _edit(kind: str, name: str) -> _Edit:
         statement = f"(ALTER|COMMENT ON) [A-Z ]+ {target}.* (SET COMMENT =|IS) 'Edited {kind}'$"
         return _Edit({"comment": f"Edited {kind}"}, statement, ("'Edited ", "'Drifted "))
     if "withGrantOption" in mutable:
-        return _Edit({"withGrantOption": True}, f"GRANT {re.escape(name.partition(', ')[0])} WITH GRANT OPTION$")
+        # The update is for all privileges in one statement, and the repair only for the first.
+        privilege, *rest = name.partition(", ")[0].partition(" ON ")
+        statement = rf"GRANT (\w+, )*{re.escape(privilege)}(, \w+)*{re.escape(''.join(rest))} WITH GRANT OPTION$"
+        return _Edit({"withGrantOption": True}, statement)
     if "policyName" in mutable and (reference := fields["policyRef"].reference):
         policy = _SAMPLES[reference.kind]["spec"]["name"]
         spec = {"policyRef": {"name": "second"}}
@@ -196,7 +199,7 @@ def _drift_and_wait_for_repair(
         if drift := edits[kind].drift:
             tenant.emulator.sql(re.sub(*drift, updates[kind].text))
         else:
-            tenant.emulator.sql(_unbind(kind, name.split(", ")[0]))
+            tenant.emulator.sql(_unbind(kind, name.split(", ")[:1])[0])
     sent: list[JournalEntry] = []
 
     def count(kind: str) -> int:
@@ -214,16 +217,17 @@ def _drift_and_wait_for_repair(
     assert not [each.text for each in sent if each.is_a("DROP") or each.is_a("CREATE")]
 
 
-def _unbind(kind: str, fqn: str) -> str:
-    """Return the statement that removes a binding, or an empty string if there is none."""
+def _unbind(kind: str, fqns: Sequence[str]) -> list[str]:
+    """Return the statements that remove bindings. A transfer of ownership has none."""
     declared = KINDS[kind]
     assert declared.has_bindings, f"{kind} has no field that can drift"
-    binding = Identity.parse("A", declared.object_class, fqn).name
-    assert isinstance(binding, Binding)
+    names = [Identity.parse("A", declared.object_class, each).name for each in fqns]
+    bindings = [each for each in names if isinstance(each, Binding)]
+    assert bindings == names
     if not isinstance(declared, BindingKind):
-        return build_statements(exact_steps([binding], Action.REVOKE), Account())[0].sql.text
-    statement = declared.statements.unbind(binding, False)
-    return statement.text if statement else ""
+        return [each.sql.text for each in build_statements(exact_steps(bindings, Action.REVOKE), Account())]
+    statements = (declared.statements.unbind(each, False) for each in bindings)
+    return [each.text for each in statements if each]
 
 
 def _denial_of_copy(tenant: Tenant, sample: Mapping[str, Any]) -> str:
@@ -294,11 +298,11 @@ def _statement_prefixes(kind: str, name: str) -> list[tuple[str, str | None]]:
         create = f"CREATE {modifier.text}" if modifier else "CREATE"
         return [(f"{create} {declared.object_type} {bare}", f"DROP {declared.object_type} {name}")]
     prefixes: list[tuple[str, str | None]] = []
-    for fqn in name.split(", "):
+    for each in _unbind(kind, name.split(", ")):
         # Without its row, a row access policy cannot be dropped by name.
-        text = _unbind(kind, fqn).replace("ALL ROW ACCESS POLICIES", "ROW ACCESS POLICY")
-        prefixes.append((_bind_prefix(text), text) if text else (f"GRANT {fqn} ", None))
-    return prefixes
+        text = each.replace("ALL ROW ACCESS POLICIES", "ROW ACCESS POLICY")
+        prefixes.append((_bind_prefix(text), text))
+    return prefixes or [(f"GRANT {name} ", None)]
 
 
 def _bind_prefix(unbind: str) -> str:

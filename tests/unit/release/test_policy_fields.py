@@ -35,6 +35,10 @@ def test_every_field_in_a_policy_exists(crd: str, part: str) -> None:
 def test_webhook_may_write_only_fields_that_the_policy_names() -> None:
     # The policy protects all other fields, so a new one needs no rule. The integration tests try each of them.
     (listed,) = re.findall(r"claim\.spec\)\.all\(field, field in \[(.*?)\]", POLICIES)
-    carried_over = set(re.findall(r"object\.spec\.\?(\w+) == oldObject\.spec\.\?\1\b", POLICIES))
-    assert set(re.findall(r"\w+", listed)) == {"identity", "holder"} | carried_over
-    assert carried_over < set(schema(CLAIMS, "spec")["properties"])
+    assert set(re.findall(r"\w+", listed)) == {"identity", "holder", "reservation"}
+    (allowed,) = re.findall(r"map\(part, part\) in (\[\[.*?\]\])", POLICIES)
+    (paths,) = re.findall(r"(\[\[.*?\]\])\.all\(path,", POLICIES)
+    carried_over = yaml.safe_load(paths)
+    assert {each for (each,) in yaml.safe_load(allowed)} == {field for _, field in carried_over}
+    for record, field in carried_over:
+        assert field in schema(CLAIMS, "spec")["properties"][record]["properties"]

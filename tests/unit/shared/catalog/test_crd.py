@@ -76,7 +76,8 @@ def test_no_rule_makes_a_forced_apply_recreate_a_resource_after_a_valid_edit(kin
 
 def test_claim_identity_is_immutable() -> None:
     spec = _schema(CLAIM)["properties"]["spec"]
-    assert [each["rule"] for each in spec["x-kubernetes-validations"]] == ["self.identity == oldSelf.identity"]
+    transition_rules = [each["rule"] for each in spec["x-kubernetes-validations"] if "oldSelf" in each["rule"]]
+    assert transition_rules == ["self.identity == oldSelf.identity"]
 
 
 @pytest.mark.parametrize(("kind", "has_field"), [("FunctionSQL", False), ("ProcedureSQL", True)])

@@ -164,7 +164,7 @@ REMOVING = {
         removed(ON_A, record={"ineffective": UNLISTED}), [], ["REVOKE D.S.A"]
     ),
     "a GRANT with an unknown outcome is revoked": Case(
-        removed(ON_A, record={"pending": ("GRANT",)}), [], ["REVOKE D.S.A"]
+        removed(ON_A, record={"pending": ("GRANT",), "applied": None}), [], ["REVOKE D.S.A"]
     ),
     "a built-in grant stays": Case(removed(ON_A), ["D.S.A!"], []),
     "the role of a login stays": Case(

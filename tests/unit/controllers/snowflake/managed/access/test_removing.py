@@ -244,3 +244,27 @@ async def test_rule_selects_no_object_that_is_created_after_it_lost_its_permissi
     rig.run("CREATE TABLE D.S.A2 (N INT)", "GRANT SELECT ON TABLE D.S.A2 TO ROLE READER")
     await rig.remove(key)
     assert rig.grants() == {"SELECT D.S.A2"}
+
+
+@pytest.mark.parametrize(
+    ("name", "hidden", "reason"),
+    [
+        ("single", "TABLE D.S.A", "DeleteBlocked"),
+        ("user-assignment", "ROLE ANALYST", "DeleteBlocked"),
+        ("role-assignment", "ROLE ANALYST", "NotVisible"),
+        ("member-of", "ROLE ANALYST", "NotVisible"),
+        ("database-role-assignment", "DATABASE ROLE D.DR", "NotVisible"),
+    ],
+)
+async def test_grant_of_an_invisible_object_does_not_count_as_gone(
+    rig: AccessEstate, name: str, hidden: str, reason: str
+) -> None:
+    """SHOW GRANTS TO ROLE silently omits the roles that the current role cannot see."""
+    spelling = SPELLINGS[name]
+    key = await rig.declare(spelling)
+    rig.run(f"GRANT OWNERSHIP ON {hidden} TO ROLE SYSADMIN COPY CURRENT GRANTS")
+    rig.sql("REVOKE MANAGE GRANTS, RESOLVE ALL ON ACCOUNT FROM ROLE R")
+    await rig.settle([rig.delete(key)])
+    assert spelling.shown in rig.grants(spelling.grantee)
+    assert rig.stored(key)
+    assert rig.not_ready_reason(key) == reason

@@ -4,22 +4,19 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any
 
 import pytest
 
-from freehold.base.identity import Binding
 from freehold.claims.model import ObjectProof
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import ShowOptions
 from freehold.snowflake.planner.state import Absence
-from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from tests.harness.fakes.clock import START_TIME
-from tests.harness.fakes.reconciler import SETTINGS, CrashPoint, MemorySnowflake, ReconcilerEnv
+from tests.harness.fakes.reconciler import SETTINGS, CrashPoint, ReconcilerEnv
 from tests.harness.tenants.memory_tenant import MemoryTenant
 
 WAREHOUSE = KINDS["Warehouse"]
@@ -33,54 +30,6 @@ async def test_absence_is_proved_only_if_show_is_complete_for_kind(shown: bool, 
     kind = replace(WAREHOUSE, show=ShowOptions(proves_absence=shown))
     tag = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
     client = ExternalClient(env.snowflake, SETTINGS, "R", kind, kind.target(("W",)), tag, require_active=lambda: None)
-    assert await client.observe_ignoring_parent(PROOF) is expected
-
-
-class NoVisibilityAccount(MemorySnowflake):
-    """An account in which the role has limited visibility and SHOW returns nothing."""
-
-    async def observe(self, *_: Any, **__: Any) -> None:
-        return None
-
-    async def can_see_all_objects(self, *_: Any) -> bool:
-        return False
-
-
-ROLE, HOLDER = bindings.object_part("ROLE", "A"), bindings.object_part("ROLE", "R")
-
-
-@pytest.mark.parametrize(
-    ("kind", "binding", "expected"),
-    [
-        (
-            "GrantPrivilegesToAccountRole",
-            bindings.grant("SELECT", bindings.object_part("TABLE", "D", "S", "T"), HOLDER),
-            Absence.PROVED,
-        ),
-        ("AccountRoleAssignment", bindings.assignment(ROLE, bindings.object_part("USER", "U")), Absence.PROVED),
-        ("AccountRoleAssignment", bindings.assignment(ROLE, HOLDER), Absence.UNPROVED),
-        (
-            "DatabaseRoleAssignment",
-            bindings.assignment(bindings.object_part("DATABASE ROLE", "D", "A"), HOLDER),
-            Absence.UNPROVED,
-        ),
-    ],
-)
-async def test_grant_absence_is_proved_only_if_granted_object_is_visible(
-    kind: str, binding: Binding, expected: Absence
-) -> None:
-    """SHOW GRANTS TO silently omits roles that the current role cannot see."""
-    tag = QueryTag(kind=kind, namespace="n", name="x", uid="u")
-    target = KINDS[kind].target_for(binding)
-    client = ExternalClient(
-        NoVisibilityAccount(CrashPoint(0, done=False)),
-        SETTINGS,
-        "R",
-        KINDS[kind],
-        target,
-        tag,
-        require_active=lambda: None,
-    )
     assert await client.observe_ignoring_parent(PROOF) is expected
 
 

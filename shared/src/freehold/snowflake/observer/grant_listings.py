@@ -41,7 +41,8 @@ from freehold.snowflake.model.observation import Row, UnrecognizedRow, has_grant
 from freehold.snowflake.model.spec import RoleSpec
 from freehold.snowflake.observer.object_listings import Demand, SharedReads, is_unusable, read_complete
 from freehold.snowflake.observer.observer import Observer, granted_roles
-from freehold.snowflake.planner.grants.listings import GranteeGrants, GrantRow
+from freehold.snowflake.planner.grants.instances import exact_names
+from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantRow
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.undeclared import RoleGrants
 
@@ -349,6 +350,26 @@ def _may_be_among(unknown: Iterable[Row], targets: Collection[Grant]) -> set[Gra
     return {
         each for each in targets if each.parts and not shown.isdisjoint((*printed_forms(*each.parts), each.parts[-1]))
     }
+
+
+async def can_see_object(observer: Observer, rule: GrantRule, account: Account) -> bool:
+    """Return True if the role sees what a rule names exactly, so that a grant which is not listed does not exist.
+
+    SHOW GRANTS TO omits the grants on other objects ("SHOW GRANTS", usage notes, in the Snowflake documentation).
+    """
+    if not account.grants_of(rule.grantee).is_readable(rule.prefix):
+        return False
+    for object_type, name in exact_names(rule, account.objects):
+        if name.parts != rule.prefix or name in account.objects.listing_of(object_type, name.parts):
+            continue
+        try:
+            # The listing may have been refused, and a view may be named as a table.
+            await observer.query(show_grants_on((object_type, name)))
+        except SnowflakeError as error:
+            if error.number not in NOT_VISIBLE_NUMBERS:
+                raise
+            return False
+    return True
 
 
 async def read_grantable(observer: Observer, rule: GrantRule, role: str) -> frozenset[str] | None:

@@ -23,7 +23,7 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.grants.access_entries import parse_entry
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
+from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished, can_see_object
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import reports
@@ -308,7 +308,7 @@ class ResourcePlan:
             return blocked
         trace = decision.selection.trace
         is_explained = trace.renamed or any(each.instance in account.restorable for each in trace.missing)
-        if account.grants_of(rule.grantee).is_readable(rule.prefix) or is_explained or await client.can_see_all():
+        if is_explained or await can_see_object(client, rule, account) or await client.can_see_all():
             return None
         message = (
             f"role {client.role} cannot see the grantee or the object of {rule}, so Freehold cannot confirm that the "

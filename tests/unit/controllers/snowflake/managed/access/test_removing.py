@@ -246,25 +246,19 @@ async def test_rule_selects_no_object_that_is_created_after_it_lost_its_permissi
     assert rig.grants() == {"SELECT D.S.A2"}
 
 
-@pytest.mark.parametrize(
-    ("name", "hidden", "reason"),
-    [
-        ("single", "TABLE D.S.A", "DeleteBlocked"),
-        ("user-assignment", "ROLE ANALYST", "DeleteBlocked"),
-        ("role-assignment", "ROLE ANALYST", "NotVisible"),
-        ("member-of", "ROLE ANALYST", "NotVisible"),
-        ("database-role-assignment", "DATABASE ROLE D.DR", "NotVisible"),
-    ],
-)
-async def test_grant_of_an_invisible_object_does_not_count_as_gone(
-    rig: AccessEstate, name: str, hidden: str, reason: str
-) -> None:
-    """SHOW GRANTS TO ROLE silently omits the roles that the current role cannot see."""
-    spelling = SPELLINGS[name]
+@spellings("single", "all", "entry", "pattern", "user-assignment", "member-of", "database-role-assignment")
+async def test_grant_on_an_invisible_object_does_not_count_as_gone(rig: AccessEstate, spelling: Spelling) -> None:
+    """SHOW GRANTS TO silently omits the grants on objects that the current role cannot see."""
+
+    def omit(query: str, rows: Sequence[Row]) -> Sequence[Row]:
+        is_on_hidden = query.startswith(("SHOW GRANTS TO", "SHOW FUTURE GRANTS TO")) and '"R"' not in query
+        return [] if is_on_hidden else rows
+
     key = await rig.declare(spelling)
-    rig.run(f"GRANT OWNERSHIP ON {hidden} TO ROLE SYSADMIN COPY CURRENT GRANTS")
+    for each in ("TABLE D.S.A", "SCHEMA D.S", "SCHEMA D.P", "DATABASE ROLE D.DR", "DATABASE D", "ROLE ANALYST"):
+        rig.run(f"GRANT OWNERSHIP ON {each} TO ROLE SYSADMIN COPY CURRENT GRANTS")
     rig.sql("REVOKE MANAGE GRANTS, RESOLVE ALL ON ACCOUNT FROM ROLE R")
+    rig.rewrite_rows = omit
     await rig.settle([rig.delete(key)])
     assert spelling.shown in rig.grants(spelling.grantee)
-    assert rig.stored(key)
-    assert rig.not_ready_reason(key) == reason
+    assert rig.not_ready_reason(key) == "NotVisible"

@@ -209,17 +209,14 @@ async def _acquire_existing(
 ) -> Acquired | TransferPending | ClaimConflict | HolderUnknown | None:
     """Decide on an existing claim by its holder's liveness. Return None if it was deleted to be recreated."""
     successor = requested.spec.holder
+    same = existing.spec.holder.is_same(successor)
     if existing.spec.pointer or existing.spec.rename:
         # Only the holder can finish or revert its rename.
-        same = existing.spec.holder.is_same(successor)
         return Acquired(existing, AcquireMode.KEPT) if same else ClaimConflict(existing)
     holder = await store.observe_holder(existing)
     state = liveness(existing, store.now(), holder_exists=holder.exists, still_resolves=holder.resolves)
-    same = existing.spec.holder.is_same(successor)
     if existing.spec.is_revoked and (state is Liveness.FREE or (holder.resolves is False and not same)):
-        # The record selects only the dropped objects, so the successor owns nothing else until it is applied.
-        spec = succession.pass_on(existing, successor, store.now(), None).model_copy(update={"released": None})
-        return await _inherit(store, existing, spec, dry_run=dry_run or not requester.takes_over)
+        return await _inherit_revoked(store, existing, successor, requester, dry_run=dry_run)
     if (released := existing.spec.released) and (same or state is Liveness.FREE or holder.terminating):
         return await _bind(store, existing, released, successor, requester, dry_run=dry_run)
     if same:
@@ -233,13 +230,21 @@ async def _acquire_existing(
         return await _succeed(store, existing, holder, requested.spec, requester, dry_run=dry_run)
     elif state is Liveness.UNKNOWN:
         return HolderUnknown(existing, f"cannot determine whether {existing.spec.holder} still manages it")
+    return await _take(store, existing, requested.spec, dry_run=dry_run)
+
+
+async def _inherit_revoked(
+    store: ClaimStore, existing: Claim, successor: Holder, requester: Requester, *, dry_run: bool
+) -> Acquired:
+    """Pass on the claim of a removed rule. It selects only dropped objects, so the successor owns nothing else yet."""
+    spec = succession.pass_on(existing, successor, store.now(), None).model_copy(update={"released": None})
+    return await _inherit(store, existing, spec, dry_run=dry_run or not requester.takes_over)
+
+
+async def _take(store: ClaimStore, existing: Claim, requested: ClaimSpec, *, dry_run: bool) -> Acquired | None:
+    """Give a claim to the requested holder. Return None if it was deleted to be recreated in another spelling."""
     if dry_run:
         return Acquired(existing, AcquireMode.TAKEN)
-    return await _take(store, existing, requested.spec)
-
-
-async def _take(store: ClaimStore, existing: Claim, requested: ClaimSpec) -> Acquired | None:
-    """Give a claim to the requested holder. Return None if it was deleted to be recreated in another spelling."""
     if differs_in_spelling(existing.spec, requested):
         # Without delete permission, take it as is. Controllers have that permission and acquire again before acting.
         with suppress(Forbidden):

@@ -356,14 +356,18 @@ async def drop(
         await _cancel_drop(deps, managed, handle, reserved_at, after)
         message = f"{client.target} still exists, although Snowflake accepted its removal. Remove it manually."
         raise ReconcileError(Reason.DELETE_BLOCKED, message)
-    reason = Reason.REVOKED if client.kind.is_grant else Reason.DROPPED
-    outcome = f"returned to role {client.role}" if client.kind.reverts_on_delete(managed.spec) else "dropped"
-    deps.record_event(managed.object, reason, f"{client.target} was {outcome}")
-    status.warn_dangling_references(deps, managed, client.target)
+    _report_dropped(deps, managed, client)
     if managed.force_destroy:
         await delete_released_claims(deps, handle)
     # The successful DROP proves that this object instance is gone.
     return Absence.PROVED if after is None else after
+
+
+def _report_dropped(deps: Dependencies, managed: ManagedResource, client: ExternalClient) -> None:
+    reason = Reason.REVOKED if client.kind.is_grant else Reason.DROPPED
+    outcome = f"returned to role {client.role}" if client.kind.reverts_on_delete(managed.spec) else "dropped"
+    deps.record_event(managed.object, reason, f"{client.target} was {outcome}")
+    status.warn_dangling_references(deps, managed, client.target)
 
 
 async def plan_drop(managed: ManagedResource, client: ExternalClient, observed: Observation) -> list[Sql]:

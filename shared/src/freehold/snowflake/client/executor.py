@@ -45,7 +45,7 @@ READ_RETRY_WINDOW_SECONDS = 5.0
 """A read that fails after more than this time is not retried, because the caller has waited long enough."""
 
 SLOW_GRANTEE_SECONDS = 900.0
-"""Time for which a SHOW GRANTS TO that timed out fails without being sent. Each attempt costs the whole timeout."""
+"""Time for which a SHOW GRANTS TO that timed out or was refused fails again without being sent."""
 
 Statement = tuple[Sql, QueryTag | None]
 """A statement with its tag."""
@@ -91,7 +91,7 @@ class Executor:
         self._clock = clock
         self._backoff = backoff
         self._results: dict[tuple[ConnectionSettings, str], asyncio.Task[tuple[Row, ...]]] | None = None
-        self._slow_until: dict[tuple[str, str | None, str], float] = {}
+        self._failed_listings: dict[tuple[str, str | None, str], tuple[float, SnowflakeError]] = {}
         self.interceptor: Interceptor = lambda _statement, send: send()
 
     def reuse_reads(self) -> None:
@@ -129,8 +129,7 @@ class Executor:
                 precondition()
                 if callable(statement):
                     statement, tag = statement()
-                if self._is_slow(settings, statement):
-                    raise ListingTimedOut(statement)
+                self._raise_if_failed(settings, statement)
                 tag_text = tag.render(self._installation, settings.query_tag) if tag else None
                 try:
                     with metrics.track_statement(statement, tag):
@@ -138,24 +137,27 @@ class Executor:
                         return await self.interceptor(statement, send)
                 except SnowflakeError as error:
                     if error.number == STATEMENT_TIMED_OUT and statement.text.startswith("SHOW "):
-                        self._remember_slow(settings, statement)
+                        self._remember_failure(settings, statement, ListingTimedOut(statement))
                         raise ListingTimedOut(statement, error.query_id) from error
                     if error.number in NO_WAREHOUSE_NUMBERS and (warehouse := settings.session_warehouse):
                         error.name_warehouse(warehouse)
                         await self._select_warehouse(session, warehouse)
                     error.name_role(settings.role or session.info.role)
+                    if error.error_class is ErrorClass.PERMISSION:
+                        self._remember_failure(settings, statement, error)
                     raise
 
-    def _is_slow(self, settings: ConnectionSettings, statement: Sql) -> bool:
-        until = self._slow_until.get((settings.provider, settings.role, statement.text))
-        return until is not None and self._clock() < until
+    def _raise_if_failed(self, settings: ConnectionSettings, statement: Sql) -> None:
+        failure = self._failed_listings.get((settings.provider, settings.role, statement.text))
+        if failure and self._clock() < failure[0]:
+            raise failure[1].with_traceback(None)
 
-    def _remember_slow(self, settings: ConnectionSettings, listing: Sql) -> None:
-        """Record the timeout of a grantee's listing. Other listings have no queries by object to replace them."""
-        if listing.text.startswith("SHOW GRANTS TO "):
+    def _remember_failure(self, settings: ConnectionSettings, listing: Sql, error: SnowflakeError) -> None:
+        """Record the failure of a grantee's listing. Other listings have no queries by object to replace them."""
+        if listing.text.startswith(("SHOW GRANTS TO ", "SHOW FUTURE GRANTS TO ")):
             now = self._clock()
-            self._slow_until = {key: until for key, until in self._slow_until.items() if until > now}
-            self._slow_until[settings.provider, settings.role, listing.text] = now + SLOW_GRANTEE_SECONDS
+            self._failed_listings = {key: each for key, each in self._failed_listings.items() if each[0] > now}
+            self._failed_listings[settings.provider, settings.role, listing.text] = now + SLOW_GRANTEE_SECONDS, error
 
     async def _select_warehouse(self, session: Session, warehouse: str) -> None:
         """Try again to select a warehouse for the next statement. It may have been created or granted since login."""

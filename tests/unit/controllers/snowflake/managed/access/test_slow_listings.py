@@ -35,8 +35,11 @@ async def test_removal_does_not_wait_for_a_listing_that_has_become_slow(rig: Acc
     assert rig.grants() == set()
 
 
-async def test_slow_listing_is_sent_once_for_all_rules_of_its_grantee(rig: AccessEstate) -> None:
+@pytest.mark.parametrize("failure", ["timeout", "refusal"])
+async def test_failed_listing_is_sent_once_for_all_rules_of_its_grantee(rig: AccessEstate, failure: str) -> None:
     rig.time_out(LISTING)
+    if failure == "refusal":
+        rig.failing_queries[LISTING] = REFUSED
     names = ("role-assignment", "database-role-assignment", "all", "pattern")
     keys = [rig.apply(SPELLINGS[name].kind, name, SPELLINGS[name].spec) for name in names]
     await rig.reconcile(*keys, *keys)

@@ -69,24 +69,21 @@ class Grant:
         return held.on == "object" and held.privilege == self.privilege and _contains(self.name, held.name)
 
 
-def leftover_grants(
-    held: Iterable[Grant], *, external: Collection[Grant], kept: Collection[Grant], removed: Collection[Grant]
-) -> list[str]:
+def leftover_grants(held: Iterable[Grant], *, kept: Collection[Grant], removed: Collection[Grant]) -> list[str]:
     """Return a violation for each privilege that a grantee still has although nothing accounts for it.
 
     Args:
         held: The grantee's grants once all deletions have finished.
-        external: The grants that somebody else made and that no resource adopted.
         kept: The grants that existing resources declare, or that were orphaned.
         removed: The grants that deleted resources and earlier specs declared.
     """
 
-    def is_left_by_future_grant(grant: Grant) -> bool:
-        reached = any(each.on == "future" and each.reaches(grant) for each in (*kept, *removed))
+    def comes_from_future_grant(grant: Grant) -> bool:
+        reached = any(each.on == "future" and each.reaches(grant) for each in kept)
         return reached and not any(each.covers(grant) for each in removed)
 
     return [
         f"the grantee still has {grant}, which no resource declares"
         for grant in sorted(held)
-        if not (grant in external or any(each.covers(grant) for each in kept) or is_left_by_future_grant(grant))
+        if not (any(each.covers(grant) for each in kept) or comes_from_future_grant(grant))
     ]

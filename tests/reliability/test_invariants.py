@@ -39,7 +39,8 @@ def test_drop_of_data_needs_permission(
         pytest.param(SINGLE, [], [SINGLE], True, id="removed"),
         pytest.param(SINGLE, [ALL], [SINGLE], False, id="covered by all"),
         pytest.param(SINGLE, [FUTURE], [SINGLE], True, id="not covered by future"),
-        pytest.param(SINGLE, [], [FUTURE], False, id="given by future alone"),
+        pytest.param(SINGLE, [], [FUTURE], True, id="given by a removed future grant"),
+        pytest.param(SINGLE, [FUTURE], [], False, id="given by a declared future grant"),
         pytest.param(SINGLE, [], [FUTURE, ALL], True, id="given by future with all"),
         pytest.param(FUTURE, [ALL], [FUTURE], True, id="future grant itself"),
     ],
@@ -47,5 +48,4 @@ def test_drop_of_data_needs_permission(
 def test_grant_needs_a_resource_that_covers_it(
     held: Grant, kept: Collection[Grant], removed: Collection[Grant], is_left: bool
 ) -> None:
-    assert bool(leftover_grants([held], external=(), kept=kept, removed=removed)) is is_left
-    assert not leftover_grants([held], external=[held], kept=kept, removed=removed)
+    assert bool(leftover_grants([held], kept=kept, removed=removed)) is is_left

@@ -55,7 +55,6 @@ class CrashCase:
         number: Number of the run.
         applied: The resources that the user has applied, by short name, such as "a".
         declared_grants: The grants that any spec has declared so far.
-        external_grants: The grants that another user has made, which must survive.
     """
 
     env: ChaosEnvironment
@@ -65,7 +64,6 @@ class CrashCase:
     provider: Provider
     applied: dict[str, AppliedResource] = field(default_factory=dict)
     declared_grants: set[Grant] = field(default_factory=set)
-    external_grants: set[Grant] = field(default_factory=set)
 
     @cached_property
     def token(self) -> str:

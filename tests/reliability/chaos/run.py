@@ -100,8 +100,6 @@ class CrashRun:
             suffix = " COPY GRANTS" if variant is ScenarioVariant.COPY_GRANTS else ""
             statements = case.template.rebuild_statements(await case.rows(), case.parts)
             await case.execute_sql((each + suffix for each in statements), case.role)
-            if not suffix:
-                case.external_grants.clear()
 
     async def wait_for_recovery(self) -> None:
         """Wait for the new process to reach the expected state, and take any manual step that it requires."""
@@ -228,22 +226,18 @@ class CrashRun:
         return {grant for spec in specs for grant in self.case.template.declared_grants(spec)}
 
     def _missing_grants(self, rows: Rows) -> set[Grant]:
-        """Return the grants that a resource declares or another user made, and that the grantee lacks."""
+        """Return the grants that a resource declares and that the grantee lacks."""
         case, kept = self.case, self._kept_grants()
         singles = (Grant(each.privilege, name) for each in kept for name in case.template.grantable(rows))
         expected = {single for single in singles if any(each.covers(single) for each in kept)}
         expected |= {each for each in kept if each.on == "future"}
-        # A grant that was copied to a new table is indistinguishable from one that a future grant gave.
-        copied = self.scenario.variant is ScenarioVariant.COPY_GRANTS
-        if not (copied and any(each.on == "future" for each in case.declared_grants)):
-            expected |= case.external_grants
         return expected - case.template.held_grants(case.parts, rows)
 
     def _wrong_grants(self) -> Iterator[str]:
         """Yield a violation for each privilege that was left behind or lost."""
         case, kept = self.case, self._kept_grants()
         held = case.template.held_grants(case.parts, self.rows)
-        yield from leftover_grants(held, external=case.external_grants, kept=kept, removed=case.declared_grants - kept)
+        yield from leftover_grants(held, kept=kept, removed=case.declared_grants - kept)
         yield from (f"the grantee lacks {each}" for each in sorted(self._missing_grants(self.rows)))
 
     def _forbidden_statements(self, sent: Sequence[JournalEntry]) -> Iterator[str]:

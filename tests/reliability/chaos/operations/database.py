@@ -26,6 +26,7 @@ from tests.reliability.chaos.templates import COLUMNS, MASKING_POLICY, SCHEMA, U
 
 _GRANT = KINDS["GrantPrivilegesToAccountRole"]
 _FIRST, _SECOND, *_ = UNMANAGED_TABLES
+_ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 
 # --- Grants on unmanaged tables ---
 
@@ -35,27 +36,26 @@ async def _create_tables(case: CrashCase) -> None:
     await case.execute_sql(statements, case.role)
 
 
-async def _create_unmanaged(case: CrashCase, *, baseline: bool) -> None:
-    """Create the database with its tables. With `baseline`, the grantee can already read one of them."""
+async def _create_unmanaged(case: CrashCase, *, granted: bool) -> None:
+    """Create the database with its tables. With `granted`, the grantee can already read one, which needs adoption."""
     (database,) = case.parts
     # The owner of a managed access schema may make future grants.
     schema = f"CREATE SCHEMA {database}.{SCHEMA} WITH MANAGED ACCESS"
     await case.execute_sql((f"CREATE DATABASE {database}", schema), case.role)
     await _create_tables(case)
-    if baseline:
+    if granted:
         grant = f"GRANT SELECT ON TABLE {database}.{SCHEMA}.{_SECOND} TO ROLE {case.token}_R"
         await case.execute_sql([grant], case.role)
-        case.external_grants.update(case.template.held_grants(case.parts, await case.rows()))
 
 
-async def _grant(case: CrashCase, resource: str, on: Mapping[str, Any], *privileges: str) -> None:
+async def _grant(case: CrashCase, resource: str, on: Mapping[str, Any], *privileges: str, **fields: Any) -> None:
     spec = {"accountRole": f"{case.token}_R", "privileges": list(privileges or ["SELECT"]), "onSchemaObject": on}
-    await case.apply_resource(resource, _GRANT, spec)
+    await case.apply_resource(resource, _GRANT, spec | fields)
 
 
 async def _grant_in_schema(case: CrashCase, scope: str = "all", *privileges: str) -> None:
     on = {scope: {"objectTypePlural": "TABLES", "inSchema": f"{case.parts[0]}.{SCHEMA}"}}
-    await _grant(case, scope, on, *privileges)
+    await _grant(case, scope, on, *privileges, **(_ADOPT if scope == "all" else {}))
 
 
 async def _grant_on_table(case: CrashCase, database: str) -> None:
@@ -67,13 +67,13 @@ async def _grant_overlapping(case: CrashCase) -> None:
 
 
 async def _prepare_all(case: CrashCase, privileges: tuple[str, ...] = ()) -> None:
-    await _create_unmanaged(case, baseline=True)
+    await _create_unmanaged(case, granted=True)
     await _grant_in_schema(case, "all", *privileges)
     await wait_until_available(case)
 
 
 async def _prepare_overlapping(case: CrashCase) -> None:
-    await _create_unmanaged(case, baseline=True)
+    await _create_unmanaged(case, granted=True)
     await _grant_overlapping(case)
     await wait_until_available(case)
 
@@ -84,11 +84,12 @@ async def _delete_everything(case: CrashCase) -> None:
 
 async def _apply_access(case: CrashCase, level: str = "Read") -> None:
     entry = {"name": f"{case.parts[0]}.{SCHEMA}*", "level": level}
-    await case.apply_resource("access", KINDS["RoleAccess"], {"roleName": f"{case.token}_R", "schemas": [entry]})
+    spec = {"roleName": f"{case.token}_R", "schemas": [entry], **_ADOPT}
+    await case.apply_resource("access", KINDS["RoleAccess"], spec)
 
 
 async def _prepare_access(case: CrashCase, level: str = "Read", *, overlapping: bool = False) -> None:
-    await _create_unmanaged(case, baseline=True)
+    await _create_unmanaged(case, granted=True)
     await _apply_access(case, level)
     await wait_until_available(case)
     # The resource that comes first sends the GRANTs, and all runs of a scenario must send the same statements.
@@ -188,11 +189,11 @@ _on_grants = partial(CrashOperation, provider=Provider.DEFAULTS, variants=_WITH_
 _on_objects = partial(CrashOperation, provider=Provider.DEFAULTS, variants=_PLAIN, both_controllers=True, resources=4)
 
 OPERATIONS = (
-    _on_grants("create-all", _grant_in_schema, is_available, partial(_create_unmanaged, baseline=True)),
+    _on_grants("create-all", _grant_in_schema, is_available, partial(_create_unmanaged, granted=True)),
     _on_grants("update-all", _grant_in_schema, is_available, partial(_prepare_all, privileges=("INSERT", "SELECT"))),
     _on_grants("delete-all", _delete_everything, is_available, _prepare_all),
     _on_grants(
-        "create-overlapping", _grant_overlapping, is_available, partial(_create_unmanaged, baseline=False), resources=3
+        "create-overlapping", _grant_overlapping, is_available, partial(_create_unmanaged, granted=False), resources=3
     ),
     _on_grants("delete-overlapping", _delete_everything, is_available, _prepare_overlapping, resources=3),
     _on_grants(
@@ -212,7 +213,7 @@ OPERATIONS = (
         forbids=f'REVOKE .*( ALL |"{_FIRST}")',
         resources=3,
     ),
-    _on_grants("create-access", _apply_access, is_available, partial(_create_unmanaged, baseline=True)),
+    _on_grants("create-access", _apply_access, is_available, partial(_create_unmanaged, granted=True)),
     _on_grants(
         "update-access",
         _apply_access,

@@ -24,7 +24,7 @@ _ContainerKey = tuple[str, tuple[str, ...]]
 """Account key and outermost name part. Bindings have no container, so their name is empty."""
 
 
-_Selector = tuple[str | bool | None, ...]
+_Selector = tuple[str | int | None, ...]
 """A set of claims that `ClaimLister` can ask for. It includes the claims of all kinds, as a live list does."""
 
 _POINTERS, _UNREADABLE = ("pointers",), ("unreadable",)
@@ -115,6 +115,15 @@ class ClaimIndex:
     def select_by_grantee(self, grant: Identity, *, bulk_only: bool) -> list[str] | None:
         """Return the names for `ClaimStore.list_by_grantee`, or None if they are unknown."""
         return self._select(*(("grantee", grant.grantee_hash, is_bulk) for is_bulk in {True, bulk_only}))
+
+    def select_followers(self, grant: Identity, grantee: int, objects: Iterable[int]) -> set[str]:
+        """Return the claims that record the time of a grantee under another name, or also that of an object."""
+
+        def recording(time: int) -> set[str]:
+            return self._by_selector.get(("recorded", grant.account, time), set())
+
+        renamed = recording(grantee).difference(self.select_by_grantee(grant, bulk_only=False) or ())
+        return renamed.union(*(recording(grantee) & recording(each) for each in objects))
 
     def select_inside(self, container: Identity) -> list[str] | None:
         """Return the names for `ClaimStore.list_inside`, or None if they are unknown, as during a rename."""
@@ -249,6 +258,8 @@ def _selectors(identity: Identity, spec: ClaimSpec) -> Iterator[_Selector]:
         yield _POINTERS
     if grantee := identity.grantee_hash:
         yield "grantee", grantee, identity.is_bulk
+    if spec.grant:
+        yield from (("recorded", identity.account, each) for each in spec.grant.exact_times(identity))
     for container in containers_of(identity.account, identity.parts):
         yield "inside", container.account, *container.parts
 

@@ -8,11 +8,11 @@ it therefore has all claims that existed before that write. Without this proof, 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
 from freehold.base.identity import Identity
-from freehold.claims.model import Claim, Holder
+from freehold.claims.model import Claim, ClaimSpec, Holder
 from freehold.claims.store import ClaimStore, parse_claim
 from freehold.kube.errors import Conflict, NotFound
 from freehold.kube.getter import ResourceGetter
@@ -93,6 +93,11 @@ class CurrentClaims:
             return None
         # Without an await, no event comes between the index and the claims.
         return [parse_claim(self.cache.store["", name]) for name in names]
+
+    def followers(self, grant: Identity, grantee: int, objects: Iterable[int]) -> list[ClaimSpec]:
+        """Return the cached claims of `ClaimIndex.select_followers`. They recorded the times before any rename."""
+        cached = (self.cache.store.get(("", each)) for each in self.index.select_followers(grant, grantee, objects))
+        return [each.parsed(ClaimSpec) for each in cached if each]
 
     async def _await_cache(self, shows_write: Callable[[], bool]) -> bool:
         waited, pause = 0.0, _FIRST_POLL_SECONDS

@@ -24,6 +24,7 @@ from freehold.snowflake.kinds.grants.access_grants import Grantee
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import TouchedObject
+from freehold.snowflake.planner.grants.instances import is_grantee, trace_rule
 from freehold.snowflake.planner.grants.listings import Objects
 from freehold.snowflake.planner.grants.rule import GrantRule, is_withdrawn
 from freehold.snowflake.planner.grants.undeclared import MayName
@@ -33,6 +34,8 @@ from freehold.snowflake.sql import bindings
 from freehold.snowflake.tenancy import consent
 from freehold.snowflake.tenancy.consent import Consent
 from freehold.snowflake.tenancy.request import AccessRequest
+
+_IsRefused = Callable[[TouchedObject], Awaitable[bool]]
 
 
 def rule_of(claim: ClaimSpec) -> GrantRule:
@@ -78,11 +81,7 @@ def grantee_identity(account: str, grantee: Grantee) -> Identity:
     return Identity(account, "", bindings.grant("USAGE", bindings.ACCOUNT, grantee.part))
 
 
-async def name_filter(resource: Object, spec: SnowflakeSpec, get: ResourceGetter, policy: Policy) -> MayName:
-    """Return the test whether the lists of a resource's ProviderConfig allow its namespace to name an object."""
-    provider = await resolve_provider(resource.namespace, spec, get)
-    if not isinstance(provider, Provider):
-        return lambda _type, _name: False
+def _name_filter(provider: Provider, resource: Key, policy: Policy) -> MayName:
     permissions = permissions_of(provider, resource.namespace, policy)
 
     def may_name(object_type: str, name: Parts | None) -> bool:
@@ -116,6 +115,7 @@ class ClusterRules:
         own: The names of the rules that it plans for.
         unclaimed: Returns the rules of the resources in its namespace that may not have claimed them yet.
         markers: Returns the markers in the registry of the account, or None if it has no registry.
+        followers: Returns the cached claims for `list_followers`, given a `grantee_identity`.
     """
 
     lister: ClaimLister
@@ -126,6 +126,7 @@ class ClusterRules:
     own: Collection[Binding] = ()
     unclaimed: Callable[[], Awaitable[Sequence[GrantRule]]] = _no_rules
     markers: Callable[[], Awaitable[RegistryState | None]] = _no_markers
+    followers: Callable[[Identity, int, Collection[int]], Iterable[ClaimSpec]] = lambda *_: ()
 
     async def list_rules(self, grantees: Collection[Grantee], *, only_bulk: bool) -> list[GrantRule]:
         """See `Cluster.list_rules`."""
@@ -138,14 +139,44 @@ class ClusterRules:
         rules += [each for each in unclaimed if (each.holder, each.binding) not in claimed]
         return [each for each in rules if each.holder != self.resource.key or each.binding not in self.own]
 
+    def list_followers(self, grantee: Grantee, time: int, objects: Collection[int]) -> list[GrantRule]:
+        """See `Cluster.list_followers`."""
+        claims = self.followers(grantee_identity(self.account, grantee), time, objects)
+        return [rule_of(each) for each in claims if not each.pointer]
+
     async def with_holder(self, rule: GrantRule) -> GrantRule:
         """See `Cluster.with_holder`."""
-        return with_resource(rule, await self._read_holder(rule.holder, self.lister.get))
+        return with_resource(rule, await self._read_holder(rule.holder))
 
-    async def _read_holder(self, key: Key, get: ResourceGetter) -> Object | None:
+    async def _read_holder(self, key: Key) -> Object | None:
         if key == self.resource.key:
             return self.resource
-        return await get(KINDS[key.kind].resource.path, key.namespace, key.name)
+        return await self.lister.get(KINDS[key.kind].resource.path, key.namespace, key.name)
+
+    async def name_filter(self) -> MayName:
+        """Return the test whether the lists of the resource's ProviderConfig allow its namespace to name an object."""
+        login = await self._find_login(self.resource.key)
+        return _name_filter(login[1], self.resource.key, self.policy) if login else lambda _type, _name: False
+
+    async def find_role(self, rule: GrantRule) -> str | None:
+        """See `Cluster.find_role`."""
+        if (login := await self._find_login(rule.holder)) is None:
+            return None
+        spec, provider = login
+        return spec.use_role or provider.role or (rule.record.proof and rule.record.proof.role)
+
+    async def _find_login(self, holder: Key) -> tuple[SnowflakeSpec, Provider] | None:
+        """Return the fields for the login in the spec of a resource, which may be invalid, and their target."""
+        resource = await self._read_holder(holder)
+        if resource is None:
+            return None
+        login = {name: resource.spec[name] for name in ("providerRef", "useRole") if name in resource.spec}
+        try:
+            spec = KINDS[resource.kind].deletion_spec.model_validate(login)
+        except ValidationError:
+            return None
+        provider = await resolve_provider(resource.namespace, spec, self.get)
+        return (spec, provider) if isinstance(provider, Provider) else None
 
     async def find_refused(self, rule: GrantRule, objects: Objects) -> tuple[Parts, ...]:
         """See `Cluster.find_refused`. The checks of admission have passed for the declared rules among `own`.
@@ -168,7 +199,18 @@ class ClusterRules:
                 refused.append(touched.name)
         if not observe_only:
             refused += await self._find_foreign(rule, objects.inventory)
-        return tuple(dict.fromkeys(refused))
+        return tuple(dict.fromkeys((*refused, *await self._find_moved_away(rule, objects, is_refused))))
+
+    async def _find_moved_away(self, rule: GrantRule, objects: Objects, is_refused: _IsRefused) -> list[Parts]:
+        """Return the current names of the renamed objects that the lists or an owner do not allow the rule to name."""
+        trace = trace_rule(rule, objects)
+        moved = {(item.type, name) for item, name in trace.renamed.items() if not is_grantee(rule, item)}
+        moved.update((each.type, name) for each, name in trace.left.items())
+        if not moved or (login := await self._find_login(rule.holder)) is None:
+            return []
+        may_name = _name_filter(login[1], rule.holder, self.policy)
+        touched = (TouchedObject(namespace_class_of(type_), name.parts, "grantOn", "") for type_, name in moved)
+        return [each.name for each in touched if not may_name(each.type, each.name) or await is_refused(each)]
 
     async def _find_foreign(self, rule: GrantRule, inventory: Inventory) -> list[Parts]:
         """Return the matches that another installation owns. Each write checks the names in the rule itself."""
@@ -186,20 +228,12 @@ class ClusterRules:
             matches.update(each for each in contents if each.hash in state.comments)
         return sorted(each.parts for each in matches if state.binding_refusal(each))
 
-    async def _is_denied(self, rule: GrantRule, is_refused: Callable[[TouchedObject], Awaitable[bool]]) -> bool:
+    async def _is_denied(self, rule: GrantRule, is_refused: _IsRefused) -> bool:
         """Return True if the lists or an owner refuse the names in a rule. An unknown answer is no refusal."""
-        kind, resource = KINDS[rule.holder.kind], await self._read_holder(rule.holder, self.lister.get)
-        if resource is None:
+        if (login := await self._find_login(rule.holder)) is None:
             return False
-        login = {name: resource.spec[name] for name in ("providerRef", "useRole") if name in resource.spec}
-        try:
-            spec = kind.deletion_spec.model_validate(login)
-        except ValidationError:
-            return False
-        provider = await resolve_provider(resource.namespace, spec, self.get)
-        if not isinstance(provider, Provider):
-            return False
-        request = AccessRequest(kind, resource.namespace, (rule.binding,), spec.use_role)
+        spec, provider = login
+        request = AccessRequest(KINDS[rule.holder.kind], rule.holder.namespace, (rule.binding,), spec.use_role)
         if await access_denial(provider, request, self.get, self.policy):
             return True
         return any([await is_refused(each) for each in consent.actions(request, provider.role)])

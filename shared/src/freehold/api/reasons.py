@@ -291,7 +291,11 @@ NOT_PERMITTED = frozenset(
 )
 """Reasons that mean a ProviderConfig, an owner or the installation does not permit the resource."""
 
-POLLED = _MISSING | _OTHER_INSTALLATION | {Reason.GRANT_NOT_EXECUTED, Reason.READ_ONLY, Reason.UNUSABLE}
+POLLED = (
+    _MISSING
+    | _OTHER_INSTALLATION
+    | {Reason.GRANT_NOT_EXECUTED, Reason.READ_ONLY, Reason.RESOURCE_ALREADY_EXISTS, Reason.UNUSABLE}
+)
 """Reasons based on state in Snowflake. No watch event reports when they end."""
 
 WAITING = frozenset({Reason.RECONCILE_PAUSED, Reason.OBSERVE_ONLY, Reason.READ_ONLY, Reason.TRANSFER_PENDING})

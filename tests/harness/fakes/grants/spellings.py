@@ -165,7 +165,7 @@ class AccessEstate(Estate):
     def __init__(self, clock: VirtualClock) -> None:
         super().__init__(ACCOUNT_STATEMENTS, SeedAccount(provided={"APPLICATION": ["APP"], "SERVICE": ["D.S.API"]}))
         self._clock = clock
-        self.cached_kinds = tuple(name for name, each in KINDS.items() if each.is_grant)
+        self.cached_kinds = (CLAIM.kind, *(name for name, each in KINDS.items() if each.is_grant))
         self.warnings: list[str] = []
         self.failing_queries: dict[str, errors.SqlError] = {}
         self.kube.clock = datetime.fromtimestamp(_START_SECONDS, UTC)

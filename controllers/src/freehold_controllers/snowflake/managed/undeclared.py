@@ -6,7 +6,7 @@ import math
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from freehold.admission.grant_rules import ClusterRules, grantee_identity, name_filter, rule_of
+from freehold.admission.grant_rules import ClusterRules, grantee_identity, rule_of
 from freehold.api.reasons import Blocked
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import CLAIM, ClaimSpec
@@ -78,6 +78,12 @@ class RoleSearch:
         reader = GrantReader(observer, deps.listings.grants, self.not_before)
         return GrantPlanner(reader, deps.listings.objects, self.not_before)
 
+    @property
+    def _cluster(self) -> ClusterRules:
+        deps, resource, account = self.deps, self.managed.object, self.login.account.key
+        get, followers = deps.getter_for(resource.key), deps.current_claims.followers
+        return ClusterRules(deps.store, get, deps.policy, account, resource, followers=followers)
+
     async def list_grants(self, actions: Collection[str] = ("Report", "Revoke")) -> RoleGrants:
         """List the privileges and the members for which the spec has one of the actions."""
         spec, login = self.spec, self.login
@@ -93,8 +99,7 @@ class RoleSearch:
 
     async def find(self, listed: RoleGrants, *, live: bool = False) -> Undeclared:
         """Return the undeclared grants. A cache that lags shows too many, so a REVOKE needs `live`."""
-        deps, cached = self.deps, self._cached_claims(listed)
-        cluster = ClusterRules(deps.store, deps.store.get, deps.policy, self.login.account.key, self.managed.object)
+        cluster, cached = self._cluster, self._cached_claims(listed)
         claims = (parse_claim(each).spec for each in cached or ())
         rules = [rule_of(each) for each in claims if _is_rule(each)]
         found = await self._planner.find_undeclared(listed, rules, cluster)
@@ -122,8 +127,7 @@ class RoleSearch:
 
     async def name_filter(self) -> MayName:
         """Return the filter for the names in messages."""
-        managed = self.managed
-        return await name_filter(managed.object, managed.spec, self.deps.getter_for(managed.key), self.deps.policy)
+        return await self._cluster.name_filter()
 
 
 async def find_drop_blocker(deps: Dependencies, managed: ManagedResource, parts: tuple[str, ...]) -> Blocked | None:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import chain
 
-from freehold.admission.grant_rules import ClusterRules, declared_rule, name_filter, rule_of
+from freehold.admission.grant_rules import ClusterRules, declared_rule, rule_of
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import qualified
 from freehold.base.identity import Binding, Identity, Name
@@ -122,7 +122,7 @@ class GrantPlans:
             plan.limits.note(observer.role),
             await self._order_note(cluster, observer, steps),
             reports.refusal_note(each.rule for each in decisions),
-            reports.renamed_note(decisions),
+            reports.renamed_note(decisions, await cluster.name_filter()),
             *reports.unmatched_notes(rules, plan.account.objects, with_names=True),
             _waiting_note(decisions, observer),
         )
@@ -175,7 +175,7 @@ class GrantPlans:
         rules += [rule for each in grantees for _, rule in self._declared.get(each, ())]
         planner = GrantPlanner(reader, self._listings.objects, self.not_before)
         found = await planner.find_undeclared(listed, rules, cluster)
-        may_name = await name_filter(cluster.resource, spec, cluster.get, cluster.policy)
+        may_name = await cluster.name_filter()
         if is_drop and (blocked := check_drop(found, may_name)):
             return PlanEntry(
                 entry.resource, entry.object, PlanAction.DENY, reason=f"the drop is blocked: {blocked.message}"

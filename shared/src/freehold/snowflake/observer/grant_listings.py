@@ -11,7 +11,7 @@ from functools import partial
 
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName, printed_forms
-from freehold.base.identity import Name
+from freehold.base.identity import Name, namespace_class_of
 from freehold.base.sql import Sql
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError, unrecognized_row_error
@@ -26,7 +26,7 @@ from freehold.snowflake.kinds.common.grant_rows import (
     show_grants_on,
     show_grants_to,
 )
-from freehold.snowflake.kinds.grants.access_entries import Inventory, Selector
+from freehold.snowflake.kinds.grants.access_entries import Inventory, Parts, Selector
 from freehold.snowflake.kinds.grants.access_grants import (
     ROLE_TYPES,
     TYPE_BY_SHOWN,
@@ -41,8 +41,7 @@ from freehold.snowflake.model.observation import Row, UnrecognizedRow, has_grant
 from freehold.snowflake.model.spec import RoleSpec
 from freehold.snowflake.observer.object_listings import Demand, SharedReads, is_unusable, read_complete
 from freehold.snowflake.observer.observer import Observer, granted_roles
-from freehold.snowflake.planner.grants.instances import exact_names
-from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantRow
+from freehold.snowflake.planner.grants.listings import GranteeGrants, GrantRow
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.undeclared import RoleGrants
 
@@ -140,8 +139,10 @@ class GrantReader:
                 return listed
         futures |= any(each.future_depths or (each.on_container and not _is_inherited(each)) for each in selectors)
         listed = await self.read_listing(grantee, futures=futures)
+        # SHOW GRANTS TO omits the objects that the role cannot see, so only their own query tells if they exist.
+        unlisted = {each for each in exact if _is_unlisted(each, listed, inventory)}
         if listed.complete and not listed.unknown:
-            return listed
+            return await self._add_objects(listed, grantee, unlisted, options=options) if unlisted else listed
         if listed.unreadable:
             # The objects may still show whether a grantee that is not visible has the grants.
             listed = listed if needs_listing else GranteeGrants(complete=False)
@@ -150,7 +151,7 @@ class GrantReader:
         grants = (grant for each in selectors if not _is_inherited(each) for grant in each.expand(inventory))
         targets = set(map(target_of, grants))
         if listed.complete:
-            targets = _may_be_among(listed.unknown, targets)
+            targets = _may_be_among(listed.unknown, targets) | unlisted
         return await self._add_objects(listed, grantee, targets, options=options)
 
     async def read_listing(self, grantee: Grantee, *, futures: bool) -> GranteeGrants:
@@ -245,7 +246,7 @@ class GrantReader:
             raise ReadUnfinished(grantee, done, len(targets), listed.problem)
         results = {each: self.reads[grantee, each] for each in targets}
         rows = {grant: row for each in results.values() for grant, row in (each or {}).items()}
-        absent = () if listed.complete else (target.parts for target, each in results.items() if each is None)
+        absent = (target.parts for target, each in results.items() if each is None)
         earlier = {grant: row for grant, row in listed.rows.items() if target_of(grant) not in results}
         return replace(listed, rows=earlier | rows, unreadable=listed.unreadable.union(absent))
 
@@ -307,6 +308,13 @@ class GrantReader:
         return by_grantee
 
 
+def _is_unlisted(target: Grant, listed: GranteeGrants, inventory: Inventory) -> bool:
+    if target.future or not target.parts or listed.within(target.parts):
+        return False
+    name = Name(target.parts, target.arguments)
+    return not any(name in each.get(target.type, ()) for each in (inventory.objects, inventory.skipped))
+
+
 def _is_inherited(selector: Selector) -> bool:
     return selector.on_container and Grant(selector.privileges[0], selector.type, ()).is_inherited
 
@@ -352,31 +360,11 @@ def _may_be_among(unknown: Iterable[Row], targets: Collection[Grant]) -> set[Gra
     }
 
 
-async def can_see_object(observer: Observer, rule: GrantRule, account: Account) -> bool:
-    """Return True if the role sees what a rule names exactly, so that a grant which is not listed does not exist.
-
-    SHOW GRANTS TO omits the grants on other objects ("SHOW GRANTS", usage notes, in the Snowflake documentation).
-    """
-    if not account.grants_of(rule.grantee).is_readable(rule.prefix):
-        return False
-    for object_type, name in exact_names(rule, account.objects):
-        if name.parts != rule.prefix or name in account.objects.listing_of(object_type, name.parts):
-            continue
-        try:
-            # The listing may have been refused, and a view may be named as a table.
-            await observer.query(show_grants_on((object_type, name)))
-        except SnowflakeError as error:
-            if error.number not in NOT_VISIBLE_NUMBERS:
-                raise
-            return False
-    return True
-
-
-async def read_grantable(observer: Observer, rule: GrantRule, role: str) -> frozenset[str] | None:
+async def read_grantable(observer: Observer, rule: GrantRule, role: str) -> frozenset[tuple[str, Parts]] | None:
     """Return the `grantable` of a rule that acts as a role, including what that role inherits."""
     shown = {name for each in rule.selectors for name in each.shown_privileges}
     database = next(iter(rule.prefix or rule.grantee.parts))
-    roles, names = list(dict.fromkeys([Name((role,)), Name(("PUBLIC",))])), set()
+    roles, names = list(dict.fromkeys([Name((role,)), Name(("PUBLIC",))])), set[tuple[str, Parts]]()
     # The list grows as inherited roles are found.
     for each in roles:
         try:
@@ -387,13 +375,12 @@ async def read_grantable(observer: Observer, rule: GrantRule, role: str) -> froz
         except SnowflakeError as error:
             if error.error_class is not ErrorClass.MISSING and error.number not in NOT_VISIBLE_NUMBERS:
                 raise
-            return None
+            return frozenset() if each == roles[0] and await observer.can_see_all() else None
         if len(rows) == SHOW_ROW_LIMIT or any(row["privilege"] == "MANAGE GRANTS" for row in rows):
             return None
         roles += set(inherited).difference(roles)
-        names |= {
-            str(row["name"])
-            for row in rows
-            if row["privilege"] == "OWNERSHIP" or (row["privilege"] in shown and has_grant_option(row))
-        }
+        for row in rows:
+            may_grant = row["privilege"] == "OWNERSHIP" or (row["privilege"] in shown and has_grant_option(row))
+            if may_grant and (grant := parse_grant_row(row)):
+                names.add((namespace_class_of(grant.type), grant.parts))
     return frozenset(names)

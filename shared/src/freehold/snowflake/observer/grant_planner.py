@@ -9,7 +9,7 @@ from functools import partial
 from typing import Protocol
 
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identity import Name
+from freehold.base.identity import Binding, Name
 from freehold.claims.model import Proof
 from freehold.snowflake.kinds.grants.access_entries import Parts, Selector
 from freehold.snowflake.kinds.grants.access_grants import ROLE_TYPES, Grant, Grantee
@@ -43,6 +43,12 @@ class Cluster(Protocol):
 
     async def with_holder(self, rule: GrantRule) -> GrantRule:
         """Return a result of `list_rules` with the state of its resource."""
+
+    def list_followers(self, grantee: Grantee, time: int, objects: Collection[int]) -> list[GrantRule]:
+        """Return the rules that have recorded the time of a grantee under another name, or also that of an object."""
+
+    async def find_role(self, rule: GrantRule) -> str | None:
+        """Return the role with which the resource of a rule acts now, or None if it has no ProviderConfig."""
 
     async def find_refused(self, rule: GrantRule, objects: Objects) -> tuple[Parts, ...]:
         """Return the `refused` of a rule."""
@@ -98,7 +104,11 @@ class GrantPlanner:
         if contested := {held for each in decisions for held in each.contested}:
             # A proof precedes its GRANT, so the claims are read after the grants.
             only_bulk = not any(each.selection.trace.renamed or each.rule.is_bulk for each in decisions)
-            others = await cluster.list_rules({grantee for grantee, _ in contested}, only_bulk=only_bulk)
+            grantees = {grantee for grantee, _ in contested}.union(
+                each.rule.grantee for each in decisions if each.contested
+            )
+            others = await cluster.list_rules(grantees, only_bulk=only_bulk)
+            others += _find_followers(cluster, grantees, rules, others, account.objects)
             account = await self.with_objects_of(contested, others, account)
             overlapping = [each for each in others if _may_concern(each, contested, account)]
             complete = partial(self._complete, cluster, account.objects, rules[0].holder.namespace)
@@ -116,14 +126,21 @@ class GrantPlanner:
     async def find_undeclared(self, listed: RoleGrants, rules: Sequence[GrantRule], cluster: Cluster) -> Undeclared:
         """Return the grants of a role that none of the rules selects. They need only the state of their claims."""
         account = await self.with_objects_of(listed.candidates, rules, listed.account)
-        found = find_undeclared(listed, rules, account)
+        # Whatever its permissions are, a rule selects what it has recorded. Usually, no other grant is left.
+        found = find_undeclared(listed, [replace(each, refused=((),)) for each in rules], account)
         if not found.count:
             return found
-        # The rest is read only if a grant is left: shared databases, renamed members, and options not recorded yet.
-        objects = await self._load(account.objects, lambda _: {("DATABASE", ())})
-        if any(each.grantee != listed.role for each in found.steps):
+        role, left = listed.role, {(each.grantee, each.grant) for each in found.steps}
+        objects = await self._load(account.objects, lambda _: {("DATABASE", ()), (role.type, role.parts[:-1])})
+        if followers := _find_followers(cluster, [role], (), rules, objects):
+            rules = [*rules, *followers]
+            objects = (await self.with_objects_of(left, followers, replace(account, objects=objects))).objects
+        if any(grantee != role for grantee, _ in left):
             objects = await self._follow([each for each in rules if each.grantee not in account.grants], objects)
         account = replace(account, objects=objects)
+        doubtful = (each for each in rules if not left.isdisjoint(select(each, account).grants))
+        refused = {each: await cluster.find_refused(each, objects) for each in doubtful}
+        rules = [replace(each, refused=refused.get(each, ())) for each in rules]
         options = {(each.grantee, each.grant) for each in found.steps if each.action is Action.REVOKE_OPTION}
         selecting = [each for each in rules if options and not options.isdisjoint(select(each, account).grants)]
         with_holders = await run_concurrently([partial(cluster.with_holder, each) for each in selecting])
@@ -141,8 +158,8 @@ class GrantPlanner:
         restorable = set()
         for rule in rules:
             for item in instances.trace_rule(rule, objects).missing:
-                is_exact = instances.is_exact(rule, item)
-                if is_exact and await self.listings.is_restorable(self.reader.observer, item, self.not_before):
+                is_awaited = instances.awaits_undrop(rule, item)
+                if is_awaited and await self.listings.is_restorable(self.reader.observer, item, self.not_before):
                     restorable.add(item.instance)
         return Account(objects, grants, frozenset(restorable))
 
@@ -214,8 +231,10 @@ class GrantPlanner:
         for other in await cluster.list_rules(grantees, only_bulk=False) if grantees else ():
             # Whether a future rule selects a grant depends on the time of its object.
             certain = [each for each in other.selectors if other.is_applied and not each.only_later]
-            for grant in account.grants_of(other.grantee).selected_by(certain, account.objects.inventory):
-                candidates.pop((other.grantee, grant), None)
+            listed = account.grants_of(other.grantee)
+            for grant in listed.selected_by(certain, account.objects.inventory):
+                if other.record.grant_option or not listed.rows[grant].grant_option:
+                    candidates.pop((other.grantee, grant), None)
         return keys.union(*candidates.values())
 
     async def with_objects_of(self, grants: Iterable[Held], rules: Sequence[GrantRule], account: Account) -> Account:
@@ -239,11 +258,31 @@ class GrantPlanner:
         """Add all that decides whether another resource's rule keeps a grant."""
         rule = await cluster.with_holder(rule)
         rule = replace(rule, refused=await cluster.find_refused(rule, objects))
-        observer, proof = self.reader.observer, rule.record.proof
-        if proof and rule.declared and rule.holder.namespace != namespace and proof.role != observer.role:
-            # Adopting a grant needs no GRANT, so a namespace could otherwise keep any grant by declaring it.
-            return replace(rule, grantable=await read_grantable(observer, rule, proof.role))
-        return rule
+        if not (rule.is_applied and rule.declared) or rule.holder.namespace == namespace:
+            return rule
+        # Adopting a grant needs no GRANT, so a namespace could otherwise keep any grant by declaring it.
+        observer, role = self.reader.observer, await cluster.find_role(rule)
+        if role is None:
+            return replace(rule, grantable=frozenset())
+        return rule if role == observer.role else replace(rule, grantable=await read_grantable(observer, rule, role))
+
+
+def _find_followers(
+    cluster: Cluster,
+    grantees: Iterable[Grantee],
+    own: Sequence[GrantRule],
+    known: Iterable[GrantRule],
+    objects: Objects,
+) -> list[GrantRule]:
+    """Return the further rules that select grants of the grantees, or on the objects of `own`, by earlier names."""
+    names = (name for each in own for name in instances.exact_names(each, objects) if name[1].parts == each.prefix)
+    named = {time for object_type, name in names if (time := objects.unique_time(object_type, name))}
+    found: dict[Binding, GrantRule] = {}
+    for grantee in grantees:
+        if time := objects.unique_time(grantee.type, Name(grantee.parts)):
+            found.update((each.binding, each) for each in cluster.list_followers(grantee, time, named))
+    listed = {each.binding for each in (*own, *known) if each.record.proof}
+    return [each for binding, each in found.items() if binding not in listed]
 
 
 def _may_concern(rule: GrantRule, grants: Collection[Held], account: Account) -> bool:

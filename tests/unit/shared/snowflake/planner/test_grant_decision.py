@@ -45,7 +45,7 @@ def new(text: str, namespace: str = "n", **state: Any) -> GrantRule:
 def applied(text: str, times: Mapping[str, int] = {}, record: Mapping[str, Any] = {}, **state: Any) -> GrantRule:
     """Return a rule with a proof. `times` has the recorded creation times in seconds."""
     created_on = {key: f"{seconds}000" for key, seconds in times.items()} or None
-    return new(text, record=GrantRecord(proof=PROOF, applied=True, created_on=created_on, **record), **state)
+    return new(text, record=GrantRecord(proof=PROOF, created_on=created_on, **{"applied": True, **record}), **state)
 
 
 def removed(text: str, times: Mapping[str, int] = {}, record: Mapping[str, Any] = {}, **state: Any) -> GrantRule:
@@ -199,7 +199,7 @@ OTHER_RULES = {
     "a paused rule of the namespace keeps": (applied(ON_ALL, paused=True), []),
     "a rule of another namespace keeps": (applied(ON_ALL, namespace="other"), []),
     "a rule of another namespace whose role owns the schema keeps": (
-        applied(ON_ALL, namespace="other", grantable=frozenset({"D.S"})),
+        applied(ON_ALL, namespace="other", grantable=frozenset({("SCHEMA", ("D", "S"))})),
         [],
     ),
     "a removed rule does not keep": (removed(ON_ALL), ["REVOKE D.S.A"]),

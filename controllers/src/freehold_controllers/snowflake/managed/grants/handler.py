@@ -23,11 +23,11 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.grants.access_entries import parse_entry
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished, can_see_object
+from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import reports
-from freehold.snowflake.planner.grants.decision import Decision, remaining_record
+from freehold.snowflake.planner.grants.decision import Decision, find_absent, remaining_record
 from freehold.snowflake.planner.grants.rule import GrantRule, is_withdrawn
 from freehold.snowflake.planner.state import InSync, format_resolve_all_grant
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -210,7 +210,7 @@ class ResourcePlan:
             removals = [
                 (each, await self._conclude(rules, plan, each)) for each in plan.decisions if not each.rule.declared
             ]
-        self._report_changes(plan, rules)
+        await self._report_changes(plan, rules)
         await self._report_notices(plan, rules)
         pending = [(each, blocked) for each, blocked in removals if blocked]
         if pending:
@@ -237,6 +237,7 @@ class ResourcePlan:
             self.rules.keys(),
             partial(_find_unclaimed, deps, managed.object, account),
             partial(deps.registry.find_markers, account),
+            deps.current_claims.followers,
         )
         return RuleSet(deps, managed, self.rules, cluster, self.ctx.not_before)
 
@@ -271,13 +272,14 @@ class ResourcePlan:
         """Release the claim of a removed rule after every step was tried, or return the reason that it must stay."""
         deps, removed, rule = self.ctx.deps, self.removed[decision.rule.binding], decision.rule
         handle, in_flight = removed.handle, rules.in_flight[rule.binding]
-        if blocked := await self._check_revoked(rules, plan, decision):
+        gone = sum(rules.work.attempts.get(each) is None for each in rules.work.revokes[rule.binding] - decision.steps)
+        blocked = await self._check_revoked(rules, plan, decision)
+        if blocked := blocked or reports.check_located(decision, plan.account, gone):
             if handle.spec.grant:
                 await handle.update(
                     grant=handle.spec.grant.model_copy(update={"pending": tuple(sorted(in_flight)) or None})
                 )
             return blocked
-        gone = sum(rules.work.attempts.get(each) is None for each in rules.work.revokes[rule.binding] - decision.steps)
         remaining = remaining_record(decision, plan.account)
         message = reports.removal_note(decision, plan.account, gone, restorable=remaining is not None)
         if gone or not rule.record.revoked:
@@ -304,11 +306,16 @@ class ResourcePlan:
                 self.ctx.deps.tracker.track(rule.holder, each.holder)
             deleted = self._managed.object.deleted
             if deleted and decision.awaited:
-                return replace(blocked, retry_after=min(deleted + MAX_WAIT - self.ctx.deps.now, timedelta(seconds=30)))
+                end = deleted + MAX_WAIT
+                message = f"{blocked.message} The wait ends at {end:%Y-%m-%dT%H:%M:%SZ}, and they are revoked then."
+                return replace(
+                    blocked, message=message, retry_after=min(end - self.ctx.deps.now, timedelta(seconds=30))
+                )
             return blocked
         trace = decision.selection.trace
         is_explained = trace.renamed or any(each.instance in account.restorable for each in trace.missing)
-        if is_explained or await can_see_object(client, rule, account) or await client.can_see_all():
+        # SHOW GRANTS TO omits the grants on invisible objects ("SHOW GRANTS", usage notes, in the Snowflake manual).
+        if is_explained or not find_absent(rule, account) or await client.can_see_all():
             return None
         message = (
             f"role {client.role} cannot see the grantee or the object of {rule}, so Freehold cannot confirm that the "
@@ -348,7 +355,7 @@ class ResourcePlan:
         if adopted:
             self.ctx.writer.record_event(Reason.ADOPTED, f"adopted the existing grants of {format_names(adopted)}")
 
-    def _report_changes(self, plan: GrantPlan, rules: RuleSet) -> None:
+    async def _report_changes(self, plan: GrantPlan, rules: RuleSet) -> None:
         """Record Events for the changes that were observed to be in effect, other than those of the spec."""
         writer, unmet = self.ctx.writer, {step for each in plan.decisions for step in each.steps}
         if restored := rules.restored - unmet:
@@ -356,7 +363,9 @@ class ResourcePlan:
         declared = (each.rule.binding for each in plan.decisions if each.rule.declared)
         if departed := {step for each in declared for step in rules.work.revokes[each]} - unmet:
             message = f"revoked {pluralize(len(departed), 'grant')} on renamed or moved objects that no longer match"
-            writer.record_event(Reason.REVOKED, f"{message}: {reports.format_steps(departed)}")
+            may_name = await rules.cluster.name_filter()
+            shown = reports.format_steps(each for each in departed if may_name(*each.grant.object))
+            writer.record_event(Reason.REVOKED, f"{message}: {shown}" if shown else message)
 
     async def _report_notices(self, plan: GrantPlan, rules: RuleSet) -> None:
         writer, declared = self.ctx.writer, [each for each in plan.decisions if each.rule.declared]
@@ -369,7 +378,9 @@ class ResourcePlan:
         writer.report_notice(FUTURE_GRANTS_SKIPPED, Reason.GRANTED_AT_RESYNC, plan.limits.note(rules.client.role))
         writer.report_notice(MATCHES_SKIPPED, Reason.NOT_ALLOWED_BY_OWNER, reports.refusal_note(own))
         writer.report_notice(EXCEPTION_UNMATCHED, Reason.NO_MATCH, unmatched)
-        writer.report_notice(RENAMED, Reason.RENAMED_EXTERNALLY, reports.renamed_note(declared))
+        writer.report_notice(
+            RENAMED, Reason.RENAMED_EXTERNALLY, reports.renamed_note(declared, await rules.cluster.name_filter())
+        )
         self.ctx.observed_deep = self.ctx.depth == "deep"
         await report_overriding_schemas(self.ctx, self.resource)
 

@@ -145,7 +145,7 @@ class RuleSet:
             ReconcileError: Another slice follows, or a rename must finish first.
         """
         work, objects_since, is_live = self.work, None, False
-        # A GRANT or REVOKE changes no object, so the first listings of objects also serve the later plans.
+        # A GRANT changes no object, so the first listings of objects also serve the later plans.
         first_listed = min(self.not_before, monotonic())
         for _ in range(_MAX_ROUNDS):
             plan = await self.plan(objects_since)
@@ -162,7 +162,8 @@ class RuleSet:
             if steps:
                 await self._send(plan, steps)
                 objects_since, is_live = objects_since or first_listed, False
-                if any(each.grant.future for each in steps):
+                # A future grant reaches new objects, and a REVOKE misses an object that has just got another name.
+                if any(each.grant.future or each.action is Action.REVOKE for each in steps):
                     objects_since, is_live = monotonic(), True
             elif is_live or not any(each.steps for each in plan.decisions):
                 return plan

@@ -95,6 +95,11 @@ class Grant(NamedTuple):
         return self.privilege.startswith(f"{bindings.INHERITED} ")
 
     @property
+    def object(self) -> tuple[str, tuple[str, ...]]:
+        """The type and the name of the object. That of a future grant is its container."""
+        return CONTAINER_TYPES[len(self.parts)] if self.future else self.type, self.parts
+
+    @property
     def securable(self) -> BindingPart:
         """The part of the statement that follows ON."""
         if self.future:

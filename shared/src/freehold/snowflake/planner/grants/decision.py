@@ -6,7 +6,8 @@ and the privilege on the objects created after that. Where a rule is refused, it
 selected before, and those that its own future grant has reached.
 
 A rule **keeps** (`kept_by`) what it selects if it has a proof, is permitted and is declared. Against the removal of
-another namespace's rule, it must also not be paused, and its role must be able to make the grant.
+another namespace's rule, it must also not be paused, its role must be able to make the grant, and its spec must
+have the current names.
 
 **A privilege is granted** (`_apply`) if an applied rule selects it by name and the grantee lacks it. A rule is not
 applied while the grantee has a selected grant that no rule with a proof selects, unless it adopts that grant.
@@ -241,11 +242,11 @@ def kept_by(other: Selection, grants: Iterable[Held], namespace: str) -> set[Hel
     if not (rule.is_applied and rule.declared) or (is_foreign and rule.paused):
         return set()
     selected = (each for each in grants if each in other.grants and each not in other.departed)
-    return {
-        (grantee, grant)
-        for grantee, grant in selected
-        if not is_within(grant.parts, rule.refused) and (not is_foreign or rule.may_grant(grant))
-    }
+    permitted = {(grantee, grant) for grantee, grant in selected if not is_within(grant.parts, rule.refused)}
+    if not is_foreign:
+        return permitted
+    named = (each for each in permitted if each[0] == rule.grantee and other.grants[each] in rule.selectors)
+    return {(grantee, grant) for grantee, grant in named if rule.may_grant(grant)}
 
 
 # --- Granting ---
@@ -262,15 +263,17 @@ class _Proven:
         return {held for each in self.selections for held in each.grants}
 
     @cached_property
-    def renamed(self) -> list[tuple[GrantRule, Recorded]]:
-        return [(each.rule, item) for each in self.selections for item in each.trace.renamed]
+    def renamed(self) -> list[tuple[Selection, Recorded]]:
+        return [(each, item) for each in self.selections for item in each.trace.renamed]
 
     def first_times(self, rule: GrantRule) -> dict[str, str] | None:
         """Return the times that a new rule starts with. An edit must not end the access to a renamed object."""
         items = instances.parse_record(rule.record.created_on)
         for other, item in self.renamed:
-            is_related = (other.grantee, other.holder.namespace) == (rule.grantee, rule.holder.namespace)
-            if is_related and (instances.is_grantee(rule, item) or item.name.parts == rule.prefix):
+            if (other.rule.grantee, other.rule.holder.namespace) != (rule.grantee, rule.holder.namespace):
+                continue
+            overlaps = (each.may_select(grant) for _, grant in other.grants for each in rule.selectors)
+            if item.name.parts == rule.prefix or (instances.is_grantee(rule, item) and any(overlaps)):
                 items.append(item)
         return instances.format_record(rule, items)
 
@@ -278,14 +281,14 @@ class _Proven:
 def _apply(selection: Selection, proven: _Proven, account: Account, proof: Proof) -> Decision:
     """Decide about a declared rule."""
     rule = selection.rule
-    decision = Decision(selection, rule.record, absent=_find_absent(rule, account))
+    decision = Decision(selection, rule.record, absent=find_absent(rule, account))
     if not rule.is_applied:
         origin = {"origin": "created"}
         record = rule.record.model_copy(
             update={"revoked": None, "applied": None, "created_on": proven.first_times(rule)}
         )
         selection = select(replace(rule, record=record), account)
-        existing = {each for each in selection.grants if each not in proven.grants and not _row(account, each).built_in}
+        existing = {each for each in selection.grants if each not in proven.grants and not _is_built_in(account, each)}
         existing -= selection.unlisted
         if existing and rule.adopts:
             origin = {"origin": "adopted"}
@@ -303,13 +306,14 @@ def _apply(selection: Selection, proven: _Proven, account: Account, proof: Proof
     return decision
 
 
-def _find_absent(rule: GrantRule, account: Account) -> str:
+def find_absent(rule: GrantRule, account: Account) -> str:
+    """Return the grantee, object or container of a rule that is absent or invisible, in words, or an empty string."""
     listed, name = account.grants_of(rule.grantee), rule.prefix
     if () in listed.unreadable:
         return str(rule.grantee)
     if not name:
         return ""
-    if not any(each.is_pattern for each in rule.selectors):
+    if not any(each.is_pattern or each.on_container for each in rule.selectors):
         return "" if listed.is_readable(name) else f"{rule.selectors[0].type.lower()} {Name(name)}"
     listing = account.objects.listing_of(container_type := CONTAINER_TYPES[len(name)], name)
     if not listing.complete or Name(name) in listing or listed.within(name):
@@ -365,15 +369,16 @@ def _give_up(decision: Decision, everyone: Sequence[Selection], account: Account
         unwanted = selection.grants.keys()
     elif rule.corrects:
         unwanted = selection.departed
-    revoked = _release(decision, [each for each in unwanted if not _row(account, each).built_in], everyone, account)
+    revoked = _release(decision, [each for each in unwanted if not _is_built_in(account, each)], everyone, account)
     decision.kept = set(unwanted) - _not_kept(rule, unwanted, everyone)
 
     selects_option = decision.record.grant_option or (rule.grant_option is False and rule.corrects)
     options = set[Held]()
-    if selects_option and not (rule.declared and rule.grant_option):
-        options = {each for each in selection.grants if _row(account, each).grant_option} - revoked
+    if selects_option:
+        given_up = unwanted if rule.grant_option else selection.grants
+        options = {each for each in given_up if _row(account, each).grant_option} - revoked
         with_option = [each for each in everyone if each.rule.grant_option]
-        if not _not_kept(rule, options, with_option) and rule.declared:
+        if rule.declared and not (rule.grant_option or _not_kept(rule, options, with_option)):
             decision.record = decision.record.model_copy(update={"grant_option": None})
         options = _release(decision, options, with_option, account)
 
@@ -390,7 +395,9 @@ def _release(
     """Return those of the grants that can be revoked now. The decision gets the reasons that others must wait."""
     rule = decision.rule
     remaining = _not_kept(rule, grants, everyone)
-    decision.protected |= {each for each in remaining if is_login(each, account)}
+    decision.protected |= {
+        each for each in remaining if is_login(each, account) or is_login((rule.grantee, each[1]), account)
+    }
     remaining -= decision.protected
     for other in everyone if remaining and rule.waits else ():
         if _is_about_to_apply(other.rule, rule) and (overlap := set(_overlap(other, remaining))):
@@ -429,6 +436,13 @@ def is_login(held: Held, account: Account) -> bool:
     return (grantee.type, grant.type) == ("USER", "ROLE") and (*grantee.parts, *grant.parts) in account.logins
 
 
+def _is_built_in(account: Account, held: Held) -> bool:
+    # The view of search optimization is known only by its name, but SHOW does not list it.
+    grant = held[1]
+    is_listed_view = grant.type == "MATERIALIZED VIEW" and account.objects.created_on(grant.type, Name(grant.parts))
+    return _row(account, held).built_in and not is_listed_view
+
+
 def _row(account: Account, held: Held) -> GrantRow:
     return account.grants_of(held[0]).rows.get(held[1], _UNLISTED)
 
@@ -446,15 +460,12 @@ def _with_times(decision: Decision, account: Account) -> GrantRecord:
         return decision.record
     items = set(_current_items(decision, objects))
     # A match stays while it has a grant of the rule. An exactly named object stays until it is gone for good.
-    granted = {grant.parts[: depth + 1] for _, grant in selection.grants.keys() - decision.kept for depth in range(3)}
-    missing = set(selection.trace.missing)
+    own = (*(grant for _, grant in selection.grants.keys() - decision.kept), *(each.grant for each in decision.steps))
+    granted = {grant.parts[: depth + 1] for grant in own for depth in range(3)}
+    items.update(selection.trace.unknown, _restorable(decision, account))
     for item in instances.parse_record(rule.record.created_on):
         name = selection.trace.found.get(item)
-        if instances.is_exact(rule, item):
-            stays = item not in missing or item.instance in account.restorable
-        else:
-            stays = name is not None and name.parts in granted
-        if stays:
+        if name and (name.parts in granted or instances.is_exact(rule, item)):
             items.add(item)
     futures = (_row(account, held).created_on for held, each in selection.grants.items() if each.on_container)
     since = max(filter(None, futures), default=rule.record.future_since)
@@ -489,10 +500,15 @@ def _current_items(decision: Decision, objects: Objects) -> Iterator[Recorded]:
             yield instances.match_item(rule, selector, object_type, name, time)
 
 
+def _restorable(decision: Decision, account: Account) -> list[Recorded]:
+    missing = (each for each in decision.selection.trace.missing if each.instance in account.restorable)
+    return [each for each in missing if instances.awaits_undrop(decision.rule, each)]
+
+
 def remaining_record(decision: Decision, account: Account) -> GrantRecord | None:
     """Return the record of a rule whose grants are revoked, or None unless one of its objects can be restored."""
     rule, trace = decision.rule, decision.selection.trace
-    dropped = [each for each in trace.missing if each.instance in account.restorable and instances.is_exact(rule, each)]
+    dropped = _restorable(decision, account)
     if not dropped:
         return None
     grantees = [each for each in trace.found if instances.is_grantee(rule, each)]

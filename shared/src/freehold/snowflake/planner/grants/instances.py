@@ -16,7 +16,7 @@ from typing import NamedTuple
 from freehold.base.identity import Binding, Name, parse_binding
 from freehold.snowflake.kinds.grants.access_entries import Parts, Selector
 from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant, Grantee
-from freehold.snowflake.planner.grants.listings import Instance, ListingKey, Objects
+from freehold.snowflake.planner.grants.listings import Instance, ListingKey, Objects, milliseconds
 from freehold.snowflake.planner.grants.rule import GrantRule
 
 MAX_RECORD_BYTES = 256 * 1024
@@ -82,6 +82,11 @@ def is_exact(rule: GrantRule, item: Recorded) -> bool:
     return rule.prefix[: len(parts)] == parts or is_grantee(rule, item)
 
 
+def awaits_undrop(rule: GrantRule, item: Recorded) -> bool:
+    """Return True if a claim stays while an item can be restored. A restored match is left to the report of a role."""
+    return is_exact(rule, item) or rule.grantee.type == "SHARE"
+
+
 def exact_names(rule: GrantRule, objects: Objects) -> set[tuple[str, Name]]:
     """Return the types and names of the grantee and of the objects that the rule names exactly.
 
@@ -139,7 +144,9 @@ class Trace:
         departed: The selectors for the matches that now have other names.
         found: The current name of each recorded object that is listed.
         renamed: The exactly named objects and grantees that now have other names.
+        left: The matches that now have other names.
         missing: The recorded objects that are not where they were, and not in another listing.
+        unknown: The recorded objects that are not found, but may be in a listing that is not complete.
     """
 
     grantees: list[Grantee]
@@ -147,7 +154,9 @@ class Trace:
     departed: list[Selector] = field(default_factory=list)
     found: dict[Recorded, Name] = field(default_factory=dict)
     renamed: dict[Recorded, Name] = field(default_factory=dict)
+    left: dict[Recorded, Name] = field(default_factory=dict)
     missing: list[Recorded] = field(default_factory=list)
+    unknown: list[Recorded] = field(default_factory=list)
 
     @property
     def to_search(self) -> set[str]:
@@ -168,21 +177,35 @@ def trace_rule(rule: GrantRule, objects: Objects) -> Trace:
         if name and (
             not _is_in_place(rule, item, name, trace.selectors) or lacks_schema(rule, item.type, name, objects)
         ):
+            trace.left[item] = name
             trace.departed += _moved_selectors(rule, item, name)
     return trace
 
 
 def _locate(item: Recorded, objects: Objects, trace: Trace) -> Name | None:
     """Add an item to the found or the missing ones, and return its current name. Its old place must be listed."""
-    names = objects.names_of(item.instance)
+    names = {each for each in objects.names_of(item.instance) if not _may_be_twin(item, each, objects)}
     if len(names) > 1:
         # The time was unique only in the listing of its own container.
         names = {each for each in names if each.parts[:-1] == item.name.parts[:-1]}
     if len(names) == 1:
         (trace.found[item],) = names
-    elif objects.listing_of(item.type, item.name.parts).complete:
+    elif objects.listing_of(item.type, item.name.parts).complete and item.type not in objects.incomplete_types:
         trace.missing.append(item)
+    else:
+        trace.unknown.append(item)
     return trace.found.get(item)
+
+
+def _may_be_twin(item: Recorded, name: Name, objects: Objects) -> bool:
+    """Return True for an object of another schema and name that was cloned with its schema, as all objects there were.
+
+    It may be from the same clone as the item, whose time was unique only in its own schema.
+    """
+    if not name.parts[2:] or name.parts[:2] == item.name.parts[:2] or name.parts[2] == item.name.parts[2]:
+        return False
+    created_on = objects.created_on("SCHEMA", Name(name.parts[:2]))
+    return created_on is not None and milliseconds(created_on) == item.time
 
 
 def _follow_exact(rule: GrantRule, item: Recorded, name: Name, trace: Trace) -> None:
@@ -239,10 +262,10 @@ def listings_for(selectors: Iterable[Selector], objects: Objects) -> set[Listing
 def listings_to_follow(rule: GrantRule, objects: Objects) -> set[ListingKey]:
     """Return the listings that show the times of a rule's exact names, and the objects that have other names now."""
     keys = {(object_type, name.parts[:-1]) for object_type, name in exact_names(rule, objects)}
-    keys.update(
-        (each.type, each.name.parts[:-1]) for each in parse_record(rule.record.created_on) if is_exact(rule, each)
-    )
+    items = (each for each in parse_record(rule.record.created_on) if awaits_undrop(rule, each))
+    keys.update((each.type, each.name.parts[:-1]) for each in items)
     trace = trace_rule(rule, objects)
+    keys.update(("SCHEMA", each.parts[:1]) for each in (trace.renamed | trace.left).values() if each.parts[2:])
     return keys | listings_for((*trace.selectors, *trace.departed), objects)
 
 

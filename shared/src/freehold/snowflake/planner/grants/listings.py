@@ -76,6 +76,11 @@ class Objects:
         stages = (each.flagged for (object_type, _), each in self.listings.items() if object_type == "STAGE")
         return Inventory(dict(objects), dict(skipped), frozenset[Name]().union(*stages))
 
+    @cached_property
+    def incomplete_types(self) -> frozenset[str]:
+        """The types for which a database or schema could not be listed."""
+        return frozenset(key[0] for key, each in self.listings.items() if key[1] and not each.complete)
+
     def listing_of(self, object_type: str, parts: Parts) -> Listing:
         """Return the innermost listing that an object would be in. It is not `complete` if none was read."""
         for depth in reversed(range(len(parts))):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
+from freehold.api.annotations import ABANDON
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import join_exact, qualified
 from freehold.base.identity import Identity, Name, digest, is_entry
@@ -13,9 +14,11 @@ from freehold.claims.model import Claim
 from freehold.snowflake.kinds.grants.access_entries import Parts, Selector, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.planner.grants.decision import Decision, Held, Step
+from freehold.snowflake.planner.grants.decision import Decision, Held, Step, find_absent
+from freehold.snowflake.planner.grants.instances import is_exact
 from freehold.snowflake.planner.grants.listings import Account, Objects
 from freehold.snowflake.planner.grants.rule import GrantRule
+from freehold.snowflake.planner.grants.undeclared import MayName
 
 
 @dataclass(frozen=True)
@@ -42,7 +45,8 @@ class FutureGrantLimits:
         if containers := self._unreached(self.forbidden):
             notes.append(
                 f"role {qualified([role])} may not make future grants in {containers}, so new objects there are "
-                "granted at the next resync. To grant them at once, grant MANAGE GRANTS to that role."
+                "granted at the next resync. To grant them at once, grant MANAGE GRANTS to that role. Future grants "
+                "to a database role also need USAGE on its database."
             )
         if containers := self._unreached(self.shut_out):
             notes.append(
@@ -147,13 +151,16 @@ def refusal_note(rules: Iterable[GrantRule]) -> str:
     )
 
 
-def renamed_note(decisions: Iterable[Decision]) -> str:
+def renamed_note(decisions: Iterable[Decision], may_name: MayName) -> str:
     """Return the message about exactly named objects and grantees that now have other names, or an empty string."""
-    renamed = {
-        f"{item.type.lower()} {item.name} is now {name}"
-        for each in decisions
-        for item, name in each.selection.trace.renamed.items()
-    }
+    renamed = set()
+    for each in decisions:
+        trace, departed = each.selection.trace, {grant.parts for _, grant in each.selection.departed}
+        # Under detect-only, a match that has left its pattern keeps its grants too.
+        left = {item: name for item, name in trace.left.items() if name.parts in departed and not each.rule.corrects}
+        for item, name in (trace.renamed | left).items():
+            shown = name if may_name(item.type, name.parts) else "under a name that this namespace may not use"
+            renamed.add(f"{item.type.lower()} {item.name} is now {shown}")
     if not renamed:
         return ""
     return (
@@ -215,14 +222,31 @@ def check_removed(decision: Decision) -> Blocked | None:
     return None
 
 
+def check_located(decision: Decision, account: Account, gone: int) -> Blocked | None:
+    """Block the release of a removed rule if a failed listing may hide a renamed object. See `removal_note`."""
+    is_found_by_name = gone or decision.kept
+    for item in decision.selection.trace.unknown:
+        has_left = account.objects.listing_of(item.type, item.name.parts).complete
+        if has_left or (is_exact(decision.rule, item) and not is_found_by_name):
+            message = (
+                f"{item.type.lower()} {item.name} may have another name and still the grants of {decision.rule}. A "
+                "listing that would show it was cut, refused or too slow. Freehold keeps trying. To stop, revoke the "
+                f'grants by hand, and delete the resource with the annotation {ABANDON} set to "true".'
+            )
+            return Blocked(Reason.NOT_VISIBLE, message, retryable=True)
+    return None
+
+
 def removal_note(decision: Decision, account: Account, gone: int, *, restorable: bool) -> str:
     """Return the Event for a removed rule. `gone` is the number of its grants that were observed to be gone."""
     selection = decision.selection
-    notes = [f"{decision.rule} was revoked" if gone else f"{decision.rule} was removed, and needed no REVOKE"]
+    unlisted, kept = selection.unlisted - decision.kept, pluralize(len(decision.kept), "grant")
+    notes = [f"{decision.rule} was {'revoked' if gone else 'removed'}"]
     if decision.kept:
-        notes[0] += f", except for {pluralize(len(decision.kept), 'grant')} that another rule keeps"
-    if unlisted := selection.unlisted - decision.kept:
-        notes[0] = notes[0].replace(", and needed no REVOKE", "")
+        notes[0] += f", except for {kept} that another rule keeps"
+    elif not (gone or unlisted):
+        notes[0] += ", and needed no REVOKE"
+    if unlisted:
         notes.append(f"REVOKE was sent for {format_held(unlisted)}, but SHOW GRANTS cannot confirm its effect")
     if restorable:
         notes.append("Its object was dropped with the grants. They are revoked if UNDROP restores it")
@@ -231,6 +255,8 @@ def removal_note(decision: Decision, account: Account, gone: int, *, restorable:
             f"{pluralize(len(dropped), 'object')} that it had selected cannot be found. If one is restored with its "
             "grants, the role reports them as undeclared"
         )
+    elif (absent := find_absent(decision.rule, account)) and not selection.trace.renamed:
+        notes.append(f"If {absent} was renamed before its creation time was recorded, grants may be left on it")
     if problem := account.grants_of(decision.rule.grantee).problem:
         notes.append(f"Grants on objects that are not visible may be left, because {problem}")
     return ". ".join(notes)

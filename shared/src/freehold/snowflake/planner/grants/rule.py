@@ -6,12 +6,11 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 
 from freehold.api.access import WILDCARD
-from freehold.base.identifiers import printed_forms
-from freehold.base.identity import Binding, Name, is_entry, parse_binding
+from freehold.base.identity import Binding, Name, is_entry, namespace_class_of, parse_binding
 from freehold.claims.model import GrantRecord
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.grants.access_entries import Parts, Selector, parse_entry
-from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, Grantee, depth_of
+from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, MEMBER, ROLE_TYPES, Grant, Grantee, depth_of
 from freehold.snowflake.kinds.grants.role_access import declared_entries
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.securables import type_for_plural
@@ -30,8 +29,8 @@ class GrantRule:
         paused: The resource is paused.
         refused: The matching objects and containers on which their owners or the registry refuse grants now. It has ()
             if the ProviderConfig's lists or an owner's consent refuse the whole rule.
-        grantable: The names, as SHOW GRANTS prints them, of all objects that the rule's role owns or has the grant
-            option on. None if the role may grant on any object, or if that is unknown.
+        grantable: The namespace classes and names of all objects that the rule's role owns or has the grant option
+            on. None if the role may grant on any object, or if that is unknown.
         adopts: Existing grants become the rule's own.
         restores: A grant that was revoked outside Freehold is made again.
         corrects: Other changes outside Freehold are reverted.
@@ -45,7 +44,7 @@ class GrantRule:
     declared: bool = True
     paused: bool = False
     refused: tuple[Parts, ...] = ()
-    grantable: frozenset[str] | None = None
+    grantable: frozenset[tuple[str, Parts]] | None = None
     adopts: bool = False
     restores: bool = True
     corrects: bool = True
@@ -92,13 +91,9 @@ class GrantRule:
         """Return False if the rule's role provably cannot make a grant. The owner of a container may be able to."""
         if self.grantable is None:
             return True
-        if grant.arguments is not None:
-            # Accounts print a signature in several ways, so any object of the schema counts.
-            prefixes = tuple(f"{each}." for each in printed_forms(*grant.parts[:-1]))
-            if any(each.startswith(prefixes) for each in self.grantable):
-                return True
-        forms = (form for depth in range(len(grant.parts)) for form in printed_forms(*grant.parts[: depth + 1]))
-        return not self.grantable.isdisjoint(forms)
+        own_class = namespace_class_of(grant.object[0])
+        containers = ((CONTAINER_TYPES[depth], grant.parts[:depth]) for depth in range(1, len(grant.parts)))
+        return not self.grantable.isdisjoint(((own_class, grant.parts), *containers))
 
     def __str__(self) -> str:
         return str(self.binding)

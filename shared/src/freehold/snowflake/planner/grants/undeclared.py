@@ -21,7 +21,7 @@ from freehold.base.text import format_names, pluralize
 from freehold.claims.model import Claim, ObjectRecord
 from freehold.snowflake.kinds.common.grant_rows import is_system_grant, normalize_type
 from freehold.snowflake.kinds.grants.access_entries import Parts
-from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant, Grantee
+from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.spec import RoleSpec
 from freehold.snowflake.planner.grants.decision import Action, Held, Step, select
@@ -227,11 +227,10 @@ def format_names_of(found: Undeclared, may_name: MayName) -> str:
 
 def _visible_names(found: Undeclared, may_name: MayName) -> Iterator[str]:
     for action, grantee, grant, _ in found.steps:
-        object_type = CONTAINER_TYPES[len(grant.parts)] if grant.future else grant.type
         if grantee != found.role:
             if may_name(*grantee):
                 yield f"GRANTED TO {grantee.type} {Name(grantee.parts)}"
-        elif may_name(object_type, grant.parts):
+        elif may_name(*grant.object):
             yield f"GRANT OPTION FOR {grant}" if action is Action.REVOKE_OPTION else str(grant)
     if may_name("", None):
         yield from map(_format_row, found.unknown)

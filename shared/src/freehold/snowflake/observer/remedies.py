@@ -79,7 +79,8 @@ async def permission_remedy(
     noun, name = (refused["noun"].lower(), refused["name"]) if refused else ("", "")
     if kind.is_grant and verb in ("GRANT", "REVOKE"):
         # The error for a role assignment asks for OWNERSHIP, which would take the role away from its owner.
-        fallback = _run_account_grant(["MANAGE GRANTS"], observer.role) if refused else ""
+        needs_usage = hint is not None and hint.privilege == "USAGE"
+        fallback = _run_account_grant(["MANAGE GRANTS"], observer.role) if refused and not needs_usage else ""
         return kind.permission_hint(observer.target, observer.role, error.message) or fallback
     if to_run := _RUN_PRIVILEGE.search(error.message):
         return await _owner_remedy(observer, to_run[0])

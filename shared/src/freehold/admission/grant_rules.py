@@ -162,8 +162,8 @@ class ClusterRules:
         """See `Cluster.find_role`."""
         if (login := await self._find_login(rule.holder)) is None:
             return None
-        spec, provider = login
-        return spec.use_role or provider.role or (rule.record.proof and rule.record.proof.role)
+        (spec, provider), proof = login, rule.record.proof
+        return spec.use_role or provider.role or (proof.role if proof else None)
 
     async def _find_login(self, holder: Key) -> tuple[SnowflakeSpec, Provider] | None:
         """Return the fields for the login in the spec of a resource, which may be invalid, and their target."""

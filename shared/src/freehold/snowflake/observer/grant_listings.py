@@ -379,8 +379,10 @@ async def read_grantable(observer: Observer, rule: GrantRule, role: str) -> froz
         if len(rows) == SHOW_ROW_LIMIT or any(row["privilege"] == "MANAGE GRANTS" for row in rows):
             return None
         roles += set(inherited).difference(roles)
-        for row in rows:
-            may_grant = row["privilege"] == "OWNERSHIP" or (row["privilege"] in shown and has_grant_option(row))
-            if may_grant and (grant := parse_grant_row(row)):
-                names.add((namespace_class_of(grant.type), grant.parts))
+        own = (row for row in rows if _allows_granting(row, shown))
+        names.update((namespace_class_of(grant.type), grant.parts) for grant in filter(None, map(parse_grant_row, own)))
     return frozenset(names)
+
+
+def _allows_granting(row: Row, privileges: Collection[str]) -> bool:
+    return row["privilege"] == "OWNERSHIP" or (row["privilege"] in privileges and has_grant_option(row))

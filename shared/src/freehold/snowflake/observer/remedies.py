@@ -78,10 +78,7 @@ async def permission_remedy(
     hint, refused = parse_privilege_hint(error.message), _REFUSED_OBJECT.search(error.message)
     noun, name = (refused["noun"].lower(), refused["name"]) if refused else ("", "")
     if kind.is_grant and verb in ("GRANT", "REVOKE"):
-        # The error for a role assignment asks for OWNERSHIP, which would take the role away from its owner.
-        needs_usage = hint is not None and hint.privilege == "USAGE"
-        fallback = _run_account_grant(["MANAGE GRANTS"], observer.role) if refused and not needs_usage else ""
-        return kind.permission_hint(observer.target, observer.role, error.message) or fallback
+        return kind.permission_hint(observer.target, observer.role, error.message) or _grant_remedy(observer, error)
     if to_run := _RUN_PRIVILEGE.search(error.message):
         return await _owner_remedy(observer, to_run[0])
     if hint is None and noun == "account" and statement.text.endswith(" RESUME"):
@@ -177,6 +174,14 @@ async def _account_remedy(
     # A field that was removed from the spec needs its privilege to be reset.
     missing = missing or await _missing(observer, set(kind.privileges), observer.role)
     return _run_account_grant(missing, observer.role) if missing else ""
+
+
+def _grant_remedy(observer: Observer, error: SnowflakeError) -> str:
+    # The error for a role assignment asks for OWNERSHIP, which would take the role away from its owner.
+    hint = parse_privilege_hint(error.message)
+    if not _REFUSED_OBJECT.search(error.message) or (hint and hint.privilege == "USAGE"):
+        return ""
+    return _run_account_grant(["MANAGE GRANTS"], observer.role)
 
 
 async def _owner_remedy(observer: Observer, *named: str) -> str:

@@ -174,5 +174,6 @@ async def test_privileges_of_a_large_scope_are_revoked_from_one_listing(rig: Rec
     key = rig.apply(KIND, "all", {**READS, "privileges": ["SELECT", "INSERT", "DELETE"]})
     await rig.reconcile(key)
     rig.queries.clear()
-    assert (len(await rig.reconcile(rig.delete(key))), len(rig.queries)) == (1, 7)
+    # The role, the schema, the tables and both listings of grants are read before and after the REVOKE.
+    assert (len(await rig.reconcile(rig.delete(key))), len(rig.queries)) == (1, 10)
     assert (await rig.reconcile(key), rig.stored(key), count_readable(rig)) == ([], {}, 0)

@@ -383,6 +383,8 @@ class Unread:
 
 
 def altered(value: object) -> object:
+    if value == "false":
+        return "true"
     return value + timedelta(seconds=1) if isinstance(value, datetime) else f"{value}x"
 
 
@@ -419,9 +421,12 @@ async def column_problems(rig: ReconcilerRig, key: Key) -> list[str]:
     async with started(rig, column_listings=False) as controller:
         replace_cells({})
         await start_settled(controller, [key])
-        if kind.has_bindings or kind.show.created_on:
+        if kind.has_bindings or kind.is_role or kind.show.created_on:
             # The row is derived from one or more results.
             columns &= rig.stored(key)["status"]["showOutput"].keys() - {"created_on"}
+        if kind.is_grant_rule:
+            # The status has the type in the spec.
+            columns.discard("granted_on")
         for column in sorted(columns - kind.ignored_columns):
             replace_cells({column: altered})
             if not await controller.resync():

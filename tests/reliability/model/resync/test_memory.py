@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import gc
 
 from freehold.kube.objects import Key
@@ -15,6 +16,8 @@ async def test_losing_and_gaining_shards_leaves_no_state() -> None:
         # The claim index does not depend on the shards.
         await controller.resync()
         for _ in range(3):
+            # The event loop holds the tasks that have woken this one until it yields.
+            await asyncio.sleep(0)
             gc.collect()
             counts.append(sum(type(each) is Key for each in gc.get_objects()))
             await start_settled(controller)

@@ -459,9 +459,9 @@ def _block_name_taken(subject: ReconcileInput) -> Blocked:
 
 
 def _adopts_replacement(subject: ReconcileInput, observed: ObservedState) -> bool:
-    """Return True if the resource gives up a renamed object for the one that has its name now, as after a swap.
+    """Return True if the resource releases a renamed object for the one that has its name now, as after a swap.
 
-    A user is never given up, because nothing would disable it later.
+    A user is never released, because nothing would disable it later.
     """
     return isinstance(observed, Observation) and _should_adopt(subject, observed) and not subject.kind.drop.disable
 

@@ -107,8 +107,10 @@ def fingerprint(rules: Sequence[GrantRule], account: Account) -> str | None:
             lines.update(_format_objects(selector, objects))
             for grant in filter(selector.may_select, listed.within(selector.prefix)):
                 row = listed.rows[grant]
-                option = rule.grant_option is not None and row.grant_option
-                lines.add(repr((rule.grantee, grant.canonical, row.created_on and row.created_on.timestamp(), option)))
+                # The members of a role are listed without their grant option, unless the rule sets it.
+                option = row.grant_option and (rule.grant_option is not None or not grant.is_membership)
+                time = row.created_on and row.created_on.timestamp()
+                lines.add(repr((rule.grantee, grant.canonical, time, option, row.granted_by)))
     return digest("\n".join(sorted(lines)))
 
 

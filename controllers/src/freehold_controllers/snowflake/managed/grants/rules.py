@@ -159,17 +159,18 @@ class RuleSet:
                 continue
             steps = next_steps(untried)
             await run_concurrently([partial(self._record, each, steps) for each in plan.decisions])
-            if steps:
-                await self._send(plan, steps)
-                objects_since, is_live = objects_since or first_listed, False
-                # A future grant reaches new objects, and a REVOKE misses an object that has just got another name.
-                if any(each.grant.future or each.action is Action.REVOKE for each in steps):
-                    objects_since, is_live = monotonic(), True
-            elif is_live or not any(each.steps for each in plan.decisions):
+            if not steps and (is_live or not any(each.steps for each in plan.decisions)):
                 return plan
-            else:
-                # An older listing may have objects that were dropped or replaced since.
-                objects_since, is_live = monotonic(), True
+            await self._send(plan, steps)
+            if work.exhausted and not steps <= work.attempts.keys():
+                break
+            # The objects are listed again if a step has failed for one that may be gone, if a future grant reaches new
+            # ones, and after a REVOKE, which misses one that has just got another name.
+            is_live = not steps or any(each.grant.future or each.action is Action.REVOKE for each in steps)
+            if is_live:
+                objects_since = monotonic()
+            elif objects_since is None:
+                objects_since = first_listed
         raise work.in_progress(self._format_progress(plan))
 
     def _sendable(self, decision: Decision) -> Iterator[Step]:

@@ -59,16 +59,20 @@ def build_statements(
         cascade: A REVOKE also removes the grants that depend on it.
     """
     splits = splits or Splits()
-    by_object = defaultdict[Step, list[Step]](list)
-    for step in sorted(steps, key=lambda each: (each.action.value, each.grantee, _order(each.grant))):
+    ordered = sorted(steps, key=lambda each: (each.action.value, each.grantee, _order(each.grant)))
+    on_all, by_object = _OnAll(decisions, account, splits), defaultdict[tuple[Step, bool], list[Step]](list)
+    # A privilege that stays on one object must not keep the other privileges from ON ALL.
+    whole = set(on_all.find_whole(ordered))
+    for step in ordered:
         grant = step.grant
         is_alone = (
             step in splits.by_privilege or grant.is_membership or grant.is_inherited or step.grantee.type == "SHARE"
         )
-        by_object[Step(step.action, step.grantee, grant if is_alone else grant._replace(privilege=""))].append(step)
+        target = Step(step.action, step.grantee, grant if is_alone else grant._replace(privilege=""))
+        by_object[target, step in whole].append(step)
     statements = [_build(each, None, cascade=cascade) for each in by_object.values()]
     for depth in (2, 1):
-        statements = list(_with_on_all(statements, depth, _OnAll(decisions, account, splits), cascade=cascade))
+        statements = list(_with_on_all(statements, depth, on_all, cascade=cascade))
     return sorted(statements, key=lambda each: each.phase)
 
 
@@ -95,6 +99,15 @@ class _OnAll:
     decisions: Sequence[Decision]
     account: Account
     splits: Splits
+
+    def find_whole(self, steps: Iterable[Step]) -> Iterator[Step]:
+        """Yield the steps of each privilege that has many in one schema, and for which ON ALL is allowed there."""
+        groups = defaultdict[tuple[object, ...], list[Step]](list)
+        for each in (each for each in steps if each.grant.parts[2:]):
+            groups[each.action, each.grantee, each.grant.privilege, each.grant.type, each.grant.parts[:2]].append(each)
+        for group in groups.values():
+            if len(group) > MAX_SINGLE_STATEMENTS and self.is_allowed(group, group[0].grant.parts[:2]):
+                yield from group
 
     def is_shorter(self, group: Sequence[Statement], container: Parts) -> bool:
         """Return True if the statements are many, or revoke in a schema, or grant on all objects of a schema."""

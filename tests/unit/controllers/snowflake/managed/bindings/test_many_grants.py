@@ -170,6 +170,17 @@ async def test_ownership_of_all_tables_is_transferred_and_returned_in_batches(ri
     assert (rig.stored(key), count_readable(rig)) == ({}, 0)
 
 
+async def test_kept_privilege_does_not_keep_the_others_from_being_revoked_at_once(rig: ReconcilerRig) -> None:
+    key = rig.apply(KIND, "all", {**READS, "privileges": ["SELECT", "INSERT", "DELETE"]})
+    await rig.reconcile(key)
+    table = rig.sql("SHOW GRANTS TO ROLE READER")[0]["name"]
+    on_table = {"objectType": "TABLE", "objectName": table}
+    await rig.reconcile(rig.apply(KIND, "one", {**READS, "onSchemaObject": on_table}))
+    first, *others = await rig.reconcile(rig.delete(key))
+    assert first.startswith("REVOKE DELETE, INSERT ON ALL TABLES")
+    assert all(each.startswith("REVOKE SELECT ON TABLE") for each in others)
+
+
 async def test_privileges_of_a_large_scope_are_revoked_from_one_listing(rig: ReconcilerRig) -> None:
     key = rig.apply(KIND, "all", {**READS, "privileges": ["SELECT", "INSERT", "DELETE"]})
     await rig.reconcile(key)

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple, TypeVar
 
 from pydantic import ValidationError
 
-from freehold.base.identity import Identity, containers_of
+from freehold.base.identity import Binding, Identity, Name, containers_of
 from freehold.claims.model import ClaimSpec, Holder
 from freehold.claims.renames import NameChange, followed_objects
 from freehold.kube.objects import Key, Object
@@ -115,6 +115,13 @@ class ClaimIndex:
     def select_by_grantee(self, grant: Identity, *, bulk_only: bool) -> list[str] | None:
         """Return the names for `ClaimStore.list_by_grantee`, or None if they are unknown."""
         return self._select(*(("grantee", grant.grantee_hash, is_bulk) for is_bulk in {True, bulk_only}))
+
+    def naming(self, claims: Iterable[str], name: Name) -> Iterator[str]:
+        """Yield those of some claims whose binding has a name."""
+        for each in claims:
+            identity = self._identities.get(each)
+            if identity and isinstance(identity.name, Binding) and name in identity.name.elements:
+                yield each
 
     def select_followers(self, grant: Identity, grantee: int, objects: Iterable[int]) -> set[str]:
         """Return the claims that record the time of a grantee under another name, or also that of an object."""

@@ -116,7 +116,7 @@ class RoleSearch:
         for each in grantees:
             if (selected := index.select_by_grantee(grantee_identity(account, each), bulk_only=False)) is None:
                 return None
-            names.update(selected)
+            names.update(selected if each == self.role else index.naming(selected, Name(self.role.parts)))
         if grantees - {self.role}:
             # The claim on a member that was renamed has another grantee, but it also names the role.
             names.update(index.followers_of(Identity(account, self.role.type, Name(self.role.parts))))

@@ -225,7 +225,7 @@ class GrantPlanner:
                 keys.update((each, ()) for each in types)
             for grant in (each for each in listed.rows if (grantee, each) not in selected):
                 candidates[grantee, grant] |= (
-                    instances.listings_with(rule, types, grant) - account.objects.listings.keys()
+                    instances.listings_with(rule.selectors, types, grant) - account.objects.listings.keys()
                 )
         grantees = {grantee for (grantee, _), found in candidates.items() if found}
         for other in await cluster.list_rules(grantees, only_bulk=False) if grantees else ():
@@ -240,14 +240,12 @@ class GrantPlanner:
     async def with_objects_of(self, grants: Iterable[Held], rules: Sequence[GrantRule], account: Account) -> Account:
         """Add the listings that show which of the rules select some grants."""
         places = {grant._replace(parts=(*grant.parts[:-1], "")) if grant.parts[2:] else grant for _, grant in grants}
-        keys = set[ListingKey]()
-        for rule in rules:
-            types = {each.type for each in rule.selectors}
-            types.update(each.type for each in instances.parse_record(rule.record.created_on))
-            keys.update(key for each in places for key in instances.listings_with(rule, types, each))
-            keys.update(
-                ("SCHEMA", e.parts) for e in places if any(s.parent_of and s.may_select(e) for s in rule.selectors)
-            )
+        selectors = [each for rule in rules for each in rule.selectors]
+        types = {each.type for each in selectors}.union(*map(instances.recorded_types, rules))
+        classes = list({(each.type, each.privileges): each for each in selectors}.values())
+        keys = {key for each in places for key in instances.listings_with(classes, types, each)}
+        parents = [each for each in selectors if each.parent_of]
+        keys.update(("SCHEMA", each.parts) for each in places if any(one.may_select(each) for one in parents))
         objects = await self._load(account.objects, lambda _: keys)
         # An object with a recorded time may be a twin of the recorded one, which only its old place shows.
         traces = ((each, instances.trace_rule(each, objects)) for each in rules)

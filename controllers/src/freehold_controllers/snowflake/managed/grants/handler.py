@@ -13,7 +13,7 @@ from freehold.admission.grant_rules import ClusterRules, declared_rule, rule_of
 from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import qualified
-from freehold.base.identity import Binding, Identity
+from freehold.base.identity import Binding, Identity, Name
 from freehold.base.text import format_names, pluralize
 from freehold.catalog.resolve import Resolved, resolve
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder
@@ -21,6 +21,7 @@ from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.grants.access_entries import parse_entry
+from freehold.snowflake.kinds.grants.access_grants import ROLE_TYPES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
@@ -253,7 +254,7 @@ class ResourcePlan:
             if claimed.handle is None or (claimed.rule.declared and claimed.rule.is_applied):
                 continue
             identity, rule = claimed.handle.spec.identity.identity, claimed.rule
-            others = [each for each in deps.claim_index.may_overlap(identity) if each[1] != rule.holder]
+            others = [each for each in deps.claim_index.may_overlap(identity) if _may_overlap(rule, *each)]
             if not rule.declared:
                 needs_lock = bool(others) or rule.is_bulk
             else:
@@ -408,6 +409,13 @@ class ResourcePlan:
         if skipped or has_moved:
             return PlanResult(rows)
         return PlanResult(rows, reports.fingerprint([each.rule for each in declared], plan.account))
+
+
+def _may_overlap(rule: GrantRule, grant: Identity, holder: Key) -> bool:
+    """Return False for a rule of the same resource, and for the membership in another role. SYSADMIN has hundreds."""
+    if holder == rule.holder or not isinstance(grant.name, Binding):
+        return False
+    return not any(each.type in ROLE_TYPES for each in rule.selectors) or Name(rule.prefix) in grant.name.elements
 
 
 def _is_being_removed(deps: Dependencies, grant: Identity, key: Key) -> bool:

@@ -46,6 +46,11 @@ def parse_record(created_on: Mapping[str, str] | None) -> list[Recorded]:
     return [Recorded(*key, int(time)) for key, times in keys for time in times.split()]
 
 
+def recorded_types(rule: GrantRule) -> set[str]:
+    """Return the types of the objects in the record of a rule."""
+    return {_parse_key(each)[0] for each in rule.record.created_on or ()}
+
+
 @lru_cache(maxsize=16384)
 def _parse_key(key: str) -> tuple[str, Name]:
     binding = parse_binding(key)
@@ -269,9 +274,9 @@ def listings_to_follow(rule: GrantRule, objects: Objects) -> set[ListingKey]:
     return keys | listings_for((*trace.selectors, *trace.departed), objects)
 
 
-def listings_with(rule: GrantRule, types: Collection[str], grant: Grant) -> set[ListingKey]:
-    """Return the listings of some types that have a grant's object or containers, if the rule has its privilege."""
-    own = {each.type for each in rule.selectors if each.has_class_of(grant)}
+def listings_with(selectors: Iterable[Selector], types: Collection[str], grant: Grant) -> set[ListingKey]:
+    """Return the listings of some types that have a grant's object or containers, if a selector has its privilege."""
+    own = {each.type for each in selectors if each.has_class_of(grant)}
     if not own:
         return set()
     keys = {(each, grant.parts[:-1]) for each in own if not grant.future}

@@ -50,11 +50,11 @@ class GrantRule:
     corrects: bool = True
     waits: bool = True
 
-    @property
+    @cached_property
     def grantee(self) -> Grantee:
         return parse_rule(self.binding)[0]
 
-    @property
+    @cached_property
     def selectors(self) -> tuple[Selector, ...]:
         return parse_rule(self.binding)[1]
 

@@ -52,7 +52,7 @@ _LISTED_IN_ACCOUNT = frozenset({"SCHEMA", "TABLE", "VIEW"})
 class SharedReads(Generic[T]):
     """Results with the monotonic time at which their reads started. Concurrent callers share a read.
 
-    The oldest results are evicted while the sum of their `size` exceeds `capacity`.
+    While the sum of their `size` exceeds `capacity`, the largest result is evicted, which costs the fewest statements.
     """
 
     def __init__(self, size: Callable[[T], int] = lambda _: 0, capacity: int = 0) -> None:
@@ -79,8 +79,10 @@ class SharedReads(Generic[T]):
     def _evict(self, cutoff: float) -> None:
         while self._results:
             key, (started, _) = next(iter(self._results.items()))
-            if started >= cutoff and self._free >= 0:
-                return
+            if started >= cutoff:
+                if self._free >= 0:
+                    return
+                key = max(self._results, key=lambda each: self._size(self._results[each][1]))
             self._remove(key)
             if key in self._locks and not self._locks[key].locked():
                 del self._locks[key]

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any, cast
 
-from freehold.base.identity import Binding
+from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.grants.access_entries import Inventory
 from freehold.snowflake.kinds.registry import KINDS
@@ -64,7 +64,10 @@ class RecordedRows:
         """Read the rows as the grant engine does. By default, they are a grantee's listing if they name objects."""
         if by_grantee is None:
             by_grantee = any("name" in each for each in self.rows)
-        return await GrantReader(self.observer, GrantListings()).read(*parse_rule(rule), Inventory(), whole=by_grantee)
+        grantee, selectors = parse_rule(rule)
+        exact = (each for each in selectors if each.parts and not (each.is_pattern or each.on_container))
+        existing = Inventory({each.type: {Name(each.parts, each.arguments)} for each in exact})
+        return await GrantReader(self.observer, GrantListings()).read(grantee, selectors, existing, whole=by_grantee)
 
     async def has_grant(self, rule: Binding, *, by_grantee: bool | None = None) -> bool:
         """Return True if the rule selects a grant in the rows."""

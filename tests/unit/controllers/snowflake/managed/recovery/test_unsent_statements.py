@@ -134,8 +134,8 @@ async def test_role_access_keeps_the_earlier_grant_of_a_table_that_takes_a_missi
     rig = AccessRig()
     rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
     key = rig.access({"objects": [{"type": "TABLE", "name": "D.S.NEW", "privileges": ["SELECT", "INSERT"]}]})
-    await fail_read(rig, key, lambda claim: "proof" in record_of(claim))
-    await rig.reconcile(key)
+    assert await rig.reconcile(key) == []
+    assert not any("proof" in record_of(each.spec) for each in rig.claims)
     rig.sql("ALTER TABLE D.S.A RENAME TO D.S.NEW", OUR_ROLE)
     await rig.reconcile(key)
     assert rig.sync_error(key).startswith("ResourceAlreadyExists")

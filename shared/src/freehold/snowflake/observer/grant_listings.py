@@ -81,7 +81,7 @@ class GrantListings:
         default_factory=lambda: SharedReads(lambda each: len(each.rows) + 1, _MAX_CACHED_ROWS)
     )
     by_object: SharedReads[_RowsByGrantee | None] = field(
-        default_factory=lambda: SharedReads(_count_rows, _MAX_CACHED_ROWS // 10)
+        default_factory=lambda: SharedReads(_count_rows, _MAX_CACHED_ROWS // 4)
     )
     demand: Demand = field(default_factory=Demand)
 

@@ -356,6 +356,10 @@ def _write_old_chart(chart: Path) -> None:
     shares.unlink()
     definition = yaml.safe_load(claims.read_text())
     del _claim_fields(definition)["script"]
+    spec = definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]
+    spec["x-kubernetes-validations"] = [
+        each for each in spec["x-kubernetes-validations"] if "script" not in each["rule"]
+    ]
     claims.write_text(yaml.safe_dump(definition))
 
 

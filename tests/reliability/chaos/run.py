@@ -296,6 +296,9 @@ class CrashRun:
                 # Some effects of a statement are not visible in SHOW.
                 once = _NOT_REPEATABLE.match(text) or (self.scenario.operation.sends_once and not late)
                 wrong = times != recorded if once else not times
+                if late and text.startswith("REVOKE "):
+                    # Access does not stay until a statement that may have been lost has timed out.
+                    wrong = times not in (recorded, recorded + 1)
             if wrong:
                 yield f"{text} [{outcome}]: sent {times} times, but {recorded} times in the baseline run"
 

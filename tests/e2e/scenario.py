@@ -41,7 +41,7 @@ class Scenario:
         """Wait until all resources and claims are deleted."""
 
         def remaining() -> str:
-            return "\n".join([*self._unready(), *(each["metadata"]["name"] for each in self._claims())])
+            return "\n".join([*self._unready(), *(str(each["spec"]) for each in self._claims())])
 
         wait_until(
             lambda: not self._claims() and not any(self._resources()), seconds, "the scenario to be deleted", remaining
@@ -64,4 +64,6 @@ class Scenario:
         yield from api.items(f"/apis/{COMMON}/fieldexports")
 
     def _claims(self) -> list[Manifest]:
-        return self._cluster.api.items(f"/apis/{COMMON}/claims")
+        """Return the claims, except those of removed rules that wait for a dropped object to be restored."""
+        claims = self._cluster.api.items(f"/apis/{COMMON}/claims")
+        return [each for each in claims if not each["spec"].get("grant", {}).get("revoked")]

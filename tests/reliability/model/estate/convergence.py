@@ -185,6 +185,8 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.IDENTITY_CHANGED: lambda state: state.holds_other_name or state.link_broken,
     Reason.RENAMING: lambda state: state.rename_blocked and state.link_broken,
     Reason.IMMUTABLE_FIELD: lambda state: file_of(state.resource.key) == "table",
+    # Only the listing of a role shows that it owns nothing.
+    Reason.DELETING: lambda state: file_of(state.resource.key) == "role" and state.observer.listings_timed_out,
     Reason.DELETE_BLOCKED: lambda state: state.has_contents or state.may_have_undeclared_grants,
 }
 """For each reason of Ready=False, the predicate that must be true."""

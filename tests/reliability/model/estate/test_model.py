@@ -150,3 +150,13 @@ def test_grant_is_revoked_although_a_resource_that_is_bound_to_another_table_dec
         step("move_privilege", files=["grant1", "grant2", "grant3"], then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_successor_of_a_rule_whose_grant_was_lost_sends_it_at_once() -> None:
+    options = {"by_name": True, "webhook": False, "existing": None, "first": [("all in schema", ("SELECT",))]}
+    lost = (-1, "timeout before", "replaces its table")
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=("concurrent", 660, lost)),
+        step("remove_and_restore", file=None, first=("concurrent", 590, lost), renamed=55, resource="b", then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -115,3 +115,11 @@ def test_table_that_is_moved_out_of_a_pattern_loses_its_grants() -> None:
     history = "begin(scope='SCHEMA', existing=[], declared=[('tables', ('SELECT',))])"
     _, grants = play([*parse(history), _others(("table", "moves"))])
     assert [each for each in grants if "TABLE_A" in each] == []
+
+
+def test_added_privilege_interrupts_no_access_while_the_database_has_another_name() -> None:
+    history = "begin(scope='SCHEMA', existing=[], declared=[('tables', ('SELECT',))])"
+    edit = Step("declare", {"item": "tables", "privileges": ("SELECT", "INSERT")})
+    _, renamed, edited, removed = play([*parse(history), _others(("database", "renames")), edit, REMOVE_ALL])
+    assert edited == renamed != set()
+    assert removed == set()

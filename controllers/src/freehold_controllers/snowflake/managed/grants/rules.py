@@ -231,7 +231,10 @@ class RuleSet:
             cause = "unsupported"
         elif None not in errors and (decision.rule.declared or not decision.selection.unlisted):
             return None
-        count = earlier.count + 1 if earlier and earlier.cause == cause else 1
+        count = earlier.count if earlier and earlier.cause == cause else 0
+        # A removed rule only records that a GRANT may be unlisted. Its successor must still send its own.
+        if errors:
+            count += 1
         return IneffectiveGrant(cause=cause, count=count, time=self._started, request=reconcile_request(managed.object))
 
     async def _send(self, plan: GrantPlan, steps: Collection[Step]) -> None:

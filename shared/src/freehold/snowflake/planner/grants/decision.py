@@ -144,7 +144,7 @@ def decide(own: Sequence[GrantRule], others: Sequence[GrantRule], account: Accou
         _apply(each, proven, account, proof) if each.rule.declared else Decision(each, each.rule.record)
         for each in selections
     ]
-    everyone = [*foreign, *(each.selection for each in decisions)]
+    everyone = [proven.with_first_times(each, account) for each in (*foreign, *(each.selection for each in decisions))]
     for each in decisions:
         if each.record.proof:
             _give_up(each, everyone, account)
@@ -276,6 +276,14 @@ class _Proven:
             if item.name.parts == rule.prefix or (instances.is_grantee(rule, item) and any(overlaps)):
                 items.append(item)
         return instances.format_record(rule, items)
+
+    def with_first_times(self, selection: Selection, account: Account) -> Selection:
+        """Return the selection that a rule has once it is applied, so that a removed rule can wait for it."""
+        rule = selection.rule
+        if rule.record.proof or not self.renamed:
+            return selection
+        record = rule.record.model_copy(update={"created_on": self.first_times(rule)})
+        return select(replace(rule, record=record), account)
 
 
 def _apply(selection: Selection, proven: _Proven, account: Account, proof: Proof) -> Decision:

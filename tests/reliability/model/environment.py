@@ -22,6 +22,7 @@ from freehold.claims.store import ClaimStore
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.errors import ErrorClass, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_moves import PointerFollower
@@ -137,7 +138,12 @@ class ModelEnvironment:
         assert isinstance(injector, FaultInjector)
         self.listener.on_statement(statement.text)
         if write is None:
-            injector.before_statement(writes=False)
+            try:
+                injector.before_statement(writes=False)
+            except SnowflakeError as error:
+                if error.error_class is ErrorClass.PERMISSION:
+                    self.listener.on_refused(statement.text)
+                raise
             self.listener.on_read(statement.text)
             result = await connection.execute(statement, query_tag)
         else:

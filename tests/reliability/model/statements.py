@@ -77,6 +77,9 @@ class ModelListener:
     def on_read(self, text: str) -> None:
         """Called when a read is executed, after any external change that precedes it."""
 
+    def on_refused(self, text: str) -> None:
+        """Called when a fault rejects a read for lack of privileges."""
+
     def on_executed(self, write: WriteStatement) -> None:
         """Called after a write statement succeeds."""
 

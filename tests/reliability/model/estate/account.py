@@ -27,7 +27,7 @@ _TYPES = {
 }
 """The file that declares each kind of object."""
 
-_GRANTEE_LISTING = re.compile(r'SHOW GRANTS TO (ROLE|USER) "?(ROLE|USER)_')
+GRANTEE_LISTING = re.compile(r'SHOW GRANTS TO (ROLE|USER) "?(ROLE|USER)_')
 
 NEIGHBOR_CHANGES = {
     "replaces its table": "CREATE OR REPLACE TABLE {theirs} (C VARCHAR)",
@@ -69,7 +69,7 @@ class _Connection:
     connection: SqlConnection
 
     async def execute(self, statement: sql.Sql, query_tag: str | None = None) -> StatementResult:
-        if self.account.listings_time_out and _GRANTEE_LISTING.match(statement.text):
+        if self.account.listings_time_out and GRANTEE_LISTING.match(statement.text):
             error = errors.timed_out(60)
             raise SnowflakeError(error.message, number=error.number, sqlstate=error.sqlstate)
         return await self.connection.execute(statement, query_tag)

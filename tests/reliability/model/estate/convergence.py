@@ -61,6 +61,14 @@ class FinalState:
         return all(part in messages for part in own.parts)
 
     @property
+    def names_displaced(self) -> bool:
+        """True if the message has the new name of the resource's object. A successor may never have been Ready."""
+        data, ready = self.observer.data, ready_condition(self.resource)
+        own = [self.managed] if self.managed else self.observer.snapshot.of(file_of(self.resource.key))
+        displaced = (each for each in own if each in data.displaced and each != self.instance)
+        return ready is not None and any(qualified(each.parts) in ready.message for each in displaced)
+
+    @property
     def is_binding(self) -> bool:
         return file_of(self.resource.key) not in NAMED
 
@@ -135,11 +143,16 @@ class FinalState:
 
     @property
     def may_have_undeclared_grants(self) -> bool:
-        """True for a role without force-destroy that has grants, or whose grants cannot be listed."""
+        """True for a role whose grants cannot be listed, or that has grants and no force-destroy."""
         if file_of(self.resource.key) != "role" or get_annotation(self.resource, "force-destroy"):
-            return False
+            return self.may_own_objects
         role = self.managed or self.instance
-        return self.observer.listings_timed_out or any(each.role == role for each in self.observer.snapshot.access)
+        return self.may_own_objects or any(each.role == role for each in self.observer.snapshot.access)
+
+    @property
+    def may_own_objects(self) -> bool:
+        """True for a role whose listing has failed. Only that listing shows that the role owns nothing."""
+        return file_of(self.resource.key) == "role" and self.observer.listings_timed_out
 
     @property
     def holds_other_name(self) -> bool:
@@ -178,15 +191,14 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.REPLACED: lambda state: (_is_in_the_way(state) or state.claimed_name_in_use) and state.is_lost,
     Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.is_lost and state.instance is None,
     Reason.RENAMED: lambda state: state.managed in state.observer.data.displaced and state.is_lost,
-    Reason.RENAMED_EXTERNALLY: lambda state: state.managed in state.observer.data.displaced and state.is_lost,
+    Reason.RENAMED_EXTERNALLY: lambda state: state.names_displaced,
     Reason.DEPENDENCY_NOT_READY: lambda state: state.link_broken,
     Reason.PROTECTION_UNVERIFIED: lambda state: state.link_broken,
     Reason.NOT_ALLOWED_BY_OWNER: lambda state: state.foreign_reference_missing,
     Reason.IDENTITY_CHANGED: lambda state: state.holds_other_name or state.link_broken,
     Reason.RENAMING: lambda state: state.rename_blocked and state.link_broken,
     Reason.IMMUTABLE_FIELD: lambda state: file_of(state.resource.key) == "table",
-    # Only the listing of a role shows that it owns nothing.
-    Reason.DELETING: lambda state: file_of(state.resource.key) == "role" and state.observer.listings_timed_out,
+    Reason.DELETING: lambda state: state.may_own_objects,
     Reason.DELETE_BLOCKED: lambda state: state.has_contents or state.may_have_undeclared_grants,
 }
 """For each reason of Ready=False, the predicate that must be true."""

@@ -11,7 +11,7 @@ from tests.harness.claim_records import record_of
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.access import AccessInvariant
-from tests.reliability.model.estate.account import EstateAccount, Snapshot, neighbor_statement
+from tests.reliability.model.estate.account import GRANTEE_LISTING, EstateAccount, Snapshot, neighbor_statement
 from tests.reliability.model.estate.data import DataInvariant, Request, removes_protection
 from tests.reliability.model.estate.manifests import ACCESS, GRANT, file_of, target_of
 from tests.reliability.model.estate.resources import (
@@ -63,7 +63,7 @@ class Observer(ModelListener):
 
     Attributes:
         reached: The `SITUATIONS` of this run.
-        listings_timed_out: True once listings have timed out. Freehold may then have stopped sending them.
+        listings_timed_out: True once a listing has timed out or was refused. Freehold may then have stopped sending it.
         collecting: True during the periodic check of Released claims.
     """
 
@@ -137,6 +137,10 @@ class Observer(ModelListener):
     def on_read(self, text: str) -> None:
         if text.startswith("SHOW TABLES"):
             self.data.unobserved.clear()
+
+    def on_refused(self, text: str) -> None:
+        if GRANTEE_LISTING.match(text.replace("SHOW FUTURE ", "SHOW ")):
+            self.listings_timed_out = True
 
     def on_write(self, write: WriteStatement) -> None:
         self._requests[write], self._late = self._check_request(write), False

@@ -98,3 +98,20 @@ def test_undeclared_grant_is_revoked_on_request() -> None:
     machine = EstateMachine()
     run_scenario(machine, [begin(existing="grants on our table"), Step("revoke_undeclared", {"then": SETTLE})])
     assert machine.observer.snapshot.access == frozenset()
+
+
+def test_table_that_is_moved_to_another_database_is_reported_with_its_new_name() -> None:
+    play([begin(), others("table", "moves to another database")])
+
+
+@pytest.mark.parametrize("changes", [[], [("role", "renames")], [("role", "renames and creates another")]])
+def test_rule_does_not_forget_a_moved_table_because_of_listings_that_another_rule_has_read(
+    changes: list[tuple[str, str]],
+) -> None:
+    first = Step("begin", {**begin().arguments, "first": [("table", ("INSERT",)), ("all in database", ("INSERT",))]})
+    play([first, Step("others", {"changes": [("schema", "moves"), *changes], "then": SETTLE})])
+
+
+def test_successor_reports_the_new_name_of_its_object() -> None:
+    succession = Step("rename_resources", {"file": None, "order": "apply first", "replaces": True, "then": SETTLE})
+    play([begin(), others("role", "renames"), succession])

@@ -45,7 +45,7 @@ _MAX_TRACKED = 4096
 _MIN_REQUESTS = {1: 8, 2: 3}
 """The number of databases, and of schemas, from which one listing of their parent is cheaper than one for each."""
 
-_LISTED_IN_ACCOUNT = frozenset({"SCHEMA", "TABLE", "VIEW"})
+LISTED_IN_ACCOUNT = frozenset({"SCHEMA", "TABLE", "VIEW"})
 """The types that levels need. Their SHOW takes IN ACCOUNT and LIMIT, and returns `database_name`."""
 
 
@@ -127,18 +127,22 @@ class ObjectListings:
         One that Snowflake cuts, refuses or does not finish is not `complete`. If it is `required`, this raises as
         `list_objects` does.
         """
-        ordered, not_before = sorted(keys), min(not_before, monotonic())
+        ordered, now = sorted(keys), monotonic()
+        not_before = min(not_before, now)
         sources = self._choose_sources(observer, ordered, not_before)
+
+        async def read_single(key: ListingKey) -> Listing:
+            return replace(await _read(observer, *key), requested=now)
 
         async def read_one(key: ListingKey) -> Listing:
             object_type, container = key
             try:
                 if (source := sources[key]) != container:
-                    read_all = partial(_read_split, observer, object_type, source, len(container))
+                    read_all = partial(_read_split, observer, object_type, source, len(container), now)
                     whole = observer.settings, object_type, source, len(container)
                     if (found := await self._split.get(whole, not_before, read_all)) is not None:
-                        return found.get(container, Listing())
-                return await self._single.get((observer.settings, key), not_before, partial(_read, observer, *key))
+                        return found[container]
+                return await self._single.get((observer.settings, key), not_before, partial(read_single, key))
             except (SnowflakeError, InvalidName) as error:
                 if key in required or not is_unusable(error):
                     raise
@@ -154,7 +158,7 @@ class ObjectListings:
         for depth in (2, 1):
             siblings = defaultdict[ListingKey, list[ListingKey]](list)
             for key, source in sources.items():
-                if len(source) == depth and (depth > 1 or key[0] in _LISTED_IN_ACCOUNT):
+                if len(source) == depth and (depth > 1 or key[0] in LISTED_IN_ACCOUNT):
                     siblings[key[0], source[:-1]].append(key)
             for parent, group in siblings.items():
                 parts = [sources[each] for each in group]
@@ -247,7 +251,7 @@ async def _read(observer: Observer, object_type: str, container: Parts) -> Listi
 
 
 async def _read_split(
-    observer: Observer, object_type: str, source: Parts, depth: int
+    observer: Observer, object_type: str, source: Parts, depth: int, requested: float
 ) -> Mapping[Parts, Listing] | None:
     """Return the listing of each container with `depth` name parts in `source`, or None if that is unusable."""
     scope, by_container = ObjectScope(SECURABLES[object_type], source), defaultdict[Parts, dict[Name, Row]](dict)
@@ -259,7 +263,8 @@ async def _read_split(
         return None
     for name, row in rows.items():
         by_container[name.parts[:depth]][name] = row
-    return {container: _parse_listing(scope, own) for container, own in by_container.items()}
+    found = {each: replace(_parse_listing(scope, own), requested=requested) for each, own in by_container.items()}
+    return defaultdict(partial(Listing, requested=requested), found)
 
 
 async def _list_account(observer: Observer, object_type: str) -> dict[Name, Row]:

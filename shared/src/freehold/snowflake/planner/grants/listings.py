@@ -36,6 +36,7 @@ class Listing:
         flagged: The external stages, or the managed access schemas.
         created: The `created_on` of the objects that have one.
         complete: False if the objects cannot be listed. Nothing is known about them then.
+        requested: The monotonic time at which the listing was requested.
     """
 
     objects: frozenset[Name] = frozenset()
@@ -43,6 +44,7 @@ class Listing:
     flagged: frozenset[Name] = frozenset()
     created: Mapping[Name, datetime] = field(default_factory=dict)
     complete: bool = True
+    requested: float = field(default=0.0, compare=False)
 
     def __contains__(self, name: Name) -> bool:
         return name in self.objects or name in self.skipped
@@ -81,12 +83,14 @@ class Objects:
         """The types for which a database or schema could not be listed."""
         return frozenset(key[0] for key, each in self.listings.items() if key[1] and not each.complete)
 
+    def key_of(self, object_type: str, parts: Parts) -> ListingKey:
+        """Return the key of the innermost listing that an object would be in. If none was read, it is the account's."""
+        keys = ((object_type, parts[:depth]) for depth in reversed(range(1, len(parts))))
+        return next((each for each in keys if each in self.listings), (object_type, ()))
+
     def listing_of(self, object_type: str, parts: Parts) -> Listing:
-        """Return the innermost listing that an object would be in. It is not `complete` if none was read."""
-        for depth in reversed(range(len(parts))):
-            if listing := self.listings.get((object_type, parts[:depth])):
-                return listing
-        return _UNREAD
+        """Return the listing for `key_of`. It is not `complete` if none was read."""
+        return self.listings.get(self.key_of(object_type, parts), _UNREAD)
 
     def created_on(self, object_type: str, name: Name) -> datetime | None:
         """Return the creation time of an object, or None if it is not listed."""

@@ -61,11 +61,15 @@ class FinalState:
         return all(part in messages for part in own.parts)
 
     @property
+    def candidates(self) -> list[Instance]:
+        """The objects that may be the resource's own. A successor has one even if it has never been Ready."""
+        return [self.managed] if self.managed else self.observer.snapshot.of(file_of(self.resource.key))
+
+    @property
     def names_displaced(self) -> bool:
-        """True if the message has the new name of the resource's object. A successor may never have been Ready."""
+        """True if the message has the new name of the resource's object."""
         data, ready = self.observer.data, ready_condition(self.resource)
-        own = [self.managed] if self.managed else self.observer.snapshot.of(file_of(self.resource.key))
-        displaced = (each for each in own if each in data.displaced and each != self.instance)
+        displaced = (each for each in self.candidates if each in data.displaced and each != self.instance)
         return ready is not None and any(qualified(each.parts) in ready.message for each in displaced)
 
     @property
@@ -146,8 +150,7 @@ class FinalState:
         """True for a role whose grants cannot be listed, or that has grants and no force-destroy."""
         if file_of(self.resource.key) != "role" or get_annotation(self.resource, "force-destroy"):
             return self.may_own_objects
-        role = self.managed or self.instance
-        return self.may_own_objects or any(each.role == role for each in self.observer.snapshot.access)
+        return self.may_own_objects or any(each.role in self.candidates for each in self.observer.snapshot.access)
 
     @property
     def may_own_objects(self) -> bool:

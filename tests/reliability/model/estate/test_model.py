@@ -6,9 +6,10 @@ import json
 import sys
 from operator import methodcaller as step
 
-from tests.reliability.model.estate.machine import SETTLE, EstateMachine, run_commits
+from tests.reliability.model.estate.machine import SETTLE, EstateMachine, play, run_commits
 from tests.reliability.model.estate.manifests import TOPICS
 from tests.reliability.model.estate.observer import SITUATIONS
+from tests.reliability.model.estate.replay import parse
 from tests.reliability.model.machine import COMMIT_RUNS, run_scenario
 
 RUNS_FOR_ALL_SITUATIONS = 1000
@@ -160,3 +161,19 @@ def test_successor_of_a_rule_whose_grant_was_lost_sends_it_at_once() -> None:
         step("remove_and_restore", file=None, first=("concurrent", 590, lost), renamed=55, resource="b", then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_successor_in_another_namespace_is_not_ready_before_a_concurrent_revocation_ends() -> None:
+    play(
+        parse(
+            "begin(topic='grants', deletion=(None, 0), by_name=True, webhook=True, existing=None, "
+            "first=[('all and future', ('SELECT', 'INSERT')), ('future', ('SELECT', 'INSERT'))], "
+            "then=('settle', 0, None));"
+            "remove_and_restore(file=43, first=('changed', 618, (-1, 'rejected', 'grants the role')), renamed=58, "
+            "resource='a', then=('concurrent', 979, (-1, 'timeout, late delivery', 'grants on future tables')));"
+            "move_namespace(transfer=True, order='apply first', then=('settle', 0, None));"
+            "revoke_undeclared(then=('concurrent', 479, (24, 'rejected', 'replaces its table')));"
+            "move_namespace(transfer=True, order='apply first', then=('settle', 0, None));"
+            "revert(order='apply first', then=('concurrent', 348, (-2, 'crash before', 'drops its table')))"
+        )
+    )

@@ -21,6 +21,7 @@ from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Binding, Name
 from freehold.base.text import pluralize
 from freehold.claims.model import GrantRecord, IneffectiveGrant, Proof
+from freehold.kube.conditions import is_current
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
@@ -30,6 +31,7 @@ from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.statements import Statement, build_statements
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.status import READY
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.snowflake.managed import rename
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, reconcile_request
@@ -110,8 +112,9 @@ class RuleSet:
         self.in_flight = {binding: set(self._find_in_flight(each)) for binding, each in self.rules.items()}
         rules = [each.current for each in self.rules.values()]
         # A shared listing of grants is enough to find a rule in effect, but cannot justify a proof or a release.
+        is_ready = is_current(self.managed.object, READY)
         is_settled = not work.attempts and all(
-            each.declared and (each.is_applied or not each.corrects) for each in rules
+            each.declared and ((each.is_applied and is_ready) or not each.corrects) for each in rules
         )
         since = self.not_before if is_settled and objects_since is None else math.inf
         confirms = bool(work.attempts) and all(each.action.is_grant for each in work.attempts)

@@ -34,6 +34,7 @@ from benchmarks.harness import results
 from benchmarks.harness.dataset import TEMPLATE_PREFIX, Dataset, DatasetItem
 from benchmarks.harness.installation import Installation, in_sync_count, poll_until
 from freehold.base.sql import Sql
+from freehold.kube.objects import Key
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.reads.show_cache import PAGE_SIZE, ShowCache, enclosing_scope
@@ -42,8 +43,11 @@ from freehold.snowflake.kinds.grants.grant_privileges_to_account_role import GRA
 from freehold.snowflake.kinds.tables.table import TABLE
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.model.property import Target
+from freehold.snowflake.observer.grant_listings import GrantReader
+from freehold.snowflake.observer.grant_planner import GrantPlanner, Listings
+from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import diff
+from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.query_tag import QueryTag
 from tests.harness.processes.apiserver import WRITE_VERBS, count_requests
@@ -77,6 +81,13 @@ async def _populate(emulator: EmulatorProcess, progress: Progress) -> None:
         await client.run_all(grants, progress, "1,000 grants")
 
 
+async def _resync_grants(observer: Observer, rules: Sequence[GrantRule]) -> list[str | None]:
+    """Return the fingerprint of each rule, as a resync reads it. Those of missing grants would all be equal."""
+    listings, started = Listings(), time.monotonic()
+    planner = GrantPlanner(GrantReader(observer, listings.grants, started), listings.objects, started)
+    return await asyncio.gather(*(planner.fingerprint([each]) for each in rules))
+
+
 async def _measure_client(emulator: EmulatorProcess, progress: Progress) -> dict[str, float]:
     await _populate(emulator, progress)
     settings = ConnectionSettings(
@@ -89,17 +100,18 @@ async def _measure_client(emulator: EmulatorProcess, progress: Progress) -> dict
         bindings.object_part("DATABASE", "D"),
         (bindings.object_part("ROLE", f"R{number}") for number in range(1_000)),
     )
-    grants = [GRANT.target_for(bindings.grant("USAGE", database, role)) for role in roles]
+    rules = [GrantRule(bindings.grant("USAGE", database, role), Key(GRANT.name, "bench", "g")) for role in roles]
     details = diff.required_detail_queries(TABLE, TABLE.spec.model_validate(SPEC), ())
     async with SnowflakeClient("bench") as snowflake:
         # The first large result also costs a login and a lookup of the hosts that store results.
-        await snowflake.observe_all(settings, GRANT, grants, TAG, lambda *_: None)
-        start, found = emulator.sequence, list[Target]()
-        await snowflake.observe_all(settings, GRANT, grants, TAG, lambda target, _: found.append(target))
+        observer = Observer(snowflake, settings, ROLE, GRANT, GRANT.target_for(rules[0].binding), TAG)
+        await _resync_grants(observer, rules)
+        start = emulator.sequence
+        fingerprints = await _resync_grants(observer, rules)
         for_grants, start = len(emulator.statements(since=start)), emulator.sequence
         observe = partial(snowflake.observe, settings, TABLE, details=details, not_before=time.monotonic())
         observed = await asyncio.gather(*(observe(each, "deep", TAG) for each in tables))
-        if len(found) < len(grants) or None in observed:
+        if len(set(fingerprints) - {None}) < len(rules) or None in observed:
             raise RuntimeError("some grants or tables were not found")
         for_tables = len(emulator.statements(since=start))
     return {"statements_1000_grants": for_grants, "statements_deep_1000_tables": for_tables}

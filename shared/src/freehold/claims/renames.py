@@ -99,7 +99,8 @@ def later_identities(identity: Identity, changes: Sequence[NameChange]) -> set[I
 def is_needed(pointer: NameChange, claim: ClaimSpec) -> bool:
     """Return True if a claim has yet to follow a pointer. Another pointer counts, because claims will follow it."""
     if change := NameChange.of(claim):
-        return change.new == pointer.old or pointer.old.contains(change.old)
+        leads_here = change.new == pointer.old or change.new.contains(pointer.old)
+        return leads_here or pointer.old.contains(change.old)
     return claim.may_own_object and pointer.old in followed_objects(claim)
 
 

@@ -176,6 +176,13 @@ class FinalState:
         return any(each and each.reason == Reason.DEPENDENCY_NOT_READY for each in conditions)
 
     @property
+    def awaits_rule(self) -> bool:
+        """True if an edit may wait for another resource of the namespace. A deletion does so only for a time."""
+        others = (each for each in self.env.users.resources if gives_access(each) and each.key != self.resource.key)
+        unapplied = (each for each in others if not is_ready(each) and not each.deleting)
+        return not self.resource.deleting and any(each.namespace == self.resource.namespace for each in unapplied)
+
+    @property
     def has_contents(self) -> bool:
         """True if the object can contain others, or a resource may still use it."""
         return file_of(self.resource.key) in ("database", "schema", "policy", "tag")
@@ -201,6 +208,7 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.IDENTITY_CHANGED: lambda state: state.holds_other_name or state.link_broken,
     Reason.RENAMING: lambda state: state.rename_blocked and state.link_broken,
     Reason.IMMUTABLE_FIELD: lambda state: file_of(state.resource.key) == "table",
+    Reason.PRIVILEGE_NOT_REVOKED: lambda state: state.awaits_rule,
     Reason.DELETING: lambda state: state.may_own_objects,
     Reason.DELETE_BLOCKED: lambda state: state.has_contents or state.may_have_undeclared_grants,
 }

@@ -19,6 +19,7 @@ from hypothesis.stateful import initialize, precondition, rule
 from freehold.kube.objects import Key
 from tests.harness.claim_records import without_create_attempt
 from tests.reliability.model.environment import ModelEnvironment
+from tests.reliability.model.estate.access import MAX_WAIT
 from tests.reliability.model.estate.account import NEIGHBOR_CHANGES, EstateAccount
 from tests.reliability.model.estate.convergence import assert_final_state
 from tests.reliability.model.estate.manifests import (
@@ -35,7 +36,7 @@ from tests.reliability.model.estate.manifests import (
 from tests.reliability.model.estate.observer import Observer
 from tests.reliability.model.estate.others import CHANGES, REVERSALS, statements
 from tests.reliability.model.estate.replay import Step, report, shrink
-from tests.reliability.model.estate.resources import gives_access, is_ready, ready_condition
+from tests.reliability.model.estate.resources import gives_access, has_condition, is_ready, ready_condition
 from tests.reliability.model.faults import FaultInjector, FaultType, RequestFault
 from tests.reliability.model.machine import ModelMachine, run_machine, run_scenario
 from tests.reliability.model.strategies import EVENTS
@@ -547,6 +548,9 @@ class EstateMachine(ModelMachine):
     def _converge(self) -> None:
         self._collect_claims()
         assert self._settle(MAX_ROUNDS, seconds=100, resync=False), "the state does not converge"
+        if any(each.deleting and has_condition(each, "RevokePending") for each in self.env.users.resources):
+            self.env.advance_time(int(MAX_WAIT.total_seconds()))
+            assert self._settle(MAX_ROUNDS, seconds=100, resync=False), "the state does not converge"
 
 
 def play(steps: Sequence[Step], trace: Callable[[str], None] = lambda _: None) -> None:

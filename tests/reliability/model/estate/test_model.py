@@ -177,3 +177,15 @@ def test_successor_in_another_namespace_is_not_ready_before_a_concurrent_revocat
             "revert(order='apply first', then=('concurrent', 348, (-2, 'crash before', 'drops its table')))"
         )
     )
+
+
+def test_claims_follow_an_interrupted_rename_that_is_finished_after_the_rename_of_its_container() -> None:
+    options = {"by_name": False, "webhook": True, "existing": None, "first": []}
+    crashes = [("changed", 295, (26, "crash, late delivery", "")), ("changed", 264, (5, "crash, late delivery", ""))]
+    steps = [
+        step("begin", topic="masking", deletion=(None, 0), **options, then=SETTLE),
+        step("rename_and_remove", renamed=[44], removed=14, then=SETTLE),
+        step("rename_twice", file=57, first=crashes[0], revert=True, then=crashes[1]),
+        step("rename_and_remove", renamed=[20, 1], removed=49, then=("concurrent", 692, None)),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -348,4 +348,6 @@ async def test_object_is_searched_only_after_it_has_left_its_name(rig: AccessEst
     assert searches() == 0
     key = await create_object(rig, "Table")
     rig.run("DROP TABLE D.S.T")
-    assert (len(await rig.reconcile(key)), searches()) == (1, 1)
+    assert (len(await rig.reconcile(key)), searches()) == (1, 0)
+    rig.run("ALTER TABLE D.S.T RENAME TO D.S.X")
+    assert (len(await rig.reconcile(key)), searches()) == (0, 1)

@@ -22,7 +22,8 @@ from freehold.claims.store import ClaimStore
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.driver import StatementResult
-from freehold.snowflake.client.errors import ErrorClass, SnowflakeError
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_moves import PointerFollower

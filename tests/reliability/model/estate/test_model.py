@@ -180,7 +180,7 @@ def test_successor_in_another_namespace_is_not_ready_before_a_concurrent_revocat
 
 
 def test_claims_follow_an_interrupted_rename_that_is_finished_after_the_rename_of_its_container() -> None:
-    options = {"by_name": False, "webhook": True, "existing": None, "first": []}
+    options = {"by_name": False, "webhook": True, "existing": None, "first": [("table", ("SELECT",))]}
     crashes = [("changed", 295, (26, "crash, late delivery", "")), ("changed", 264, (5, "crash, late delivery", ""))]
     steps = [
         step("begin", topic="masking", deletion=(None, 0), **options, then=SETTLE),

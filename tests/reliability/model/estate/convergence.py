@@ -203,7 +203,7 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.RENAMED: lambda state: state.managed in state.observer.data.displaced and state.is_lost,
     Reason.RENAMED_EXTERNALLY: lambda state: state.names_displaced,
     Reason.DEPENDENCY_NOT_READY: lambda state: state.link_broken,
-    Reason.PROTECTION_UNVERIFIED: lambda state: state.link_broken,
+    Reason.PROTECTION_UNVERIFIED: lambda state: state.holds_other_name or state.link_broken,
     Reason.NOT_ALLOWED_BY_OWNER: lambda state: state.foreign_reference_missing,
     Reason.IDENTITY_CHANGED: lambda state: state.holds_other_name or state.link_broken,
     Reason.RENAMING: lambda state: state.rename_blocked and state.link_broken,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
@@ -70,6 +71,16 @@ class FinalState:
         """True if the resource's claim proves ownership of the existing object."""
         ownership = self.claim.ownership if self.claim and self.holds_claim else None
         return ownership is not None and self.object_ is not None and ownership.created_on == self.object_.created_on
+
+    @property
+    def names_owned_object(self) -> bool:
+        """True if the Ready condition gives another name, and a claim of the resource proves the object there."""
+        ready = _ready_condition(self.resource)
+        if self.ref is None or ready is None or not (new := re.search(r"renamed to (\S+) outside", ready.message)):
+            return False
+        found = find_object(self.env.account, ModelObjectName.parse(self.ref.type, new[1]))
+        proven = {each.created_on for each in self.claims if holder_of(each) == self.resource.key}
+        return found is not None and found != self.object_ and found.created_on in proven
 
     @property
     def limited_visibility(self) -> bool:
@@ -152,6 +163,7 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     ),
     Reason.REPLACED: lambda state: state.object_ is not None and state.holds_claim and not state.owns_object,
     Reason.EXTERNAL_OBJECT_MISSING: lambda state: state.holds_claim and not state.owns_object,
+    Reason.RENAMED_EXTERNALLY: lambda state: state.names_owned_object,
     Reason.NOT_VISIBLE: lambda state: state.foreign_owned or (state.limited_visibility and state.object_ is None),
     Reason.DEPENDENCY_NOT_READY: lambda state: state.dependency_missing,
     Reason.NOT_ALLOWED_BY_OWNER: lambda state: state.foreign_reference_missing,

@@ -275,17 +275,17 @@ class Invariants(ModelListener):
         assert isinstance(ownership, ObjectProof)
         object_ = find_object(self._env.account, ref)
         resource = self._env.users.get(key)
-        if ownership.origin == "adopted":
-            assert resource is not None
-            may_adopt = common_spec(resource).management_policies.adoption_policy == "adopt"
-            assert may_adopt, f"{key} adopted an object against its adoption policy"
-            return
         if (
             old
             and isinstance(old.ownership, ObjectProof)
             and ownership.model_copy(update={"redefinition": old.ownership.redefinition}) == old.ownership
         ):
             # The proof was checked when it was recorded.
+            return
+        if ownership.origin == "adopted":
+            assert resource is not None
+            may_adopt = common_spec(resource).management_policies.adoption_policy == "adopt"
+            assert may_adopt, f"{key} adopted an object against its adoption policy"
             return
         pending_since = (
             old is not None and old.lifecycle.create_attempt is not None and old.lifecycle.create_attempt.pending_since

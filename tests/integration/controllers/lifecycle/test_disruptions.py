@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from freehold_devstack.base.processes import wait_until
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.tenants.seed import PASSWORD
@@ -37,12 +39,22 @@ def test_non_utf8_password_is_reported(empty_tenant: Tenant, controllers: dict[s
     assert "UnicodeDecodeError" not in controllers["account"].log.read_text()
 
 
-def test_missing_object_that_reappears_becomes_ready(tenant: Tenant, name: str) -> None:
+@pytest.mark.parametrize(
+    ("away", "reason", "back"),
+    [
+        ('DROP DATABASE "{0}"', "ExternalObjectMissing", 'UNDROP DATABASE "{0}"'),
+        ('ALTER DATABASE "{0}" RENAME TO "{0}_X"', "RenamedExternally", 'ALTER DATABASE "{0}_X" RENAME TO "{0}"'),
+    ],
+    ids=["dropped", "renamed"],
+)
+def test_missing_object_that_reappears_becomes_ready(
+    tenant: Tenant, name: str, away: str, reason: str, back: str
+) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.wait_ready("database", "db")
-    tenant.emulator.sql(f'ALTER DATABASE "{name}" RENAME TO "{name}_AWAY"')
-    tenant.wait_for_reason("database", "db", "ExternalObjectMissing")
-    tenant.emulator.sql(f'ALTER DATABASE "{name}_AWAY" RENAME TO "{name}"')
+    tenant.emulator.sql(away.format(name))
+    tenant.wait_for_reason("database", "db", reason)
+    tenant.emulator.sql(back.format(name))
     tenant.wait_ready("database", "db")
 
 

@@ -147,7 +147,7 @@ class GrantPlanner:
         return find_undeclared(listed, [*rules, *with_holders], account)
 
     async def _observe(self, rules: Sequence[GrantRule], cluster: Cluster) -> Account:
-        planner, objects = self, await self.list_objects(rules, Objects())
+        planner, objects = self, await self.read_objects(rules, Objects())
         missing = (item for each in rules for item in instances.trace_rule(each, objects).missing)
         keys = {objects.key_of(each.type, each.name.parts) for each in missing}
         if lacking := {key: each for key, each in objects.listings.items() if key in keys}:
@@ -155,16 +155,16 @@ class GrantPlanner:
             since = max(each.requested for each in lacking.values())
             reader = replace(self.reader, not_before=max(self.reader.not_before, since))
             planner = replace(self, reader=reader, not_before=max(self.not_before, since))
-            objects = await planner.list_objects(rules, Objects(lacking))
+            objects = await planner.read_objects(rules, Objects(lacking))
         # The objects are listed first, so that a future grant has already applied to each of them.
         return await planner.read_account(rules, objects, cluster)
 
-    async def list_objects(self, rules: Sequence[GrantRule], known: Objects) -> Objects:
+    async def read_objects(self, rules: Sequence[GrantRule], known: Objects) -> Objects:
         """Add the listings that show the objects of the rules."""
         return await self._follow(rules, await self._load(known, lambda _: self.searched))
 
     async def read_account(self, rules: Sequence[GrantRule], objects: Objects, cluster: Cluster) -> Account:
-        """Read the grants of the rules, and look for the recorded objects that `list_objects` has not found."""
+        """Read the grants of the rules, and look for the recorded objects that `objects` lacks."""
         grants = await self._read_grants(rules, objects)
         if keys := await self._search(rules, Account(objects, grants), cluster):
             self.searched.update(keys)

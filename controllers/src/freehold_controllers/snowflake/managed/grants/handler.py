@@ -17,7 +17,7 @@ from freehold.base.identity import Binding, Identity, Name
 from freehold.base.text import format_names, pluralize
 from freehold.catalog.resolve import Resolved, resolve
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder
-from freehold.kube.conditions import get_conditions, is_current
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.grants.access_entries import parse_entry
@@ -37,14 +37,13 @@ from freehold_controllers.common.status import (
     FUTURE_GRANTS_SKIPPED,
     MATCHES_SKIPPED,
     PRIVILEGES_SKIPPED,
-    READY,
     RENAMED,
 )
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, reconcile_request
 from freehold_controllers.snowflake.managed.errors import merge_failures, try_all
 from freehold_controllers.snowflake.managed.grants import sending
-from freehold_controllers.snowflake.managed.grants.rules import UNLISTED_ATTEMPTS, ClaimedRule, RuleSet
+from freehold_controllers.snowflake.managed.grants.rules import UNLISTED_ATTEMPTS, ClaimedRule, RuleSet, is_in_effect
 from freehold_controllers.snowflake.managed.handlers.future_grants import report_overriding_schemas
 from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult, ReconcileContext, ScopeReads
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
@@ -251,10 +250,8 @@ class ResourcePlan:
         is about to go, so the cache may decide where it is needed.
         """
         deps, grantees = self.ctx.deps, set[str]()
-        # The rule of a successor has the proof of its predecessor, but it is as new to the others.
-        is_ready = is_current(self._managed.object, READY)
         for claimed in self.rules.values():
-            if claimed.handle is None or (claimed.rule.declared and claimed.rule.is_applied and is_ready):
+            if claimed.handle is None or is_in_effect(claimed.rule, self._managed.object):
                 continue
             identity, rule = claimed.handle.spec.identity.identity, claimed.rule
             others = [each for each in deps.claim_index.may_overlap(identity) if _may_overlap(rule, *each)]

@@ -22,6 +22,7 @@ from freehold.base.identity import Binding, Name
 from freehold.base.text import pluralize
 from freehold.claims.model import GrantRecord, IneffectiveGrant, Proof
 from freehold.kube.conditions import is_current
+from freehold.kube.objects import Object
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
@@ -46,6 +47,11 @@ UNLISTED_ATTEMPTS = 2
 """Number of times that a GRANT is sent before SHOW must list it. After that, it is sent once per resync."""
 
 Pending = Literal["GRANT", "REVOKE"]
+
+
+def is_in_effect(rule: GrantRule, resource: Object) -> bool:
+    """Return True for a declared and applied rule of a Ready resource. A successor's rule has a proof before that."""
+    return rule.declared and rule.is_applied and is_current(resource, READY)
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,9 +118,8 @@ class RuleSet:
         self.in_flight = {binding: set(self._find_in_flight(each)) for binding, each in self.rules.items()}
         rules = [each.current for each in self.rules.values()]
         # A shared listing of grants is enough to find a rule in effect, but cannot justify a proof or a release.
-        is_ready = is_current(self.managed.object, READY)
         is_settled = not work.attempts and all(
-            each.declared and ((each.is_applied and is_ready) or not each.corrects) for each in rules
+            is_in_effect(each, self.managed.object) or (each.declared and not each.corrects) for each in rules
         )
         since = self.not_before if is_settled and objects_since is None else math.inf
         confirms = bool(work.attempts) and all(each.action.is_grant for each in work.attempts)

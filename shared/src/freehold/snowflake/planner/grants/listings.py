@@ -85,8 +85,10 @@ class Objects:
 
     def key_of(self, object_type: str, parts: Parts) -> ListingKey:
         """Return the key of the innermost listing that an object would be in. If none was read, it is the account's."""
-        keys = ((object_type, parts[:depth]) for depth in reversed(range(1, len(parts))))
-        return next((each for each in keys if each in self.listings), (object_type, ()))
+        for depth in range(len(parts) - 1, 0, -1):
+            if (object_type, parts[:depth]) in self.listings:
+                return object_type, parts[:depth]
+        return object_type, ()
 
     def listing_of(self, object_type: str, parts: Parts) -> Listing:
         """Return the listing for `key_of`. It is not `complete` if none was read."""

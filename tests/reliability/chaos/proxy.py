@@ -19,7 +19,6 @@ import orjson
 from aiohttp import web
 from yarl import URL
 
-from tests.harness.tenants.clusters import IN_REGISTRY
 from tests.reliability.chaos.markers import MARKER_WRITE
 from tests.reliability.chaos.request_log import CrashTiming, ProxiedRequest, RequestLog
 
@@ -29,7 +28,6 @@ _HOP_HEADERS = frozenset({"connection", "content-length", "date", "host", "keep-
 _RESOURCE = re.compile(r"/(?:api|apis/[^/]+)/[^/]+(?:/namespaces/[^/]+)?/(?P<plural>[^/]+)(?:/(?P<rest>.+))?")
 _TOKEN = re.compile(r"RUN0\d{5}", re.IGNORECASE)
 _RESOURCE_NAME = re.compile(r"run0\d{5}-[a-z]+")
-_NO_ROWS = "SHOW ROLES LIKE '-'"
 _MAX_BODY_BYTES = 64 * 1024**2
 
 _QUIET_SECONDS = 0.3
@@ -117,10 +115,6 @@ class CrashProxy:
             text = f"MARKER {marker['verb']} of {sender}"
         if text.endswith(" claims"):
             text += f" of {sender}"
-        if self.armed and token == SHARED_TOKEN and text.startswith("SHOW") and IN_REGISTRY not in text:
-            # The set of runs that share a SHOW is random, so a shared SHOW cannot be the crash point of one run. An
-            # empty result makes each run send its own.
-            return await self._relay_tracked(incoming, orjson.dumps({**orjson.loads(body), "sqlText": _NO_ROWS}))
         if log := self.logs.get(token):
             request = log.record(text, statement=incoming.secure, run_specific=token != SHARED_TOKEN, sender=sender)
             if self.armed:

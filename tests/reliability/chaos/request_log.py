@@ -1,6 +1,6 @@
 """Log of one run's requests through the proxy, and the crash point after which they are blocked.
 
-A process whose requests for an object are all blocked has effectively crashed for that object. One SIGKILL can
+A process whose writes for an object are all blocked has effectively crashed for that object. One SIGKILL can
 therefore end many runs, each at its own crash point.
 """
 
@@ -119,6 +119,9 @@ class RequestLog:
     def crash_timing(self, request: ProxiedRequest) -> CrashTiming | None:
         """Return the timing of the crash relative to this request, or None if the process survives it."""
         if self.crashed:
+            # Other runs may wait for the same listing, and its result can cause only writes that are blocked.
+            if request.run_specific and request.text.startswith("SHOW "):
+                return None
             controllers = {self._controller_of(each) for each in (request.sender, self._crashed_sender)} - {None}
             return None if len(controllers) > 1 else CrashTiming.BEFORE
         if self.crash is None or request != self.crash.request:

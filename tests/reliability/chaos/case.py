@@ -174,9 +174,18 @@ class CrashCase:
 
     def ready_condition(self, resource: str = "a") -> tuple[str, str]:
         """Return the reason and message of Ready for the current generation, or empty strings."""
+        return self._condition(resource, "Ready")
+
+    def cause(self, resource: str) -> str:
+        """Return the reason of Ready, or that of Synced if Ready only warns that a protection is unverified."""
+        if self.has_reason(resource, "ProtectionUnverified"):
+            return self._condition(resource, "Synced")[0]
+        return self.ready_condition(resource)[0]
+
+    def _condition(self, resource: str, condition_type: str) -> tuple[str, str]:
         obj = self.get(resource)
         for each in (obj.status.get("conditions") or ()) if obj else ():
-            if obj and each["type"] == "Ready" and each["observedGeneration"] == obj.generation:
+            if obj and each["type"] == condition_type and each["observedGeneration"] == obj.generation:
                 return each["reason"], each["message"]
         return "", ""
 
@@ -240,7 +249,7 @@ def _summarize_claim(spec: Mapping[str, Any]) -> dict[str, object]:
         # Of overlapping grants, only the first may need a statement.
         "outcome": attempt.get("outcome", "succeeded"),
         "unfinished": [each for each in ("intent", "suspended", "rename", "pointer", "withdrawnAt") if each in fields],
-        **{each: fields.get(each) for each in ("access", "disabled", "previousName")},
+        **{each: fields.get(each) for each in ("access", "disabled", "previousName", "revoked")},
     }
 
 

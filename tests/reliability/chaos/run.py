@@ -107,7 +107,7 @@ class CrashRun:
         await self.log.deliver_in_flight()
         if variant is ScenarioVariant.REPLACED:
             await until(
-                lambda: {case.ready_condition(each)[0] for each in case.existing()} <= FOREIGN_OBJECT_REASONS,
+                lambda: {case.cause(each) for each in case.existing()} <= FOREIGN_OBJECT_REASONS,
                 "the foreign object to be reported",
             )
         elif variant.rebuilds:
@@ -147,7 +147,9 @@ class CrashRun:
         self.result = Recording(tuple(self.log.requests), case.state(claims, self.rows), outcomes)
         self.violations += (*self._foreign_changes(sent), *self._forbidden_statements(sent))
         self.violations += (*self._lost_data(sent), *self._wrong_grants(), *self._wrong_access(claims))
-        self.violations += _leftover_claims(self.result.state, may_release=case.provider is Provider.DEFAULTS)
+        self.violations += _leftover_claims(
+            self.result.state, may_release=case.provider is Provider.DEFAULTS, rebuilt=self.scenario.variant.rebuilds
+        )
         if self._baseline is not None:
             self.violations += self._baseline_differences(self.result, self._baseline)
 
@@ -303,10 +305,16 @@ class CrashRun:
                 yield f"{text} [{outcome}]: sent {times} times, but {recorded} times in the baseline run"
 
 
-def _leftover_claims(state: Mapping[str, Any], *, may_release: bool) -> Iterator[str]:
-    """Yield a violation for each claim that has unfinished work, or has no resource and is not rightly Released."""
+def _leftover_claims(state: Mapping[str, Any], *, may_release: bool, rebuilt: bool) -> Iterator[str]:
+    """Yield a violation for each claim that has unfinished work, or has no resource and is not rightly Released.
+
+    After an object was `rebuilt`, the claim of a revoked grant stays, because UNDROP would restore the grant.
+    """
     for fqn, claim in state["claims"].items():
-        expected = may_release if claim["released"] else claim["holder"] in state["resources"]
+        if claim["released"]:
+            expected = may_release or (rebuilt and claim["revoked"])
+        else:
+            expected = claim["holder"] in state["resources"]
         if not expected or claim["unknown"] or claim["unfinished"]:
             yield f"leftover claim for {fqn}, {claim}"
 

@@ -53,17 +53,22 @@ async def _grant(case: CrashCase, resource: str, on: Mapping[str, Any], *privile
     await case.apply_resource(resource, _GRANT, spec | fields)
 
 
-async def _grant_in_schema(case: CrashCase, scope: str = "all", *privileges: str) -> None:
+async def _grant_in_schema(case: CrashCase, scope: str = "all", *privileges: str, adopt: bool = True) -> None:
     on = {scope: {"objectTypePlural": "TABLES", "inSchema": f"{case.parts[0]}.{SCHEMA}"}}
-    await _grant(case, scope, on, *privileges, **(_ADOPT if scope == "all" else {}))
+    await _grant(case, scope, on, *privileges, **(_ADOPT if adopt else {}))
 
 
 async def _grant_on_table(case: CrashCase, database: str) -> None:
     await _grant(case, "single", {"objectType": "TABLE", "objectName": f"{database}.{SCHEMA}.{_FIRST}"})
 
 
-async def _grant_overlapping(case: CrashCase) -> None:
-    await asyncio.gather(_grant_in_schema(case), _grant_in_schema(case, "future"), _grant_on_table(case, *case.parts))
+async def _grant_overlapping(case: CrashCase, *, adopt: bool = False) -> None:
+    """Apply three grants at once. None needs `adopt` for a grant that another of them has made."""
+    await asyncio.gather(
+        _grant_in_schema(case, adopt=adopt),
+        _grant_in_schema(case, "future", adopt=False),
+        _grant_on_table(case, *case.parts),
+    )
 
 
 async def _prepare_all(case: CrashCase, privileges: tuple[str, ...] = ()) -> None:
@@ -74,7 +79,7 @@ async def _prepare_all(case: CrashCase, privileges: tuple[str, ...] = ()) -> Non
 
 async def _prepare_overlapping(case: CrashCase) -> None:
     await _create_unmanaged(case, granted=True)
-    await _grant_overlapping(case)
+    await _grant_overlapping(case, adopt=True)
     await wait_until_available(case)
 
 

@@ -29,6 +29,8 @@ from tests.reliability.invariants import Grant, leftover_grants, unpermitted_dro
 _NOT_REPEATABLE = re.compile(r"CREATE (?!OR ALTER)|DROP |REVOKE ")
 """Statements that a crash must not cause to succeed more often."""
 
+_WITH_PRIVILEGES = re.compile(r"(?P<verb>GRANT|REVOKE) (?P<privileges>[A-Z ,]+?) (?P<rest>ON .*)")
+
 _ALREADY_EXISTS = "002002"
 _RETRY_ERRORS = frozenset({("CREATE", _ALREADY_EXISTS), ("ALTER", "003002")})
 """Expected errors of a repeated statement: the object already exists, or the password was already used."""
@@ -143,7 +145,7 @@ class CrashRun:
         """
         case = self.case
         self.rows = await case.rows()
-        outcomes = Counter((case.normalize(each.text), each.outcome) for each in sent)
+        outcomes = Counter((text, each.outcome) for each in sent for text in _by_privilege(case.normalize(each.text)))
         self.result = Recording(tuple(self.log.requests), case.state(claims, self.rows), outcomes)
         self.violations += (*self._foreign_changes(sent), *self._forbidden_statements(sent))
         self.violations += (*self._lost_data(sent), *self._wrong_grants(), *self._wrong_access(claims))
@@ -290,7 +292,7 @@ class CrashRun:
             yield f"it doesn't end as an undisturbed run\n{_format_diff(actual.state, baseline.state)}"
         for text, outcome in () if self.scenario.operation.resources > 2 else actual.outcomes | baseline.outcomes:
             times, recorded = actual.outcomes[text, outcome], baseline.outcomes[text, outcome]
-            late = crash is not None and crash.timing is CrashTiming.LATE and crash.request.text == text
+            late = crash is not None and crash.timing is CrashTiming.LATE and text in _by_privilege(crash.request.text)
             if outcome != OK:
                 expected = (text.split()[0], outcome) in _RETRY_ERRORS or (late and outcome in _OVERTAKEN)
                 wrong = not recorded and not expected
@@ -303,6 +305,13 @@ class CrashRun:
                     wrong = times not in (recorded, recorded + 1)
             if wrong:
                 yield f"{text} [{outcome}]: sent {times} times, but {recorded} times in the baseline run"
+
+
+def _by_privilege(statement: str) -> list[str]:
+    """Split a GRANT or REVOKE into one for each privilege. After a crash, they may be grouped differently."""
+    if found := _WITH_PRIVILEGES.fullmatch(statement):
+        return [f"{found['verb']} {each} {found['rest']}" for each in found["privileges"].split(", ")]
+    return [statement]
 
 
 def _leftover_claims(state: Mapping[str, Any], *, may_release: bool, rebuilt: bool) -> Iterator[str]:

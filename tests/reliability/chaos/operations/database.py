@@ -87,9 +87,9 @@ async def _delete_everything(case: CrashCase) -> None:
     await asyncio.gather(*map(case.delete, case.existing()))
 
 
-async def _apply_access(case: CrashCase, level: str = "Read") -> None:
+async def _apply_access(case: CrashCase, level: str = "Read", *, adopt: bool = True) -> None:
     entry = {"name": f"{case.parts[0]}.{SCHEMA}*", "level": level}
-    spec = {"roleName": f"{case.token}_R", "schemas": [entry], **_ADOPT}
+    spec = {"roleName": f"{case.token}_R", "schemas": [entry], **(_ADOPT if adopt else {})}
     await case.apply_resource("access", KINDS["RoleAccess"], spec)
 
 
@@ -221,7 +221,8 @@ OPERATIONS = (
     _on_grants("create-access", _apply_access, is_available, partial(_create_unmanaged, granted=True)),
     _on_grants(
         "update-access",
-        _apply_access,
+        # An edit needs no adoption for the grants of the entry that it replaces.
+        partial(_apply_access, adopt=False),
         is_available,
         partial(_prepare_access, level="Write"),
         variants=_PLAIN,

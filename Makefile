@@ -101,13 +101,16 @@ fuzz: $(READY) ## Fuzz the webhook, CASES statements and the lifecycle of every 
 	FUZZ_CASES=100000 FUZZ_SEED=$(SEED) $(BIN)/pytest tests/unit/webhook/test_fuzz.py -q --show-capture=no
 	$(BIN)/python -m tests.reliability.properties --cases $(CASES) --seed $(SEED)
 
+MODEL = tests/reliability/model
+
 .PHONY: model
 model: $(READY) ## Model test: 5,000 random sequences of edits, drift and faults (SEED=n repeats a run)
 	@echo SEED=$(SEED)
 	@export MODEL_RUNS=5000 MODEL_SEED=$(SEED); \
-	$(BIN)/pytest tests/reliability/model --ignore tests/reliability/model/estate -q & objects=$$!; \
-	$(BIN)/pytest tests/reliability/model/estate -q -s; commits=$$?; \
-	wait $$objects && exit $$commits
+	$(BIN)/pytest $(MODEL) --ignore $(MODEL)/estate --ignore $(MODEL)/spellings -q & objects=$$!; \
+	$(BIN)/pytest $(MODEL)/spellings -q & spellings=$$!; \
+	$(BIN)/pytest $(MODEL)/estate -q -s; failed=$$?; \
+	wait $$objects || failed=1; wait $$spellings || failed=1; exit $$failed
 
 .PHONY: verify
 verify: $(READY) ## Test Freehold against a real Snowflake account: run `freehold verify` with OPTIONS
